@@ -18,18 +18,14 @@ namespace qs::app {
 namespace {
 
 constexpr const char* Help =
-    "kill NODES, restart NODES, freeze NODES, thaw NODES, poweroff NODES, slow NODES TIME|ok, skew NODES TIME, "
-    "drift NODES N, cut LINK, heal LINK, heal all, hold [KIND] LINK, release [KIND] LINK, release all, "
-    "deliver [KIND] LINK, drop [KIND] LINK, duplicate [KIND] LINK, hold timers NODES, release timers NODES, delay LINK "
-    "TIME|ok, clog LINK TIME, reset LINK, drop client NAME, cut client NAME [at NODES], heal client NAME, delay client "
-    "NAME "
-    "TIME|ok, expire client NAME, "
-    "disk NODES full|failing|slow N|hold|sync|crash N|poweroff N|lying|wipe|rot|ok, fire TIMER NODES, client NAME at "
-    "NODES, "
-    "client NAME: REQUEST, "
-    "status, help, quit, end (of an ensemble that was taken up, with its servers); NODES is [any] SET [not SET], a SET "
-    "a number, leader, follower, "
-    "followers, observers, minority, majority, all, or several joined by commas, a LINK SET->SET or SET<->SET";
+    "kill NODES, restart NODES, freeze NODES, thaw NODES, poweroff NODES, slow NODES TIME|ok, skew NODES TIME, drift "
+    "NODES N, cut LINK, heal LINK, heal all, hold [KIND] LINK, release [KIND] LINK, release all, deliver [KIND] LINK, "
+    "drop [KIND] LINK, duplicate [KIND] LINK, hold timers NODES, release timers NODES, delay LINK TIME|ok, clog LINK "
+    "TIME, reset LINK, drop client NAME, cut client NAME [at NODES], heal client NAME, delay client NAME TIME|ok, "
+    "expire client NAME, disk NODES full|failing|slow N|hold|sync|crash N|poweroff N|lying|wipe|rot|ok, fire TIMER "
+    "NODES, client NAME at NODES, client NAME: REQUEST, status, help, quit, end (also stops a reattached cluster). "
+    "NODES is [any] SET [not SET]. SET is a node ID, leader, follower, followers, observers, minority, majority, all, "
+    "or a comma-separated list of these. LINK is SET->SET or SET<->SET";
 
 // Time in which the ensemble should have a leader, before commands are carried out without one.
 constexpr int StartPatienceMs = 30'000;
@@ -128,7 +124,7 @@ void HeadlessRun::connectEnsemble() {
     connect(ensemble, &Backend::portsBusy, this, [this](const Text& text) { finish(failWith(text.english)); });
     connect(ensemble, &Backend::failed, this, [this](const Text& text) {
         if (m_finished) return;
-        printDiagnostic(QStringLiteral("quorumscope: the ensemble ended: ") + QString::fromStdString(text.english));
+        printDiagnostic(QStringLiteral("quorumscope: the ensemble stopped: ") + QString::fromStdString(text.english));
         QTimer::singleShot(0, this, [this] { finish(1); });  // after the answer to the command that broke the ensemble
     });
 }
@@ -140,7 +136,7 @@ void HeadlessRun::start() {
     QTimer::singleShot(patienceMs, this, [this, patienceMs] {
         if (m_serving || m_finished) return;
         printDiagnostic(
-            QStringLiteral("no leader within %1 s; commands are carried out without one").arg(patienceMs / 1000));
+            QStringLiteral("no leader elected within %1 s; running commands anyway").arg(patienceMs / 1000));
         m_goesOn = true;
         if (m_serverPlay) m_serverPlay->begin();
         proceed();
@@ -181,7 +177,7 @@ void HeadlessRun::handle(const QByteArray& text) {
         m_busy = true;
         m_desk.reportStatus(answered());
     } else if (text.size() > LineInput::MaxLine) {
-        answer(false, QStringLiteral("a command may have %1 bytes at most").arg(LineInput::MaxLine));
+        answer(false, QStringLiteral("command too long (limit: %1 bytes)").arg(LineInput::MaxLine));
     } else if (const auto command = command::parse(text.toStdString()); command.ok()) {
         m_busy = true;
         m_desk.execute(command.value(), trace::CommandSource::User, answered());
@@ -218,7 +214,7 @@ void HeadlessRun::serve() {
 void HeadlessRun::onBatch(const trace::BatchPtr& batch) {
     m_ensemble.backend().acknowledge();
     for (const trace::Finding& finding : batch->findings) {
-        printDiagnostic(QStringLiteral("check %1 violated at record %2: %3")
+        printDiagnostic(QStringLiteral("invariant %1 violated at record %2: %3")
                             .arg(QString::fromStdString(finding.check))
                             .arg(finding.record)
                             .arg(QString::fromStdString(finding.text.english)));

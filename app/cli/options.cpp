@@ -58,7 +58,7 @@ OptionValue integer(Out& out, sim::Bounds<Number> bounds) {
         out = static_cast<Number>(value);
         return ok && value >= static_cast<quint64>(bounds.least) && value <= static_cast<quint64>(bounds.most);
     };
-    return {store, u"a whole number from %1 to %2"_s.arg(bounds.least).arg(bounds.most)};
+    return {store, u"an integer from %1 to %2"_s.arg(bounds.least).arg(bounds.most)};
 }
 
 /// `parse` returns nullopt for an invalid value.
@@ -97,7 +97,7 @@ private:
         "Standard ZooKeeper clients can connect to it.",
         "quorumscope"};
     Options m_options;
-    QString m_world = u"lab"_s;
+    QString m_world = u"sim"_s;
     QString m_protocol;
     QString m_file;
     bool m_version = false;
@@ -121,29 +121,29 @@ ArgumentParser::ArgumentParser() {
     m_app.set_help_flag();  // The built-in flag would hide unknown options, and accept "-headless" as "-h".
     addFlag("-h,--help", "Show this help and exit", m_help);
     addFlag("-v,--version", "Show the version and exit", m_version);
-    addOption("FILE", "", "Scenario or saved run to play, or the word compare", anyText(m_file));
-    addOption("COMPARISON", "", "Comparison file, after the word compare", anyText(out.comparison));
-    auto* headless = addFlag("--headless", "Run without a window and read commands from standard input", out.headless);
-    addOption("--world", "WORLD", "Backend: lab (the simulator, default) or local (server processes)",
-              oneOf(m_world, {u"lab"_s, u"local"_s}));
+    addOption("FILE", "", "Scenario or saved run to play, or the subcommand 'compare'", anyText(m_file));
+    addOption("COMPARISON", "", "Comparison file for the 'compare' subcommand", anyText(out.comparison));
+    auto* headless = addFlag("--headless", "Run without a GUI and read commands from standard input", out.headless);
+    addOption("--backend", "BACKEND", "sim (the simulator, default) or local (a local cluster of server processes)",
+              oneOf(m_world, {u"sim"_s, u"local"_s}));
     addOption("--protocol", "PROTOCOL", "zab (default), or eventual for a simulated AP store",
               oneOf(m_protocol, {u"zab"_s, u"eventual"_s}));
-    addOption("--replicas", "N", "Number of voters, 1 to 9 (default: as in --data-dir, or 3)",
+    addOption("--replicas", "N", "Number of voters, 1 to 9 (default: taken from --data-dir, or 3)",
               integer(out.replicas, sim::bounds::Voters));
-    addOption("--observers", "K", "Number of observers, 0 to 9 (default: as in --data-dir, or 0)",
+    addOption("--observers", "K", "Number of observers, 0 to 9 (default: taken from --data-dir, or 0)",
               integer(out.observers, sim::bounds::Observers));
-    addOption("--client-port", "P", "Client port of node 1; the other nodes use the next ports (default: 2181)",
+    addOption("--client-port", "P", "Client port of node 1; the other nodes use consecutive ports (default: 2181)",
               integer(out.clientPort, sim::Bounds<quint16>{1, LastPort}));
     addOption("--listen", "ADDRESS",
-              "Listen address for clients, or 0.0.0.0 for all (default: 127.0.0.1).\n"
-              "Any other than the default gives other computers unprotected access",
-              {address, u"an address like 192.168.1.7 or 0.0.0.0"_s});
-    addOption("--seed", "N", "Seed of the simulator (default: 1)",
+              "Listen address for clients, or 0.0.0.0 for all interfaces (default: 127.0.0.1).\n"
+              "A non-loopback address gives other computers unauthenticated access",
+              {address, u"an IPv4 address such as 192.168.1.7 or 0.0.0.0"_s});
+    addOption("--seed", "N", "Random seed for the simulator (default: 1)",
               integer(out.seed, sim::Bounds<quint64>{0, std::numeric_limits<quint64>::max()}));
-    addOption("--speed", "X", "Virtual seconds per second (default: automatic, or 1 if headless)",
+    addOption("--speed", "X", "Virtual seconds per real second (default: automatic, or 1 if headless)",
               {speed, u"a number from 0.001 to 1000"_s});
-    auto* dataDir = addOption("--data-dir", "DIR", "With --world local: data directory", anyText(out.dataDir));
-    addOption("--configs", "DIR", "With --world local: start servers from the zoo.cfg files under DIR, unchanged",
+    auto* dataDir = addOption("--data-dir", "DIR", "With --backend local: the data directory", anyText(out.dataDir));
+    addOption("--configs", "DIR", "With --backend local: start servers from the existing zoo.cfg files in DIR",
               anyText(out.configs));
     addOption("--set", "KEY=VALUE",
               "With --data-dir: add a line to zoo.cfg; may be repeated.\n"
@@ -152,13 +152,13 @@ ArgumentParser::ArgumentParser() {
         ->take_all()
         ->needs(dataDir);
     addFlag("--production-times",
-            "With --data-dir: use production timing. A tick lasts 2 s and a session 4 to 40 s,\n"
-            "and a leader failure blocks writes for more than half a second",
+            "With --data-dir: use production timeouts (2 s ticks, 4 to 40 s sessions).\n"
+            "A leader failure then blocks writes for more than half a second",
             out.productionTimes)
         ->needs(dataDir);
-    addFlag("--keep-running",
-            "With --world local: keep the servers running after the window closes or input ends.\n"
-            "Start the program with the same directory to reattach",
+    addFlag("--detach",
+            "With --backend local: keep the servers running after the GUI closes or input ends.\n"
+            "To reattach, start quorumscope with the same directory",
             out.keepRunning);
     addOption("--trace", "FILE", "With --headless: write the trace to FILE", anyText(out.traceFile))->needs(headless);
     addOption("--junit", "OUT", "With --headless FILE: write the result as JUnit XML", fileName(out.junit))
@@ -167,17 +167,17 @@ ArgumentParser::ArgumentParser() {
               fileName(out.report));
     addOption("--scenario", "FILE", "Same as FILE", anyText(out.scenario));
     auto* paused = addFlag("--paused", "Start paused", out.paused)->excludes(headless);
-    addOption("--connect", "HOST:PORT,.../PATH", "Connect to a running ZooKeeper, read-only until you allow changes",
-              anyText(out.connect));
+    addOption("--connect", "HOST:PORT,.../PATH",
+              "Connect to a running ZooKeeper ensemble (read-only until you allow changes)", anyText(out.connect));
     auto* screenshot = addOption("--screenshot", "OUT.png", "Render the window to a PNG file, without a display",
                                  fileName(out.screenshot));
     auto* at = addOption("--at", "T", "With --screenshot: the virtual time, such as 3s or 2500ms",
-                         parsedBy(out.at, parseDuration, u"a time like 3s or 2500ms"_s));
+                         parsedBy(out.at, parseDuration, u"a time such as 3s or 2500ms"_s));
     screenshot->needs(at->needs(screenshot))->excludes(headless)->excludes(paused);
     addOption("--size", "WxH", "With --screenshot: the window size (default: 1440x900)",
               parsedBy(out.size, parseSize, u"WIDTHxHEIGHT from 640x480 to 7680x4320"_s))
         ->needs(screenshot);
-    addOption("--worksheet", "OUT.pdf", "Write the questions and answers of a lesson to a PDF file",
+    addOption("--worksheet", "OUT.pdf", "Export a lesson's questions and answers to a PDF file",
               fileName(out.worksheet))
         ->excludes(screenshot);
     addOption("--theme", "THEME", "light or dark", oneOf(out.theme, {u"light"_s, u"dark"_s}));
@@ -189,7 +189,8 @@ CLI::Option* ArgumentParser::addOption(const char* name, const char* valueName, 
     const auto storeAll = [name, value](const CLI::results_t& results) {
         for (const std::string& result : results) {
             const QString text = QString::fromStdString(result);
-            requireThat(value.store(text), u"%1 takes %2, not '%3'"_s.arg(QLatin1String(name), value.expected, text));
+            requireThat(value.store(text),
+                        u"%1 expects %2, but got '%3'"_s.arg(QLatin1String(name), value.expected, text));
         }
         return true;
     };
@@ -244,14 +245,14 @@ void ArgumentParser::checkBackend() {
         out.ownLines.removeAll(QString());
         out.ownLines << lines;
     }
-    if (m_world == u"lab") {
-        forbid({"--keep-running", "--configs", "--data-dir"}, u"the simulator; add --world local"_s);
+    if (m_world == u"sim") {
+        forbid({"--detach", "--configs", "--data-dir"}, u"the simulator; add --backend local"_s);
     } else {
         requireThat(!out.dataDir.isEmpty() || !out.configs.isEmpty(),
-                    u"--world local requires --data-dir DIR or --configs DIR"_s);
-        forbid({"--seed", "--speed", "--paused"}, u"--world local, which runs in real time"_s);
+                    u"--backend local requires --data-dir DIR or --configs DIR"_s);
+        forbid({"--seed", "--speed", "--paused"}, u"--backend local, which runs in real time"_s);
         requireThat(out.headless || !(given("FILE") || given("--scenario")),
-                    u"a scenario can be used with --world local only together with --headless"_s);
+                    u"playing a scenario with --backend local requires --headless"_s);
     }
     if (!out.configs.isEmpty()) {
         forbid({"--data-dir", "--replicas", "--observers", "--client-port", "--listen", "FILE", "--scenario"},
@@ -259,13 +260,13 @@ void ArgumentParser::checkBackend() {
     }
     if (m_protocol == u"eventual") {
         out.protocol = Protocol::Eventual;
-        requireThat(m_world == u"lab", u"--protocol eventual requires --world lab"_s);
+        requireThat(m_world == u"sim", u"--protocol eventual requires --backend sim"_s);
         forbid({"--observers"}, u"--protocol eventual, which has no observers"_s);
     }
     const int port = out.clientPort.value_or(LabEnsembleOptions{}.clientPort);
     const int nodes = out.replicas + out.observers;
     requireThat(port + nodes - 1 <= LastPort,
-                u"--client-port %1 leaves no room below 65536 for %2 replicas"_s.arg(port).arg(nodes));
+                u"--client-port %1 is too high for %2 replicas; the highest port is 65535"_s.arg(port).arg(nodes));
     out.ensembleChosen = given("--replicas") || given("--observers") || given("--seed") || given("--protocol");
 }
 
@@ -274,10 +275,10 @@ void ArgumentParser::checkFiles() {
     const bool compares = given("--report") || (out.headless && m_file == u"compare");
     if (compares) {
         requireThat(out.headless && m_file == u"compare" && given("COMPARISON") && given("--report"),
-                    u"a report is written by --headless compare FILE --report OUT.html"_s);
+                    u"to write a report, use --headless compare FILE --report OUT.html"_s);
         out.scenario.clear();
     } else {
-        requireThat(!given("COMPARISON"), u"only one FILE is allowed, but '%1' is a second"_s.arg(out.comparison));
+        requireThat(!given("COMPARISON"), u"unexpected argument '%1'; only one FILE is allowed"_s.arg(out.comparison));
         requireThat(!given("FILE") || !given("--scenario"), u"use either FILE or --scenario, not both"_s);
         if (given("FILE")) out.scenario = m_file;
         requireThat(!given("--junit") || !out.scenario.isEmpty(), u"--junit requires a scenario"_s);
@@ -292,10 +293,10 @@ void ArgumentParser::checkFiles() {
     }
     if (out.scenario.isEmpty()) {
         requireThat(!given("--screenshot"), u"--screenshot requires --scenario FILE"_s);
-        requireThat(!given("--worksheet"), u"--worksheet requires the FILE of a lesson"_s);
+        requireThat(!given("--worksheet"), u"--worksheet requires a lesson FILE"_s);
     } else {
-        forbid({"--replicas", "--observers", "--seed", "--protocol"}, u"a scenario, which defines its ensemble"_s);
-        forbid({"--keep-running"}, u"a scenario, whose servers stop when it ends"_s);
+        forbid({"--replicas", "--observers", "--seed", "--protocol"}, u"a scenario, which defines its own ensemble"_s);
+        forbid({"--detach"}, u"a scenario, whose servers stop when it ends"_s);
     }
 }
 

@@ -89,7 +89,7 @@ ServerPlay::ServerPlay(scenario::Scenario scenario, const trace::Setting& settin
 
 std::string ServerPlay::problemOf(const scenario::Scenario& scenario) {
     using namespace scenario;
-    if (scenario.config.protocol != Protocol::Zab) return scenario.file + ": server processes speak ZAB alone";
+    if (scenario.config.protocol != Protocol::Zab) return scenario.file + ": a local cluster supports only ZAB";
     command::Bindings names;  // the nodes behind the names make no difference here
     for (const Step& step : scenario.steps) {
         const std::string place = scenario.file + ":" + std::to_string(step.line) + ": ";
@@ -99,10 +99,11 @@ std::string ServerPlay::problemOf(const scenario::Scenario& scenario) {
             if (const Text why = command ? localRefusal(*command) : Text(); !why.empty()) return place + why.english;
         }
         const Action& action = step.action;
-        if (std::holds_alternative<HandleEvents>(action)) return place + "this step needs a Lab: time is real here";
+        if (std::holds_alternative<HandleEvents>(action))
+            return place + "this step requires the simulator, because a local cluster runs in real time";
         if (std::holds_alternative<Ask>(action) || std::holds_alternative<Task>(action) ||
             std::holds_alternative<Explain>(action))
-            return place + "a lesson needs a Lab: time is real here";
+            return place + "lessons require the simulator, because a local cluster runs in real time";
     }
     return {};
 }

@@ -22,8 +22,7 @@ bool TraceFile::write(const trace::Batch& batch) {
 }
 
 void TraceFile::fail(const Error& error) {
-    m_problem =
-        QString::fromStdString("the trace " + error.place.english + " cannot be written: " + error.text.english);
+    m_problem = QString::fromStdString("cannot write the trace to " + error.place.english + ": " + error.text.english);
 }
 
 }  // namespace qs::app

@@ -4,18 +4,18 @@
 
 namespace qs::app {
 
-bool calm::isRoutine(const trace::Record& record) {
+bool slow_motion::isRoutine(const trace::Record& record) {
     if (const auto* sent = trace::as<trace::MessageSent>(record)) return trace::isHeartbeat(sent->kind);
     if (const auto* received = trace::as<trace::MessageReceived>(record)) return trace::isHeartbeat(received->kind);
     return trace::as<trace::TimerSet>(record) || trace::as<trace::TimerFired>(record);
 }
 
-bool calm::isEarlyCommit(const trace::Record& record, int voters) {
+bool slow_motion::isEarlyCommit(const trace::Record& record, int voters) {
     const auto* committed = trace::as<trace::Committed>(record);
     return committed && std::popcount(committed->acks) < voters;
 }
 
-bool calm::isTakenOver(const trace::Record& record) {
+bool slow_motion::isTakenOver(const trace::Record& record) {
     const auto* proposed = trace::as<trace::ValueProposed>(record);
     return proposed && proposed->reporter;
 }

@@ -6,7 +6,7 @@
 
 #include "engine/trace/record/record.h"
 
-namespace qs::app::calm {
+namespace qs::app::slow_motion {
 
 /// Time for which a message of a write, or one of an election, is on its way on the screen.
 inline constexpr double WriteUs = 800'000;
@@ -25,4 +25,4 @@ bool isEarlyCommit(const trace::Record& record, int voters);
 /// Whether a proposer of Paxos proposes a value because a promise told it of that.
 bool isTakenOver(const trace::Record& record);
 
-}  // namespace qs::app::calm
+}  // namespace qs::app::slow_motion

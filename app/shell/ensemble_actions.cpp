@@ -30,7 +30,7 @@ void EnsembleActions::addUndoTo(QMenu& menu) {
     m_undo->setObjectName(u"undoFault"_s);
     m_redo->setObjectName(u"redoFault"_s);
     if (m_facts.challenge.kind == Challenge::Kind::None) return followHistory();
-    m_undo->setText(tr("Back &one move"));
+    m_undo->setText(tr("Und&o last move"));
     setCanMoveBack(m_facts.challenge.replaced != nullptr);
     connect(m_undo, &QAction::triggered, &m_context.live, &LiveFacts::moveBackAsked);
     m_redo->setVisible(false);
@@ -43,11 +43,11 @@ void EnsembleActions::setCanMoveBack(bool can) {
 void EnsembleActions::followHistory() {
     connect(m_undo, &QAction::triggered, this, [this] {
         stepHistory(&FaultHistory::undo, m_history.undoKills(),
-                    tr("To undo %1 kills the process of at least one server.").arg(deedInWords(m_history.undoText())));
+                    tr("Undoing %1 will kill at least one server process.").arg(deedInWords(m_history.undoText())));
     });
     connect(m_redo, &QAction::triggered, this, [this] {
         stepHistory(&FaultHistory::redo, m_history.redoKills(),
-                    tr("To redo %1 kills the process of at least one server.").arg(deedInWords(m_history.redoText())));
+                    tr("Redoing %1 will kill at least one server process.").arg(deedInWords(m_history.redoText())));
     });
     const auto refresh = [this] {
         const bool live = m_context.run.index.isLive();
@@ -81,29 +81,29 @@ void EnsembleActions::addCommandsTo(QMenu& menu) {
     menu.addAction(m_transport.recordAction());
     menu.addSeparator();
     const bool isPaxos = m_context.run.index.setting().protocol == Protocol::Paxos;
-    menu.addAction(isPaxos ? tr("&Propose the next value") : tr("&Write the next value"),
-                   QKeySequence(u"Ctrl+Shift+W"_s), this, m_writeNext);
+    menu.addAction(isPaxos ? tr("&Propose next value") : tr("&Write next value"), QKeySequence(u"Ctrl+Shift+W"_s), this,
+                   m_writeNext);
     if (!isPaxos) {
-        addCommand(tr("Crash the &leader"), QKeySequence(u"Ctrl+Shift+L"_s), command::Kill{{NodeSelector::leader()}});
-        QAction* atAck = menu.addAction(tr("Crash the leader at its next &ack"), m_luck, &Luck::killLeaderAtNextAck);
+        addCommand(tr("Crash &leader"), QKeySequence(u"Ctrl+Shift+L"_s), command::Kill{{NodeSelector::leader()}});
+        QAction* atAck = menu.addAction(tr("Crash leader at next &ACK"), m_luck, &Luck::killLeaderAtNextAck);
         QAction* votes = menu.addAction(tr("W&ithhold the best candidate's votes"), m_luck, &Luck::withholdBestVote);
         for (QAction* action : {atAck, votes})
             action->setVisible(m_facts.capabilities.timeControl);
-        addCommand(tr("F&reeze the leader"), {}, command::Freeze{{NodeSelector::leader()}});
+        addCommand(tr("F&reeze leader"), {}, command::Freeze{{NodeSelector::leader()}});
     }
     addCommand(tr("Restart all crashe&d nodes"), QKeySequence(u"Ctrl+Shift+R"_s),
                command::Restart{{NodeSelector::all()}});
     addCommand(tr("&Heal all links"), QKeySequence(u"Ctrl+Shift+H"_s), command::HealAll{});
     if (!m_facts.capabilities.runsInBackground) return;
     menu.addSeparator();
-    menu.addAction(tr("E&nd the servers..."), this, &EnsembleActions::confirmStopServers)
-        ->setObjectName(u"endServers"_s);
+    menu.addAction(tr("Stop clus&ter..."), this, &EnsembleActions::confirmStopServers)->setObjectName(u"endServers"_s);
 }
 
 void EnsembleActions::confirmStopServers() {
     const auto answer = QMessageBox::question(
-        &m_window, tr("End the servers"),
-        tr("The servers in %1 end, and their clients lose their connections. Their data stay.").arg(m_facts.folder),
+        &m_window, tr("Stop cluster"),
+        tr("The servers in %1 will stop and their clients will be disconnected. The data will be kept.")
+            .arg(m_facts.folder),
         QMessageBox::Ok | QMessageBox::Cancel, QMessageBox::Cancel);
     if (answer == QMessageBox::Ok) emit stopServersRequested();
 }
@@ -112,19 +112,19 @@ void EnsembleActions::addKeysTo(PresenterMode& presenter) {
     using command::NodeSelector;
     const auto submit = [this](const command::Command& what) { return [this, what] { m_context.sink.submit(what); }; };
     const std::initializer_list<PresenterMode::Key> keys{
-        {Qt::Key_Period, tr("pause and continue; Space too"), [this] { m_transport.pauseAction()->trigger(); }},
-        {Qt::Key_Right, tr("pause, then to the next message"), [this] { m_transport.step(); }},
-        {Qt::Key_W, tr("write the next value"), m_writeNext},
-        {Qt::Key_K, tr("crash the leader"), submit(command::Kill{{NodeSelector::leader()}})},
-        {Qt::Key_F, tr("freeze the leader"), submit(command::Freeze{{NodeSelector::leader()}})},
-        {Qt::Key_T, tr("thaw everybody"), submit(command::Thaw{{NodeSelector::all()}})},
-        {Qt::Key_R, tr("restart all crashed nodes"), submit(command::Restart{{NodeSelector::all()}})},
-        {Qt::Key_H, tr("heal all links"), submit(command::HealAll{})},
-        {Qt::Key_L, tr("crash the leader at its next ack"), [this] { m_luck->killLeaderAtNextAck(); }},
-        {Qt::Key_V, tr("withhold the best candidate's votes until another wins"),
+        {Qt::Key_Period, tr("Pause or resume (also Space)"), [this] { m_transport.pauseAction()->trigger(); }},
+        {Qt::Key_Right, tr("Pause, then step to the next message"), [this] { m_transport.step(); }},
+        {Qt::Key_W, tr("Write the next value"), m_writeNext},
+        {Qt::Key_K, tr("Crash the leader"), submit(command::Kill{{NodeSelector::leader()}})},
+        {Qt::Key_F, tr("Freeze the leader"), submit(command::Freeze{{NodeSelector::leader()}})},
+        {Qt::Key_T, tr("Thaw all nodes"), submit(command::Thaw{{NodeSelector::all()}})},
+        {Qt::Key_R, tr("Restart all crashed nodes"), submit(command::Restart{{NodeSelector::all()}})},
+        {Qt::Key_H, tr("Heal all links"), submit(command::HealAll{})},
+        {Qt::Key_L, tr("Crash the leader at its next ACK"), [this] { m_luck->killLeaderAtNextAck(); }},
+        {Qt::Key_V, tr("Hold the best candidate's votes until another node wins"),
          [this] { m_luck->withholdBestVote(); }},
-        {Qt::Key_D, tr("disarm what is arranged"), [this] { m_luck->disarm(); }},
-        {Qt::Key_N, tr("say a sentence; a recording keeps it"), [this] { askForCaption(); }}};
+        {Qt::Key_D, tr("Disarm the fault trigger"), [this] { m_luck->disarm(); }},
+        {Qt::Key_N, tr("Add a caption (saved in recordings)"), [this] { askForCaption(); }}};
     for (const PresenterMode::Key& key : keys)
         presenter.addKey(key);
 }
@@ -132,8 +132,8 @@ void EnsembleActions::addKeysTo(PresenterMode& presenter) {
 void EnsembleActions::askForCaption() {
     auto* box = new QInputDialog(&m_window);
     box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setWindowTitle(tr("Say"));
-    box->setLabelText(tr("A sentence for the audience:"));
+    box->setWindowTitle(tr("Add caption"));
+    box->setLabelText(tr("Caption for the audience:"));
     connect(box, &QInputDialog::textValueSelected, &m_context.live, &LiveFacts::sayAsked);
     box->open();
 }

@@ -28,8 +28,8 @@ void chooseFuture(const scenario::Scenario& scenario, QWidget& window,
     dialog->setWindowTitle(inWindowLanguage(scenario.name));
     auto* column = new QVBoxLayout(dialog);
     auto* words = new WrappedLabel(dialog);
-    words->setText(Words::tr("This scenario has %n futures, which begin alike. Which one shall be played?", nullptr,
-                             static_cast<int>(scenario.branches.size())));
+    words->setText(Words::tr("This scenario has %n branches with the same beginning. Which one do you want to play?",
+                             nullptr, static_cast<int>(scenario.branches.size())));
     column->addWidget(words);
     const std::vector<scenario::Scenario> futures = scenario::futures(scenario);
     for (std::size_t i = 0; i < futures.size(); ++i) {

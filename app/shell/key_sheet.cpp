@@ -15,7 +15,7 @@
 namespace qs::app {
 
 KeySheet::KeySheet(QWidget* parent) : QDialog(parent) {
-    setWindowTitle(tr("Keys"));
+    setWindowTitle(tr("Keyboard shortcuts"));
     auto* body = new QWidget;
     m_column = new QVBoxLayout(body);
     m_column->setSpacing(4);
@@ -50,37 +50,36 @@ void KeySheet::addAllKeys(const QMenuBar& menus, const PresenterMode& presenter)
     for (const PresenterMode::Key& key : presenter.keys())
         if (presenter.isOn() ? presenter.acts(key) : key.workspace.isEmpty())
             presenterKeys.append({QKeySequence(key.key).toString(QKeySequence::NativeText), key.meaning});
-    if (presenter.isOn()) addKeys(tr("In presenter mode"), presenterKeys);
+    if (presenter.isOn()) addKeys(tr("Presenter mode"), presenterKeys);
     KeyList menuKeys;
     collect(menus.actions(), menuKeys);
-    addKeys(tr("In the menus"), menuKeys);
-    addKeys(tr("In the picture"), {{tr("Arrow keys"), tr("choose a node or a link")},
-                                   {tr("Ctrl+K, Ctrl+Shift+K"), tr("crash or restart the chosen node")},
-                                   {tr("Ctrl+X, Ctrl+H"), tr("cut or heal the chosen link, or all links of the node")},
-                                   {tr("+, -, 0"), tr("zoom in, zoom out, the whole picture")},
-                                   {tr("Shift+Arrow keys"), tr("move the picture")}});
-    addKeys(tr("In a lesson"),
-            {{tr("1 to 4"), tr("choose that answer")}, {tr("Page Down"), tr("do the task for me, or go on")}});
-    addKeys(tr("In the rail"), {{tr("Up, Down"), tr("the panel above, the one below")},
-                                {tr("Enter"), tr("open it, close it")},
-                                {tr("Shift+click"), tr("open it below the open panel")},
-                                {tr("Esc"), tr("from a panel back to the picture")}});
-    addKeys(tr("In the logs"), {{tr("Arrow keys"), tr("choose a node and a transaction")},
-                                {tr("Enter"), tr("show the moment of the last thing that became true there")},
-                                {tr("+, -, End"), tr("wider, narrower; follow the newest")}});
-    addKeys(tr("In the time band"), {{tr("Left, Right"), tr("the mark before, the next one")},
-                                     {tr("Home, End"), tr("the begin of the run, the present")},
-                                     {tr("Enter"), tr("all lanes, and closes them again")}});
-    addKeys(tr("In the lanes of the timeline"),
-            {{tr("Left, Right"), tr("the event before and after it in the lane")},
-             {tr("Ctrl+Left, Ctrl+Right"), tr("its cause, and what it caused")},
-             {tr("Enter"), tr("show its moment in all views")},
-             {tr("+, -, Home, End"), tr("zoom; the begin of the run; follow its end")}});
-    addKeys(tr("In the charts"), {{tr("+, -, 0"), tr("zoom in, zoom out, end the zoom")},
-                                  {tr("Left, Right"), tr("earlier, later, while zoomed")}});
-    addKeys(tr("In the znodes"), {{tr("Ctrl+F, Ctrl+Shift+F, Ctrl+L"), tr("filter here, search below, type a path")},
-                                  {tr("F8, Shift+F8"), tr("next and previous difference of two nodes")}});
-    if (!presenter.isOn()) addKeys(tr("In presenter mode"), presenterKeys);
+    addKeys(tr("Menus"), menuKeys);
+    addKeys(tr("Topology view"), {{tr("Arrow keys"), tr("Select a node or link")},
+                                  {tr("Ctrl+K, Ctrl+Shift+K"), tr("Crash or restart the selected node")},
+                                  {tr("Ctrl+X, Ctrl+H"), tr("Cut or heal the selected link, or all of a node's links")},
+                                  {tr("+, -, 0"), tr("Zoom in, zoom out, fit to view")},
+                                  {tr("Shift+Arrow keys"), tr("Pan the view")}});
+    addKeys(tr("Lessons"),
+            {{tr("1 to 4"), tr("Select an answer")}, {tr("Page Down"), tr("Do it for me, or continue")}});
+    addKeys(tr("Sidebar"), {{tr("Up, Down"), tr("Previous or next panel")},
+                            {tr("Enter"), tr("Open or close the panel")},
+                            {tr("Shift+click"), tr("Open below the current panel")},
+                            {tr("Esc"), tr("Return to the topology view")}});
+    addKeys(tr("Transaction log"), {{tr("Arrow keys"), tr("Select a node and transaction")},
+                                    {tr("Enter"), tr("Go to the time of the cell's last change")},
+                                    {tr("+, -, End"), tr("Widen, narrow, follow the latest entry")}});
+    addKeys(tr("Timeline"), {{tr("Left, Right"), tr("Previous or next marker")},
+                             {tr("Home, End"), tr("Go to the start, go to live")},
+                             {tr("Enter"), tr("Open or close the sequence diagram")}});
+    addKeys(tr("Sequence diagram"), {{tr("Left, Right"), tr("Previous or next event in the lane")},
+                                     {tr("Ctrl+Left, Ctrl+Right"), tr("Go to the event's cause or effect")},
+                                     {tr("Enter"), tr("Go to the event in all views")},
+                                     {tr("+, -, Home, End"), tr("Zoom in, zoom out, go to the start, follow live")}});
+    addKeys(tr("Charts"),
+            {{tr("+, -, 0"), tr("Zoom in, zoom out, reset zoom")}, {tr("Left, Right"), tr("Pan while zoomed in")}});
+    addKeys(tr("Znodes"), {{tr("Ctrl+F, Ctrl+Shift+F, Ctrl+L"), tr("Filter, search the subtree, enter a path")},
+                           {tr("F8, Shift+F8"), tr("Next or previous difference between two nodes")}});
+    if (!presenter.isOn()) addKeys(tr("Presenter mode"), presenterKeys);
 }
 
 void KeySheet::addKeys(const QString& title, const KeyList& keys) {

@@ -51,7 +51,7 @@ void LanguageChoice::choose(const QString& name) {
 }
 
 QList<std::pair<QString, QString>> LanguageChoice::choices() {
-    return {{QString(), tr("As the &system")}, {u"en"_s, u"&English"_s}, {u"zh_CN"_s, u"简体中文(&C)"_s}};
+    return {{QString(), tr("&System default")}, {u"en"_s, u"&English"_s}, {u"zh_CN"_s, u"简体中文(&C)"_s}};
 }
 
 void LanguageChoice::addTo(QMenu& menu) {

@@ -107,17 +107,17 @@ void LiveSession::begin(const LabEnsembleOptions& lab) {
         m_run.playFile(lastOutsideConnection(*lab.scenario));
     }
     m_repeating = lab.repeat && lab.challenge.kind == Challenge::Kind::None;
-    if (m_repeating) emit m_live.noticed(MainWindow::tr("Repeating the run..."));
+    if (m_repeating) emit m_live.noticed(MainWindow::tr("Replaying the run..."));
     if (lab.futures > 1)
-        emit m_live.noticed(MainWindow::tr("This is the first of %n futures in the file. File > Open lets you choose.",
+        emit m_live.noticed(MainWindow::tr("Playing the first of %n branches. Use File > Open to select another.",
                                            nullptr, static_cast<int>(lab.futures)));
 }
 
 void LiveSession::begin(const LocalEnsembleOptions& local) {
     const QString folder = folderOf(local);
     emit m_live.noticed(local.keepRunning
-                            ? MainWindow::tr("The server processes in %1 go on when this window closes").arg(folder)
-                            : MainWindow::tr("Starting server processes in %1").arg(folder));
+                            ? MainWindow::tr("The cluster in %1 will keep running after this window closes").arg(folder)
+                            : MainWindow::tr("Starting a local cluster in %1").arg(folder));
 }
 
 LiveSession::~LiveSession() = default;
@@ -188,14 +188,15 @@ void LiveSession::connectUp() {
     connect(&backend, &Backend::outsideWaits, this, [this](bool waits) {
         m_live.setOutsideWaits(waits);
         if (waits)
-            emit m_live.noticed(MainWindow::tr(
-                "A program outside waits for its answer, because time is slow. A click on the pace brings real time."));
+            emit m_live.noticed(
+                MainWindow::tr("An external client is waiting because the simulation is slowed down. Click the speed "
+                               "button for real time."));
     });
     connect(&backend, &Backend::commandAnswered, this, [this](const QString& command, bool ok, const Text& text) {
         const QString words = inWindowLanguage(text);
         m_live.answer(command, ok, words);
         if (ok) m_run.noteCommand(command.toStdString());
-        if (!ok) emit m_live.noticed(MainWindow::tr("Not done: %1").arg(words));
+        if (!ok) emit m_live.noticed(MainWindow::tr("Failed: %1").arg(words));
     });
     connect(&backend, &Backend::logged, this, [this](const Text& line) {
         const QString words = inWindowLanguage(line);
@@ -204,7 +205,7 @@ void LiveSession::connectUp() {
             emit m_live.noticed(words);
     });
     connect(&backend, &Backend::takenOver, this,
-            [this] { emit m_live.noticed(MainWindow::tr("You play now: the scenario has ended.")); });
+            [this] { emit m_live.noticed(MainWindow::tr("The scenario has ended. You are in control now.")); });
     connect(&backend, &Backend::rateMeasured, this, [this](double records, double realTime) {
         Speed now = m_live.speed();
         now.records = records;
@@ -289,7 +290,7 @@ void LiveSession::takeBack(const QString& run) {
     if (!moves && present.replaced) return m_reopen(*present.replaced);
     if (!moves) {
         m_takesBack = false;
-        return emit m_live.noticed(MainWindow::tr("There is no move to take back."));
+        return emit m_live.noticed(MainWindow::tr("There is no move to undo."));
     }
     const auto isBy = [](const scenario::Step& step) { return std::holds_alternative<scenario::By>(step.action); };
     if (std::ranges::all_of(moves->steps, isBy)) return m_reopen(m_facts.challenge);
@@ -323,10 +324,9 @@ void LiveSession::stopAt(quint64 record) {
     m_run.markSaved();
     const bool asksByItself =
         m_run.clients.requests.clients().empty() || !m_run.index.live().recipes().clients().empty();
-    emit m_live.noticed(asksByItself
-                            ? MainWindow::tr("The run stands where you left it. Press Space to go on from here.")
-                            : MainWindow::tr("The run stands where you left it. Press Space to go on from here: the "
-                                             "clients then ask only what you tell them."));
+    emit m_live.noticed(asksByItself ? MainWindow::tr("The run is paused where you left it. Press Space to continue.")
+                                     : MainWindow::tr("The run is paused where you left it. Press Space to continue. "
+                                                      "From now on, clients send only the requests that you issue."));
 }
 
 }  // namespace qs::app

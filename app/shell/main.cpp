@@ -60,8 +60,11 @@ int play(Options options, quint16 port, JunitFile& junit) {
     if (!local) return failWith(local.error().message());
     const std::string file = options.scenario.toStdString();
     if (futures->size() > 1 && !options.traceFile.isEmpty())
-        return failWith(file + ": a trace is of one future; choose one with quorumscope-sim run --branch");
-    if (futures->size() > 1 && *local) return failWith(file + ": servers play no branches, for they keep their data");
+        return failWith(file +
+                        ": cannot write a trace for a scenario with several branches; select one with quorumscope-sim "
+                        "run --branch");
+    if (futures->size() > 1 && *local)
+        return failWith(file + ": a local cluster cannot play several branches because its data persists between them");
     if (*local) {
         if (const std::string problem = ServerPlay::problemOf(first); !problem.empty()) return failWith(problem);
     }
@@ -85,7 +88,8 @@ int headless(int argc, char** argv, const Options& options, JunitFile& junit) {
         LocalEnsembleOptions servers = **local;
         const bool alreadyKept = isKept(folderOf(servers));
         if (alreadyKept && options.keepRunning)
-            return failWith("the servers in " + folderOf(servers).toStdString() + " are kept running already");
+            return failWith("the cluster in " + folderOf(servers).toStdString() +
+                            " is already running in the background");
         servers.keepRunning = alreadyKept;  // true: take over the running servers; false: run them from this process
         world = servers;
     }
@@ -118,7 +122,8 @@ int printWorksheet(const Options& options) {
     if (!scenario) return failWith(scenario.error().message());
     const Lesson lesson{options.scenario, scenario->name, lessonPages(*scenario)};
     if (lesson.pages.empty())
-        return failWith(options.scenario.toStdString() + ": it asks no questions, so it has no worksheet");
+        return failWith(options.scenario.toStdString() +
+                        ": cannot create a worksheet because the scenario has no questions");
     const QString problem = saveWorksheet(lesson, options.worksheet);
     return problem.isEmpty() ? 0 : failWith(problem.toStdString(), 1);
 }

@@ -42,14 +42,14 @@ RunFiles::RunFiles(Run& run, Preferences& preferences, QWidget& window)
 void RunFiles::makeBeginnings() {
     auto* lab = new QAction(tr("&New ensemble..."), this);
     lab->setShortcut(QKeySequence(u"Ctrl+Shift+N"_s));
-    lab->setToolTip(tr("Nodes, seed and times of your choice"));
+    lab->setToolTip(tr("Choose the nodes, seed and timing of a simulated ensemble"));
     connect(lab, &QAction::triggered, this, &RunFiles::chooseNew);
-    auto* servers = new QAction(tr("New &server processes..."), this);
+    auto* servers = new QAction(tr("New &local cluster..."), this);
     servers->setShortcut(QKeySequence(u"Ctrl+Alt+N"_s));
-    servers->setToolTip(tr("An ensemble of processes on this machine, with data in a folder of your choice"));
+    servers->setToolTip(tr("Run server processes on this machine, with data in a folder that you choose"));
     connect(servers, &QAction::triggered, this, [this] { chooseLocal(); });
     auto* window = new QAction(tr("New &window"), this);
-    window->setToolTip(tr("This run goes on, and another ensemble begins beside it"));
+    window->setToolTip(tr("Start another ensemble in a new window while this one keeps running"));
     connect(window, &QAction::triggered, this, &RunFiles::windowAsked);
     m_beginnings = {lab, servers, window};
 }
@@ -59,9 +59,9 @@ void RunFiles::addOpeningsTo(QMenu& menu) {
     QMenu* open = menu.addMenu(tr("&Open"));
     open->setToolTipsVisible(true);
     open->addAction(tr("&Play from the start..."), QKeySequence::Open, this, [this] { chooseFile(false); })
-        ->setToolTip(tr("Plays a scenario file in an ensemble of its own"));
-    open->addAction(tr("&Continue where saved..."), QKeySequence(u"Ctrl+Shift+O"_s), this, [this] { chooseFile(true); })
-        ->setToolTip(tr("Repeats a saved run up to the moment where it was saved, and stands there"));
+        ->setToolTip(tr("Play a scenario file in a new ensemble"));
+    open->addAction(tr("&Continue saved run..."), QKeySequence(u"Ctrl+Shift+O"_s), this, [this] { chooseFile(true); })
+        ->setToolTip(tr("Replay a saved run and pause where it was saved"));
     m_recent = menu.addMenu(tr("Open re&cent"));
     m_recent->setObjectName(u"recentFiles"_s);
     m_recent->setToolTipsVisible(true);
@@ -82,11 +82,11 @@ QList<QAction*> RunFiles::addSaveTo(QMenu& menu) {
     // Elsewhere the key saves the data of a znode.
     if (isPaxos()) m_save->setShortcuts({m_save->shortcut(), QKeySequence::Save});
     m_save->setEnabled(!m_over);
-    m_save->setToolTip(tr("Seed and commands, as a scenario file: it plays to this very moment"));
+    m_save->setToolTip(tr("Save the seed and commands as a scenario file that replays the run up to now"));
     m_export = menu.addAction(tr("Export &zoo.cfg files..."), this, &RunFiles::exportConfigs);
     m_export->setObjectName(u"exportConfigs"_s);
     m_export->setEnabled(false);
-    m_export->setToolTip(tr("Configurations that ZooKeeper's own servers start with, too, in an empty folder"));
+    m_export->setToolTip(tr("Write ZooKeeper-compatible configuration files to an empty folder"));
     return {m_save, m_export};
 }
 
@@ -142,7 +142,7 @@ void RunFiles::fillProfiles() {
     QAction* save = m_profiles->addAction(tr("&Save this ensemble..."), this, &RunFiles::askProfileName);
     save->setObjectName(u"saveProfile"_s);
     save->setEnabled(m_begunWith.has_value());
-    save->setToolTip(tr("What it was begun with, under a name, to begin such a one again"));
+    save->setToolTip(tr("Save this ensemble's startup settings as a named profile"));
     m_removeProfile->clear();
     m_profiles->addMenu(m_removeProfile);
     m_profiles->addSeparator();
@@ -159,7 +159,7 @@ void RunFiles::fillProfiles() {
             [this, name] {
                 Profiles().remove(name);
                 fillProfiles();
-                emit said(tr("Removed: the profile %1").arg(name));
+                emit said(tr("Removed profile %1").arg(name));
             },
             Qt::QueuedConnection);
     }
@@ -170,14 +170,14 @@ void RunFiles::askProfileName() {
     box->setObjectName(u"profileName"_s);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setWindowTitle(tr("Save this ensemble"));
-    box->setLabelText(tr("Name of the profile; another one of that name is replaced:"));
+    box->setLabelText(tr("Profile name (replaces any profile with the same name):"));
     connect(box, &QInputDialog::textValueSelected, this, [this](const QString& text) {
         const QString name = text.simplified();
         if (name.isEmpty() || !m_begunWith) return;
         const QString problem = Profiles().save(name, *m_begunWith);
         fillProfiles();
         if (!problem.isEmpty()) return void(QMessageBox::warning(&m_window, tr("Not saved"), problem));
-        emit said(tr("Saved: the profile %1").arg(name));
+        emit said(tr("Saved profile %1").arg(name));
     });
     box->open();
 }
@@ -191,7 +191,7 @@ void RunFiles::openProfile(const QString& name) {
         problem = LocalEnsembleDialog::portProblem(*local, closingRun().ports);
     }
     if (!problem.isEmpty()) {
-        QMessageBox::warning(&m_window, tr("This profile cannot be started"), problem);
+        QMessageBox::warning(&m_window, tr("Cannot start profile"), problem);
         return;
     }
     std::visit([this](const auto& what) { end([this, what] { emit openAsked(what); }); }, *ensemble);
@@ -199,15 +199,15 @@ void RunFiles::openProfile(const QString& name) {
 
 void RunFiles::exportConfigs() {
     const QString folder =
-        QFileDialog::getExistingDirectory(&m_window, tr("An empty folder for the zoo.cfg files"), runFolder());
+        QFileDialog::getExistingDirectory(&m_window, tr("Select an empty folder for the zoo.cfg files"), runFolder());
     if (folder.isEmpty() || !m_begunWith) return;
     const auto written = exportServers(folder, *m_begunWith);
     if (!written) {
-        QMessageBox::warning(&m_window, tr("Not exported"), QString::fromStdString(written.error().message()));
+        QMessageBox::warning(&m_window, tr("Export failed"), QString::fromStdString(written.error().message()));
         return;
     }
     rememberFolderOf(folder);
-    emit said(tr("Exported: %n zoo.cfg file(s) in %1", nullptr, static_cast<int>(written->size())).arg(folder));
+    emit said(tr("Exported %n zoo.cfg file(s) to %1", nullptr, static_cast<int>(written->size())).arg(folder));
 }
 
 // --- Files ---------------------------------------------------------------------------------------------------------
@@ -222,8 +222,8 @@ void RunFiles::openRecent(const RecentFile& file) {
     if (QFileInfo::exists(file.path)) return open(file.path, file.repeat);
     m_files.remove(file.path);
     fillRecent();
-    auto* box = new QMessageBox(QMessageBox::Warning, tr("The file is gone"),
-                                tr("%1 is no longer there. It is taken off the list of recent files.").arg(file.path),
+    auto* box = new QMessageBox(QMessageBox::Warning, tr("File not found"),
+                                tr("%1 no longer exists and has been removed from the recent files.").arg(file.path),
                                 QMessageBox::Ok, &m_window);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->open();
@@ -322,7 +322,7 @@ void RunFiles::beginChallenge(const Challenge& challenge) {
 }
 
 void RunFiles::chooseFile(bool repeat) {
-    FileDialog dialog(&m_window, repeat ? tr("Continue where saved") : tr("Play from the start"),
+    FileDialog dialog(&m_window, repeat ? tr("Continue saved run") : tr("Play from the start"),
                       tr("Scenarios (*.scenario);;All files (*)"));
     const QString supplied = suppliedScenarios();
     if (!supplied.isEmpty()) {
@@ -337,8 +337,7 @@ void RunFiles::open(const QString& file, bool repeat, std::size_t page) {
     constexpr qint64 Long = 1 << 20;  // bytes that take longer to read than a click may
     const auto take = [this, repeat, page](const Result<scenario::Scenario>& scenario) {
         if (!scenario) {
-            QMessageBox::warning(&m_window, tr("This file cannot be played"),
-                                 QString::fromStdString(scenario.error().message()));
+            QMessageBox::warning(&m_window, tr("Cannot play file"), QString::fromStdString(scenario.error().message()));
             return;
         }
         chooseFuture(*scenario, m_window, [this, repeat, page](const scenario::Scenario& future) {
@@ -354,9 +353,8 @@ void RunFiles::open(const QString& file, bool repeat, std::size_t page) {
 
 void RunFiles::goOnWith(const scenario::Scenario& run) {
     end([this, what = PlayedFile{run, true}] { emit openAsked(what); },
-        tr("The run in Explore will be lost, not the comparison. It can be saved as a scenario file that plays to "
-           "where it "
-           "stands."));
+        tr("The run on the Explore tab will be lost. The comparison is not affected. You can save the run as a "
+           "scenario file and replay it later."));
 }
 
 void RunFiles::end(std::function<void()> then, const QString& question) {
@@ -383,15 +381,14 @@ void RunFiles::leavePrograms(std::function<void()> then) {
     if (programs.isEmpty() || !m_preferences.askBeforeEnding()) return then();
     QString names = programs.mid(0, MostNamed).join(tr(", "));
     if (programs.size() > MostNamed) names += u" ..."_s;
-    const QString text =
-        tr("%n program(s) still connected: %1.", nullptr, static_cast<int>(programs.size())).arg(names);
-    m_confirmStop.ask(tr("End the servers?"), text, tr("&End the servers"), std::move(then));
+    const QString text = tr("%n client(s) still connected: %1.", nullptr, static_cast<int>(programs.size())).arg(names);
+    m_confirmStop.ask(tr("Stop the cluster?"), text, tr("&Stop cluster"), std::move(then));
 }
 
 void RunFiles::leaveText(std::function<void()> then) {
     const QString unsaved = m_unsavedTexts();
     if (unsaved.isEmpty()) return then();
-    const QString text = tr("If you leave this ensemble, this is lost, as it is not saved yet: %1").arg(unsaved);
+    const QString text = tr("If you leave this ensemble, your unsaved edits will be lost: %1").arg(unsaved);
     m_confirmDiscard.ask(tr("Not saved"), text, tr("Discard"), std::move(then));
 }
 
@@ -416,11 +413,11 @@ void RunFiles::Confirmation::ask(const QString& title, const QString& text, cons
 
 void RunFiles::ask(const QString& question) {
     if (m_asking) return m_asking->activateWindow();  // the answer in the open dialog applies to the latest m_asked
-    auto* box = new QMessageBox(QMessageBox::Question, tr("End the run?"),
-                                !question.isEmpty() ? question
-                                                    : tr("This run will be lost. It can be saved as a scenario file "
-                                                         "that plays to this very moment."),
-                                QMessageBox::Cancel, &m_window);
+    auto* box = new QMessageBox(
+        QMessageBox::Question, tr("End the run?"),
+        !question.isEmpty() ? question
+                            : tr("This run will be lost. You can save it as a scenario file and replay it later."),
+        QMessageBox::Cancel, &m_window);
     m_asking = box;
     box->setObjectName(u"endRun"_s);
     box->setAttribute(Qt::WA_DeleteOnClose);

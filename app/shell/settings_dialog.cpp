@@ -21,22 +21,23 @@ SettingsDialog::SettingsDialog(Preferences& preferences, ThemeChoice& theme, Lan
       m_preferences(preferences),
       m_theme(theme),
       m_language(language),
-      m_colours(makeChoice(ThemeChoice::choices(), u"settingsColours"_s, tr("Colours"))),
+      m_colours(makeChoice(ThemeChoice::choices(), u"settingsTheme"_s, tr("Theme"))),
       m_languages(makeChoice(LanguageChoice::choices(), u"settingsLanguage"_s, tr("Language"))),
       m_motion(new QCheckBox(tr("Reduced &motion"), this)),
-      m_ask(new QCheckBox(tr("&Ask before an unsaved run ends"), this)),
+      m_ask(new QCheckBox(tr("&Ask before ending an unsaved run"), this)),
       m_port(new QSpinBox(this)) {
     setWindowTitle(tr("Settings"));
     m_motion->setObjectName(u"settingsMotion"_s);
-    m_motion->setToolTip(tr("Messages stand where they are and do not pulse"));
+    m_motion->setToolTip(tr("Show messages without movement or pulsing"));
     m_ask->setObjectName(u"settingsAsk"_s);
     m_port->setObjectName(u"settingsPort"_s);
     m_port->setRange(1, std::numeric_limits<quint16>::max());
     m_port->setAccessibleName(tr("First client port"));
-    m_port->setToolTip(tr("Of node 1 in the next ensemble, the others follow; --client-port goes before it"));
+    m_port->setToolTip(
+        tr("Port for node 1 of the next ensemble. Other nodes use the following ports. --client-port overrides this."));
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
     auto* form = new QFormLayout(this);
-    form->addRow(tr("&Colours"), m_colours);
+    form->addRow(tr("&Theme"), m_colours);
     form->addRow(tr("&Language"), m_languages);
     form->addRow(m_motion);
     form->addRow(m_ask);

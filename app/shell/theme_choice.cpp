@@ -19,7 +19,7 @@ void ThemeChoice::choose(const QString& name) {
 }
 
 QList<std::pair<QString, QString>> ThemeChoice::choices() {
-    return {{u"system"_s, tr("As the &system")}, {u"light"_s, tr("&Light")}, {u"dark"_s, tr("&Dark")}};
+    return {{u"system"_s, tr("&System default")}, {u"light"_s, tr("&Light")}, {u"dark"_s, tr("&Dark")}};
 }
 
 void ThemeChoice::addTo(QMenu& menu) {

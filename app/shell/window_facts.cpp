@@ -17,8 +17,9 @@ BilingualText titleOf(const scenario::Scenario& scenario, bool isRun) {
 }  // namespace
 
 QString WindowFacts::badge() const {
-    if (capabilities.runsInBackground) return MainWindow::tr("Local, kept running - %1").arg(folder);
-    return capabilities.inMemory ? MainWindow::tr("Lab - seed %1").arg(seed) : MainWindow::tr("Local - %1").arg(folder);
+    if (capabilities.runsInBackground) return MainWindow::tr("Local cluster (background) - %1").arg(folder);
+    return capabilities.inMemory ? MainWindow::tr("Simulator - seed %1").arg(seed)
+                                 : MainWindow::tr("Local cluster - %1").arg(folder);
 }
 
 WindowFacts factsOf(const World& world) {

@@ -75,11 +75,11 @@ void WindowMenus::addFileMenu(const LessonFacts* lesson) {
     menu.setToolTipsVisible(true);
     menu.addAction(tr("Start pa&ge"), this, [this] { m_targets.frame.open(u"start"_s); });
     m_targets.files.addOpeningsTo(menu);
-    menu.addAction(tr("Loo&k into a running ZooKeeper..."), this, [this] { askWhereToLook(&m_window); });
+    menu.addAction(tr("Connect to Zoo&Keeper..."), this, [this] { askWhereToLook(&m_window); });
     menu.addSeparator();
     for (QAction* save : m_targets.files.addSaveTo(menu))
         m_runActions.addAction(save);
-    menu.addAction(tr("Works&heet of this lesson..."), this, [this, lesson] { exportWorksheet(lesson->lesson()); })
+    menu.addAction(tr("Export lesson works&heet..."), this, [this, lesson] { exportWorksheet(lesson->lesson()); })
         ->setEnabled(lesson != nullptr);
     menu.addSeparator();
     menu.addAction(tr("&Quit"), QKeySequence::Quit, &m_window, &QWidget::close);
@@ -117,12 +117,12 @@ void WindowMenus::addViewMenu() {
     }
     QMenu* panels = menu.addMenu(tr("P&anels"));
     addPanelsTo(*panels);
-    QAction* lanes = menu.addAction(tr("All &lanes of the timeline"), QKeySequence(u"Ctrl+T"_s), &m_targets.frame,
-                                    &WindowFrame::toggleLanes);
+    QAction* lanes =
+        menu.addAction(tr("Se&quence diagram"), QKeySequence(u"Ctrl+T"_s), &m_targets.frame, &WindowFrame::toggleLanes);
     lanes->setCheckable(true);
     lanes->setChecked(m_targets.frame.lanesHeight() > 0);
     connect(&m_targets.frame, &WindowFrame::lanesToggled, lanes, &QAction::setChecked);
-    QAction* line = menu.addAction(tr("&Command line"), QKeySequence(Qt::Key_F6), this, [this] {
+    QAction* line = menu.addAction(tr("&Console"), QKeySequence(Qt::Key_F6), this, [this] {
         m_targets.frame.panels().open(u"events"_s);
         m_targets.panels.events().console().focusLine();
     });
@@ -137,17 +137,17 @@ void WindowMenus::addViewMenu() {
     menu.addSeparator();
     QAction* present = menu.addAction(tr("&Presenter mode"), this, &WindowMenus::togglePresenterMode);
     present->setShortcuts({QKeySequence(Qt::Key_F5), QKeySequence(u"Ctrl+Shift+P"_s)});
-    m_canvasMenu = menu.addMenu(tr("P&icture"));
-    menu.addAction(tr("&Larger"), this, [this] { zoom(1); })
+    m_canvasMenu = menu.addMenu(tr("Topology v&iew"));
+    menu.addAction(tr("&Zoom in"), this, [this] { zoom(1); })
         ->setShortcuts({QKeySequence(u"Ctrl++"_s), QKeySequence(u"Ctrl+="_s)});
-    menu.addAction(tr("&Smaller"), QKeySequence(u"Ctrl+-"_s), this, [this] { zoom(-1); });
+    menu.addAction(tr("Zoom o&ut"), QKeySequence(u"Ctrl+-"_s), this, [this] { zoom(-1); });
     QAction* reducedMotion = menu.addAction(tr("Reduced &motion"));
     reducedMotion->setCheckable(true);
     connect(reducedMotion, &QAction::toggled, &m_targets.preferences, &Preferences::setReducedMotion);
     const auto refresh = [this, reducedMotion] { reducedMotion->setChecked(m_targets.preferences.reducedMotion()); };
     connect(&m_targets.preferences, &Preferences::changed, reducedMotion, refresh);
     refresh();
-    m_targets.theme.addTo(*menu.addMenu(tr("C&olours")));
+    m_targets.theme.addTo(*menu.addMenu(tr("&Theme")));
     m_targets.language.addTo(*menu.addMenu(tr("La&nguage")));
 }
 
@@ -173,7 +173,7 @@ void WindowMenus::addHelpMenu() {
         guide->setAttribute(Qt::WA_DeleteOnClose);
         guide->show();
     });
-    menu.addAction(tr("&Keys"), QKeySequence::HelpContents, this, &WindowMenus::showKeys);
+    menu.addAction(tr("&Keyboard shortcuts"), QKeySequence::HelpContents, this, &WindowMenus::showKeys);
     menu.addAction(tr("&About Quorumscope"), this, &WindowMenus::showAbout);
 }
 
@@ -189,20 +189,20 @@ void WindowMenus::addPresenterKeys() {
     connect(&m_targets.frame, &WindowFrame::opened, this, updateComparison);
     m_targets.ensemble.addKeysTo(m_targets.presenter);
     const std::initializer_list<PresenterMode::Key> keys{
-        {Qt::Key_E, tr("all lanes of the timeline, by time or by events"),
+        {Qt::Key_E, tr("Show the sequence diagram, or switch its axis between time and events"),
          [this] {
              m_targets.frame.lanesHeight() > 0 ? m_targets.timeline.toggleAxis() : m_targets.frame.toggleLanes();
          }},
-        {Qt::Key_S, tr("a spotlight on what is chosen, on and off"),
+        {Qt::Key_S, tr("Toggle the spotlight on the selection"),
          [this] {
              if (canvas()) canvas()->setSpotlight(!canvas()->hasSpotlight());
          }},
-        {Qt::Key_Question, tr("these keys"), [this] { showKeys(); }, false},
-        {Qt::Key_Escape, tr("leave presenter mode"), [this] { m_targets.presenter.setOn(false); }, false}};
+        {Qt::Key_Question, tr("Show keyboard shortcuts"), [this] { showKeys(); }, false},
+        {Qt::Key_Escape, tr("Exit presenter mode"), [this] { m_targets.presenter.setOn(false); }, false}};
     for (const PresenterMode::Key& key : keys)
         m_targets.presenter.addKey(key);
     connect(&m_targets.presenter, &PresenterMode::changed, this, [this](bool on) {
-        if (on) return emit m_targets.live.noticed(tr("Presenter mode: ? shows the keys, Esc leaves."));
+        if (on) return emit m_targets.live.noticed(tr("Presenter mode: press ? for shortcuts or Esc to exit."));
         m_targets.narrator.dropNotice();
         for (TopologyCanvas* each : m_window.findChildren<TopologyCanvas*>())
             each->setSpotlight(false);

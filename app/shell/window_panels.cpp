@@ -98,7 +98,7 @@ QWidget* WindowPanels::makeMessages() {
     }
     auto* inbox = new PaxosInbox(m_context);
     if (m_facts.challenge.kind != Challenge::Kind::None) {
-        const QString key = u"challenge/mostMessages"_s;
+        const QString key = u"challenge/maxMessages"_s;
         auto* box = new ChallengeBox(m_context, m_facts.challenge, QSettings().value(key).toInt());
         connect(box, &ChallengeBox::bestBeaten, this, [key](int messages) { QSettings().setValue(key, messages); });
         emit canMoveBackChanged(box->canGoBack());
@@ -136,43 +136,42 @@ QList<Panel> WindowPanels::describePanels() {
         return static_cast<int>(std::ranges::count_if(checks, [](const auto& each) { return each.violations > 0; }));
     };
     QList<Panel> panels{
-        {u"znodes"_s, tr("Znodes"), Icon::Znodes, tr("Which data does the ensemble hold?"),
+        {u"znodes"_s, tr("Znodes"), Icon::Znodes, tr("Browse and edit the ensemble's data"),
          [this] { return makeZnodes(); }},
-        {u"clients"_s, tr("Clients"), Icon::Client, tr("Who is connected, and how do I connect?"),
+        {u"clients"_s, tr("Clients"), Icon::Client, tr("Connected clients, and how to connect your own"),
          [this] { return makeClients(); }},
-        {u"faults"_s, tr("Faults"), Icon::Fault, tr("What can I break, and what is broken now?"),
+        {u"faults"_s, tr("Faults"), Icon::Fault, tr("Inject faults and see which are active"),
          [this] { return new FaultsPanel(m_context); }, faults},
-        {u"inbox"_s, tr("Inbox"), Icon::Inbox, tr("Which messages and timers wait?"),
-         [this] { return makeMessages(); }},
-        {u"logs"_s, tr("Logs"), Icon::Logs, tr("Which node has which write?"),
+        {u"inbox"_s, tr("Messages"), Icon::Inbox, tr("Pending messages and timers"), [this] { return makeMessages(); }},
+        {u"logs"_s, tr("Transaction log"), Icon::Logs, tr("The transactions in each node's log"),
          [this] { return dressed(new LogGrid(m_index, m_state), m_live); }},
-        {u"events"_s, tr("Events"), Icon::Events, tr("What happened, line by line? With the command line"),
+        {u"events"_s, tr("Events"), Icon::Events, tr("The event log and the console"),
          [this] { return new EventsPanel(m_context); }},
-        {u"charts"_s, tr("Charts"), Icon::Charts, tr("How fast, how often, how long?"),
+        {u"charts"_s, tr("Charts"), Icon::Charts, tr("Throughput, latency and other metrics"),
          [this] { return makeCharts(); }},
-        {u"promises"_s, tr("Promises"), Icon::Promises, tr("Does the ensemble keep what it promises?"),
+        {u"promises"_s, tr("Invariants"), Icon::Promises, tr("The checked invariants and any violations"),
          [this] { return makeInvariants(); }, violated}};
     if (isPaxos()) {
         const std::map<QString, QString> why{
-            {u"znodes"_s, tr("Paxos chooses one value. It keeps no znodes.")},
-            {u"clients"_s, tr("No client connects here: Propose hands a value to a proposer.")}};
+            {u"znodes"_s, tr("Paxos chooses a single value and has no znodes.")},
+            {u"clients"_s, tr("Paxos has no client connections. Click Propose to send a value to a proposer.")}};
         for (Panel& panel : panels) {
             if (const auto found = why.find(panel.name); found != why.end()) panel.whyNot = found->second;
             if (panel.name == u"logs"_s) {
-                panel.tip = tr("Which acceptor has promised and accepted what?");
+                panel.title = tr("Ballots");
+                panel.tip = tr("What each acceptor has promised and accepted");
                 panel.make = [this] { return dressed(new BallotGrid(m_index, m_state), m_live); };
             }
-            if (panel.name == u"promises"_s) panel.title = tr("Checks");  // "Promise" is a term of Paxos.
         }
     }
     if (m_index.live().isLeaderless()) {
         for (Panel& panel : panels)
             if (panel.name == u"znodes"_s || panel.name == u"logs"_s)
-                panel.whyNot = tr("Each node of an AP store has data of its own. A client can read them.");
+                panel.whyNot = tr("In an AP store, each node has its own data. Use a client to read it.");
     }
     if (m_facts.capabilities.serverLogs) {
         panels.append({u"serverLogs"_s, tr("Server logs"), Icon::ServerLogs,
-                       tr("What did a server write into its log?"),
+                       tr("The log output of each server process"),
                        [this] { return dressed(new ServerLogPanel(m_facts.logs, m_state), m_live); }});
     }
     return panels;

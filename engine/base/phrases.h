@@ -89,7 +89,7 @@ Text composeText(Phrase phrase, std::initializer_list<PhraseArgument> arguments)
 /// Composes a text, as in say<Phrase::NodeIsDead>(node).
 template <Phrase P, class... Parts>
 Text say(const Parts&... parts) {
-    static_assert(placesOf(P) == sizeof...(Parts), "one part for each place of the phrase");
+    static_assert(placesOf(P) == sizeof...(Parts), "the phrase needs exactly one argument per placeholder");
     return detail::composeText(P, {detail::PhraseArgument{&parts, detail::argumentToText<Parts>}...});
 }
 

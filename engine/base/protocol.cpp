@@ -17,7 +17,7 @@ std::string_view toString(Protocol v) {
 }
 
 std::string_view toString(ProtocolVariant v) {
-    static constexpr std::string_view Names[] = {"none", "early-ack", "notes", "forgetful", "half"};
+    static constexpr std::string_view Names[] = {"none", "early-ack", "ignore-accepted", "forgetful", "half"};
     return enumName(v, Names);
 }
 

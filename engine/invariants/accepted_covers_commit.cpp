@@ -14,8 +14,8 @@ namespace {
 class AcceptedCoversCommit : public Check {
 public:
     explicit AcceptedCoversCommit(const Membership& membership)
-        : Check("Z-14", "Accepted covers commit",
-                "A voter applies a transaction only after it handed it to its own log, or has it from a snapshot.",
+        : Check("Z-14", "Log before apply",
+                "A voter applies a transaction only after appending it to its own log or receiving it in a snapshot.",
                 trace::Kinds::of<trace::TxnLogged, trace::Applied>() | FirstRead::kinds()),
           m_membership(membership) {}
 

@@ -25,9 +25,8 @@ class AccessControl : public TreeCheck {
 public:
     explicit AccessControl(SharedTree tree)
         : TreeCheck("S-18", "Access control",
-                    "Whatever is written or read, the ACL of the znode concerned permits it, and whatever is refused "
-                    "for want "
-                    "of permission, it does not; hashes of passwords are shown to administrators alone.",
+                    "A read or write succeeds only if the znode's ACL permits it, and fails with NoAuth only if it "
+                    "does not. Password hashes are visible only with ADMIN permission.",
                     std::move(tree),
                     ReadOnlyServers::kinds() | ConnectionIdentities::kinds() |
                         trace::Kinds::of<trace::ClientCall, trace::ClientReturn, trace::ClientDisconnected>()) {}

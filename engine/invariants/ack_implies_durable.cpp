@@ -11,8 +11,8 @@ namespace {
 class AckImpliesDurable : public LogCheck {
 public:
     explicit AckImpliesDurable(const Membership& membership)
-        : LogCheck("Z-12", "Ack implies durable",
-                   "A voter acknowledges a proposal, or the history of a new leader, only when its disk holds it.",
+        : LogCheck("Z-12", "ACK implies durable",
+                   "A voter acknowledges a proposal or a new leader's history only after writing it to disk.",
                    trace::Kinds::of<trace::MessageSent, trace::ProposalAcked>()),
           m_membership(membership) {}
 

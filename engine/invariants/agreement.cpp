@@ -14,7 +14,8 @@ namespace {
 class Agreement : public Check {
 public:
     Agreement()
-        : Check("Z-03", "Agreement", "Of the transactions any two nodes delivered, one list is a prefix of the other.",
+        : Check("Z-03", "Agreement",
+                "For any two nodes, the sequence of transactions delivered by one is a prefix of the other's.",
                 trace::Kinds::of<trace::Applied, trace::TreeReset, trace::ServingStarted, trace::ServingStopped,
                                  trace::NodeKilled>()) {}
 

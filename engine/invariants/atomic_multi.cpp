@@ -12,7 +12,7 @@ public:
     explicit AtomicMulti(SharedTree tree)
         : TreeCheck(
               "S-04", "Multi is atomic",
-              "A replica that applies a multi has all of its parts, under one zxid, or none where it was refused.",
+              "Every replica applies all operations of a multi under one zxid, or none of them if the multi failed.",
               std::move(tree), ReplicaDigests::kinds()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {

@@ -12,7 +12,7 @@ class CommitConsistency : public Check {
 public:
     CommitConsistency()
         : Check("Z-09", "Commit consistency",
-                "A node that serves in an epoch has delivered the whole history that the epoch began with.",
+                "A node that serves in an epoch has delivered that epoch's entire initial history.",
                 trace::Kinds::of<trace::EpochEstablished, trace::ServingStarted>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {

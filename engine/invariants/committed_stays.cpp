@@ -15,10 +15,9 @@ namespace {
 class CommittedStays : public LogCheck {
 public:
     explicit CommittedStays(const Membership& membership)
-        : LogCheck(
-              "Z-15", "Nothing committed is removed",
-              "No truncation and no snapshot takes a transaction from a disk that was committed when it was ordered.",
-              CommittedOrder::kinds() | trace::Kinds::of<trace::SyncChosen, trace::NodeKilled>()),
+        : LogCheck("Z-15", "Commit durability",
+                   "A TRUNC or SNAP never removes a transaction that was already committed when the leader chose it.",
+                   CommittedOrder::kinds() | trace::Kinds::of<trace::SyncChosen, trace::NodeKilled>()),
           m_membership(membership) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {

@@ -13,11 +13,10 @@ namespace {
 class Counters : public TreeCheck {
 public:
     explicit Counters(SharedTree tree)
-        : TreeCheck(
-              "S-06", "Counters of znodes",
-              "Each change adds one to the version, cversion or aversion that counts it; mzxid and pzxid of every "
-              "replica's znodes are those of the last change and of the last change of children.",
-              std::move(tree), ReplicaDigests::kinds()) {}
+        : TreeCheck("S-06", "Znode versions",
+                    "Each change increments the corresponding version, cversion or aversion by one. On every replica, "
+                    "mzxid and pzxid are the zxids of the last data change and the last child change.",
+                    std::move(tree), ReplicaDigests::kinds()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);

@@ -9,9 +9,9 @@ namespace {
 class DurablePromises : public LogCheck {
 public:
     DurablePromises()
-        : LogCheck("Z-13", "Durable promises",
-                   "The epochs on a disk never decrease, neither its history nor currentEpoch is ahead of the "
-                   "acceptedEpoch, and a start can go on from it.",
+        : LogCheck("Z-13", "Durable epochs",
+                   "Persisted epochs never decrease, neither the log nor currentEpoch is ahead of acceptedEpoch, and a "
+                   "node can always restart from its disk.",
                    trace::Kinds::of<trace::DiskFailed>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {

@@ -16,11 +16,10 @@ using trace::Role;
 class Elections : public LogCheck {
 public:
     Elections(const Membership& membership, const TimeLimits& limits)
-        : LogCheck(
-              "Z-20", "Elections",
-              "Who proposes itself does so with what its disk holds, nobody leads without a quorum of equal votes, "
-              "rounds grow, and nobody follows for longer than initLimit one that does not lead.",
-              trace::Kinds::all()),
+        : LogCheck("Z-20", "Elections",
+                   "A node votes for itself with its persisted epoch and zxid, and leads only with a quorum of "
+                   "matching votes. Rounds increase, and no node follows a non-leader for longer than initLimit.",
+                   trace::Kinds::all()),
           m_membership(membership),
           m_limits(limits) {}
 

@@ -14,8 +14,8 @@ namespace {
 class EphemeralsEndWithSession : public TreeCheck {
 public:
     explicit EphemeralsEndWithSession(SharedTree tree)
-        : TreeCheck("S-09", "Ephemerals end with their session",
-                    "The transaction that closes a session deletes exactly the ephemerals that are its own, on every "
+        : TreeCheck("S-09", "Ephemeral cleanup",
+                    "Closing a session deletes exactly that session's ephemeral znodes, in one transaction, on every "
                     "replica.",
                     std::move(tree), ReplicaDigests::kinds()) {}
 

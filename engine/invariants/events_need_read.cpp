@@ -18,13 +18,12 @@ namespace {
 class EventsNeedRead : public TreeCheck {
 public:
     explicit EventsNeedRead(SharedTree tree)
-        : TreeCheck(
-              "S-16", "Events need READ",
-              "Nobody hears the path of a znode that it may not read, neither when it changes nor when the client "
-              "comes back.",
-              std::move(tree),
-              ReadOnlyServers::kinds() | ConnectionIdentities::kinds() |
-                  trace::Kinds::of<trace::Applied, trace::TreeReset, trace::WatchFired>()) {}
+        : TreeCheck("S-16", "Watch events need READ",
+                    "A client never receives a watch event for a znode that it may not read, either on a change or "
+                    "after reconnecting.",
+                    std::move(tree),
+                    ReadOnlyServers::kinds() | ConnectionIdentities::kinds() |
+                        trace::Kinds::of<trace::Applied, trace::TreeReset, trace::WatchFired>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);

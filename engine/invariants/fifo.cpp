@@ -15,9 +15,9 @@ namespace {
 class Fifo : public Check {
 public:
     Fifo()
-        : Check("Z-22", "First in, first out",
-                "What arrives on a connection is a prefix of what was sent on it, in order, and nothing arrives after "
-                "the receiver saw its end.",
+        : Check("Z-22", "FIFO channels",
+                "The messages received on a connection are a prefix of those sent, in order. Nothing is received after "
+                "the connection closes.",
                 trace::Kinds::of<trace::MessageSent, trace::MessageReceived, trace::MessageDropped,
                                  trace::MessageRepeated, trace::ConnectionClosed>()) {}
 

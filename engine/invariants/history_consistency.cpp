@@ -17,8 +17,7 @@ public:
     explicit HistoryConsistency(const Membership& membership)
         : LogCheck(
               "Z-10", "History consistency",
-              "Of the logs on the disks of two voters that are synchronised with the same leader, one is a prefix of "
-              "the other.",
+              "If two voters are synchronized with the same leader, the durable log of one is a prefix of the other's.",
               trace::Kinds::of<trace::RoleChanged, trace::MessageSent, trace::NodeKilled>()),
           m_membership(membership) {}
 

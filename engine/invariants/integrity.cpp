@@ -12,7 +12,7 @@ namespace {
 class Integrity : public Check {
 public:
     Integrity()
-        : Check("Z-02", "Integrity", "What a node delivers was proposed by the leader of its epoch.",
+        : Check("Z-02", "Integrity", "A node delivers a transaction only if the leader of its epoch proposed it.",
                 trace::Kinds::of<trace::Proposed, trace::Applied>() | FirstRead::kinds()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {

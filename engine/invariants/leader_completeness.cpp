@@ -12,11 +12,10 @@ namespace {
 class LeaderCompleteness : public Check {
 public:
     LeaderCompleteness()
-        : Check(
-              "Z-08", "Leader completeness",
-              "A new epoch begins with all that was committed in earlier epochs, and nothing else of an earlier epoch "
-              "is committed later.",
-              trace::Kinds::of<trace::EpochEstablished, trace::Committed>()) {}
+        : Check("Z-08", "Leader completeness",
+                "Every transaction committed in an epoch is in the initial history of all later epochs, even if it is "
+                "committed late.",
+                trace::Kinds::of<trace::EpochEstablished, trace::Committed>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* established = trace::as<trace::EpochEstablished>(r)) {

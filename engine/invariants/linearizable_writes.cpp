@@ -18,13 +18,12 @@ namespace {
 class LinearizableWrites : public TreeCheck {
 public:
     explicit LinearizableWrites(SharedTree tree)
-        : TreeCheck(
-              "S-01", "Writes are linearizable",
-              "Each answered write is a committed transaction with that very result, and one that was called after "
-              "another was answered has the higher zxid.",
-              std::move(tree),
-              ReadOnlyServers::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn,
-                                                          trace::ClientDisconnected, trace::Proposed>()) {}
+        : TreeCheck("S-01", "Linearizable writes",
+                    "Every write response matches a committed transaction. A write that starts after another has "
+                    "completed gets a higher zxid.",
+                    std::move(tree),
+                    ReadOnlyServers::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn,
+                                                                trace::ClientDisconnected, trace::Proposed>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);

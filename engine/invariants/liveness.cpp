@@ -22,8 +22,8 @@ class Liveness : public Check {
 public:
     Liveness(const Membership& membership, const TimeLimits& limits)
         : Check("Z-23", "Liveness",
-                "When faults stop for a quorum and nobody else disturbs it, it has a leader in time, its members have "
-                "the same data and every request is answered."),
+                "Once a quorum is free of faults and outside interference, it elects a leader in bounded time, its "
+                "members converge, and every request gets a response."),
           m_faults(membership),
           m_limits(limits) {}
 

@@ -18,8 +18,8 @@ namespace {
 class MemoryIsDisk : public LogCheck {
 public:
     MemoryIsDisk()
-        : LogCheck("Z-18", "Memory is as the disk",
-                   "When a node begins to serve, the tree in its memory is what a replay of its own log gives.",
+        : LogCheck("Z-18", "Memory matches log",
+                   "When a node starts serving, its in-memory tree equals the result of replaying its log.",
                    trace::Kinds::of<trace::Persisted, trace::TxnLogged, trace::NodeKilled, trace::ServingStarted,
                                     trace::DiskLost>()) {}
 

@@ -98,7 +98,7 @@ class MessageLegality : public Check {
 public:
     explicit MessageLegality(const Membership& membership)
         : Check("Z-21", "Message legality",
-                "Every message finds a receiver that expects it, and nothing is dropped in silence."),
+                "Every message is valid in its receiver's current state, and no message is silently ignored."),
           m_membership(membership),
           m_nodes(static_cast<std::size_t>(NodeId::Max) + 1) {}
 

@@ -19,14 +19,13 @@ namespace {
 class NoEventLost : public TreeCheck {
 public:
     explicit NoEventLost(SharedTree tree)
-        : TreeCheck(
-              "S-14", "No event is lost",
-              "A client that comes back and names its watches hears of every change that it has not seen; a watch is "
-              "set again only where there was none.",
-              std::move(tree),
-              ReadOnlyServers::kinds() | ConnectionIdentities::kinds() |
-                  trace::Kinds::of<trace::WatchRestored, trace::WatchSet, trace::WatchFired, trace::ClientReturn,
-                                   trace::ClientDisconnected>()) {}
+        : TreeCheck("S-14", "No lost watch events",
+                    "When a client reconnects and restores its watches, each watch fires if the client missed a "
+                    "change, and is set again otherwise.",
+                    std::move(tree),
+                    ReadOnlyServers::kinds() | ConnectionIdentities::kinds() |
+                        trace::Kinds::of<trace::WatchRestored, trace::WatchSet, trace::WatchFired, trace::ClientReturn,
+                                         trace::ClientDisconnected>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);

@@ -9,8 +9,10 @@ namespace {
 class NoHole : public LogCheck {
 public:
     NoHole()
-        : LogCheck("Z-17", "No hole",
-                   "On every disk each transaction stands right behind the one that its proposer had before it.", {}) {}
+        : LogCheck(
+              "Z-17", "No log gaps",
+              "In every durable log, each transaction directly follows its predecessor in the proposing leader's log.",
+              {}) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_disks->observe(r, tables);

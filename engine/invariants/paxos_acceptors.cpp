@@ -19,11 +19,10 @@ protected:
 class PromisesRise : public AcceptorCheck {
 public:
     explicit PromisesRise(const PaxosRules& rules)
-        : AcceptorCheck(
-              "P-03", "Promises rise",
-              "An acceptor promises no ballot below one that it has promised, not even after a restart, and tells of a "
-              "promise only once it holds.",
-              rules) {}
+        : AcceptorCheck("P-03", "Monotonic promises",
+                        "An acceptor's promised ballot never decreases, even across restarts. It sends a promise only "
+                        "after persisting it.",
+                        rules) {}
 
     void observe(const trace::Record& r, const trace::Tables&) override {
         const Ballot before = m_votes.of(r.node).promised;
@@ -43,11 +42,10 @@ public:
 class AcceptsNothingLower : public AcceptorCheck {
 public:
     explicit AcceptsNothingLower(const PaxosRules& rules)
-        : AcceptorCheck(
-              "P-04", "Accepts nothing lower",
-              "An acceptor accepts nothing below its promise, and an acceptance is a promise, too. It tells of one "
-              "only once its disk has it.",
-              rules) {}
+        : AcceptorCheck("P-04", "Promises are honored",
+                        "An acceptor never accepts a ballot lower than one it has promised or accepted. It reports an "
+                        "acceptance only after persisting it.",
+                        rules) {}
 
     void observe(const trace::Record& r, const trace::Tables&) override {
         const PaxosVotes::Acceptor& before = m_votes.of(r.node);
@@ -76,11 +74,10 @@ public:
 class PromisesTellAll : public AcceptorCheck {
 public:
     explicit PromisesTellAll(const PaxosRules& rules)
-        : AcceptorCheck(
-              "P-07", "Promises tell all",
-              "A promise names the proposal with the highest ballot that its acceptor has ever accepted below it, and "
-              "none that it has not accepted.",
-              rules) {}
+        : AcceptorCheck("P-07", "Accurate promises",
+                        "A promise reports the highest-numbered proposal that the acceptor has accepted below that "
+                        "ballot, and never one it has not accepted.",
+                        rules) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_votes.observe(r);
@@ -106,10 +103,10 @@ public:
 class LostVotesAreTold : public AcceptorCheck {
 public:
     explicit LostVotesAreTold(const PaxosRules& rules)
-        : AcceptorCheck(
-              "P-12", "Lost votes are told",
-              "An acceptor that cannot read what it has accepted says so, and never that it has accepted nothing.",
-              rules) {}
+        : AcceptorCheck("P-12", "Lost state is reported",
+                        "An acceptor that cannot read its accepted proposal reports this, rather than claiming to have "
+                        "accepted nothing.",
+                        rules) {}
 
     void observe(const trace::Record& r, const trace::Tables&) override {
         m_votes.observe(r);

@@ -34,7 +34,7 @@ private:
 class OneValue : public Check {
 public:
     explicit OneValue(const PaxosRules& rules)
-        : Check("P-01", "One value", "At most one value is ever chosen.", trace::Kinds::of<trace::ValueAccepted>()),
+        : Check("P-01", "Single value", "At most one value is ever chosen.", trace::Kinds::of<trace::ValueAccepted>()),
           m_chosen(rules) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
@@ -55,7 +55,7 @@ private:
 class ChosenWasProposed : public Check {
 public:
     explicit ChosenWasProposed(const PaxosRules& rules)
-        : Check("P-02", "Chosen was proposed", "Only a value that a client has handed to a proposer is chosen.",
+        : Check("P-02", "Validity", "Only a value that a client has submitted to a proposer can be chosen.",
                 trace::Kinds::of<trace::ValueOffered, trace::ValueAccepted>()),
           m_chosen(rules) {}
 
@@ -77,8 +77,9 @@ private:
 class LearnsTheChosen : public Check {
 public:
     explicit LearnsTheChosen(const PaxosRules& rules)
-        : Check("P-08", "Learns the chosen",
-                "A node learns a value only after it was chosen, and never a second one, not even after a restart.",
+        : Check("P-08", "Learner safety",
+                "A node learns a value only after it has been chosen, and never learns a different one, even after a "
+                "restart.",
                 trace::Kinds::of<trace::ValueAccepted, trace::ValueLearned>()),
           m_rules(rules),
           m_chosen(rules) {}

@@ -13,7 +13,7 @@ namespace {
 class OneValueABallot : public Check {
 public:
     OneValueABallot()
-        : Check("P-05", "One value a ballot", "All proposals with the same ballot have the same value.",
+        : Check("P-05", "One value per ballot", "All proposals with the same ballot have the same value.",
                 trace::Kinds::of<trace::ValueProposed, trace::ValueAccepted>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
@@ -39,7 +39,8 @@ class ProposalsAreSafe : public Check {
 public:
     explicit ProposalsAreSafe(const trace::Setting& setting)
         : Check("P-06", "Proposals are safe",
-                "A proposed value is that of the highest ballot which a quorum of promises reports, or else free.",
+                "A proposer must propose the value of the highest-numbered proposal in a quorum of promises, or any "
+                "value if they report none.",
                 PaxosVotes::kinds() | trace::Kinds::of<trace::ValueProposed>()),
           m_rules(setting.paxos),
           m_membership(setting.membership) {}
@@ -100,9 +101,9 @@ private:
 class AloneItDecides : public Check {
 public:
     explicit AloneItDecides(const trace::Setting& setting)
-        : Check("P-13", "Alone it decides",
-                "A proposer that proposes alone and undisturbed, with a quorum that it reaches, soon knows what is "
-                "chosen."),
+        : Check(
+              "P-13", "Termination",
+              "A sole proposer that can reach a quorum and is free of faults learns the chosen value in bounded time."),
           m_rules(setting.paxos),
           m_faults(setting.membership),
           m_membership(setting.membership) {

@@ -14,8 +14,8 @@ class PrimaryIntegrity : public Check {
 public:
     PrimaryIntegrity()
         : Check("Z-07", "Primary integrity",
-                "When a leader broadcasts for the first time, it has every transaction of an earlier epoch that anyone "
-                "ever delivers.",
+                "Before a leader first broadcasts, it has every transaction from earlier epochs that any node ever "
+                "delivers.",
                 trace::Kinds::of<trace::Proposed, trace::Applied, trace::ServingStarted, trace::ServingStopped,
                                  trace::NodeKilled>()) {}
 

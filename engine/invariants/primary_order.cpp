@@ -21,7 +21,7 @@ class LocalPrimaryOrder : public Check {
 public:
     explicit LocalPrimaryOrder(std::uint32_t start)
         : Check("Z-05", "Local primary order",
-                "A node that delivers a proposal has delivered every earlier proposal of the same leader.",
+                "If a node delivers a proposal, it has already delivered every earlier proposal from the same leader.",
                 trace::Kinds::of<trace::TreeReset, trace::Applied>()),
           m_start(start) {}
 
@@ -46,7 +46,7 @@ private:
 class GlobalPrimaryOrder : public Check {
 public:
     GlobalPrimaryOrder()
-        : Check("Z-06", "Global primary order", "The epochs of what a node delivers never decrease.",
+        : Check("Z-06", "Global primary order", "A node delivers transactions in nondecreasing epoch order.",
                 trace::Kinds::of<trace::TreeReset, trace::Applied>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {

@@ -9,8 +9,8 @@ namespace {
 class CommitIsQuorumDurable : public LogCheck {
 public:
     explicit CommitIsQuorumDurable(const Membership& membership)
-        : LogCheck("Z-11", "Commit implies quorum-durable",
-                   "A transaction is committed only when a quorum of the voters has it on disk.",
+        : LogCheck("Z-11", "Quorum durability",
+                   "A transaction is committed only after a quorum of voters has written it to disk.",
                    trace::Kinds::of<trace::Committed, trace::EpochEstablished>()),
           m_membership(membership) {}
 

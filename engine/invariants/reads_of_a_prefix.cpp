@@ -16,9 +16,9 @@ namespace {
 class ReadsOfAPrefix : public TreeCheck {
 public:
     explicit ReadsOfAPrefix(SharedTree tree)
-        : TreeCheck("S-03", "Reads show a prefix",
-                    "What a read answers is the state after all transactions up to the zxid that the answer carries; a "
-                    "sync reaches every transaction that its leader had committed when it was called.",
+        : TreeCheck("S-03", "Consistent prefix reads",
+                    "A read returns the state after all transactions up to the zxid in its response. A sync covers "
+                    "every transaction that the leader had committed when the sync was issued.",
                     std::move(tree),
                     ReadOnlyServers::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn,
                                                                 trace::ClientDisconnected, trace::Committed>()) {}

@@ -17,11 +17,11 @@ namespace {
 class Reliability : public TreeCheck {
 public:
     explicit Reliability(SharedTree tree)
-        : TreeCheck(
-              "S-05", "Reliability",
-              "A write that was answered ok is committed, and is part of every later epoch; one that was refused never "
-              "happens.",
-              std::move(tree), ReadOnlyServers::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn>()) {}
+        : TreeCheck("S-05", "Reliability",
+                    "An acknowledged write is committed and persists in every later epoch. A rejected write never "
+                    "takes effect.",
+                    std::move(tree),
+                    ReadOnlyServers::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);

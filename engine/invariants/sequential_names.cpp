@@ -15,11 +15,10 @@ namespace {
 class SequentialNames : public TreeCheck {
 public:
     explicit SequentialNames(SharedTree tree)
-        : TreeCheck(
-              "S-07", "Sequential names grow",
-              "The numbers of sequential znodes under one parent strictly increase for as long as that parent lives; "
-              "after 2147483647 they go on from the negative end.",
-              std::move(tree), trace::Kinds::of<trace::ClientCall>()) {}
+        : TreeCheck("S-07", "Sequence numbers increase",
+                    "Sequence numbers under a parent strictly increase for the lifetime of that parent. After "
+                    "2147483647 they wrap to negative values.",
+                    std::move(tree), trace::Kinds::of<trace::ClientCall>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);

@@ -12,8 +12,8 @@ namespace {
 class ServeAfterQuorum : public LogCheck {
 public:
     explicit ServeAfterQuorum(const Membership& membership)
-        : LogCheck("Z-19", "Serve after a quorum",
-                   "Nobody serves in an epoch before a quorum of the voters acknowledged its leader.",
+        : LogCheck("Z-19", "Quorum before serving",
+                   "No node serves in an epoch until a quorum of voters has acknowledged that epoch's leader.",
                    trace::Kinds::of<trace::MessageSent, trace::ServingStarted>()),
           m_membership(membership) {}
 

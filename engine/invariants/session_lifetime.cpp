@@ -13,7 +13,7 @@ class SessionLifetime : public Check {
 public:
     SessionLifetime()
         : Check("S-08", "Session lifetime",
-                "A session begins once, and nothing of it is committed after it was closed or expired.",
+                "A session is created only once, and none of its writes are committed after it is closed or expires.",
                 CommittedOrder::kinds()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {

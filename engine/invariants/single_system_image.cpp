@@ -14,7 +14,7 @@ class SingleSystemImage : public Check {
 public:
     SingleSystemImage()
         : Check("S-02", "Single system image",
-                "No answer to a client shows an older state than one it had before, whichever server it moved to.",
+                "A client never sees an older state than it has already seen, even after moving to another server.",
                 trace::Kinds::of<trace::SessionOpened, trace::ClientReturn, trace::ClientDisconnected,
                                  trace::NodeKilled>()) {}
 

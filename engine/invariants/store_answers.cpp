@@ -21,9 +21,8 @@ bool changesZnode(std::int32_t code) {
 class AnsweredIsOnDisk : public Check {
 public:
     AnsweredIsOnDisk()
-        : Check("A-05", "Answered is on disk",
-                "A write that was answered ok is on the disk of its server. It stays there until a later one replaces "
-                "it.",
+        : Check("A-05", "Durable writes",
+                "An acknowledged write is on its server's disk, and stays there until a later write replaces it.",
                 StoreGhost::kinds() | trace::Kinds::of<trace::ClientReturn, trace::VersionsRead, trace::NodeKilled>()) {
     }
 
@@ -60,12 +59,11 @@ private:
 class ReadsTheNewest : public Check {
 public:
     ReadsTheNewest()
-        : Check(
-              "A-06", "Reads show the newest",
-              "A read returns the version with the latest timestamp on its server's disk. For a client that stays with "
-              "its server, timestamps never decrease.",
-              StoreGhost::kinds() |
-                  trace::Kinds::of<trace::ClientCall, trace::ClientReturn, trace::ClientDisconnected>()) {}
+        : Check("A-06", "Latest local version",
+                "A read returns the version with the latest timestamp on its server's disk. Reads are monotonic as "
+                "long as the client stays on the same server.",
+                StoreGhost::kinds() |
+                    trace::Kinds::of<trace::ClientCall, trace::ClientReturn, trace::ClientDisconnected>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_ghost.observe(r, tables);
@@ -125,8 +123,8 @@ private:
 class EveryServerAnswers : public Check {
 public:
     explicit EveryServerAnswers(const trace::Setting& setting)
-        : Check("A-07", "Every server answers",
-                "A server that runs answers each request at once, whomever it reaches."),
+        : Check("A-07", "Availability",
+                "A running server responds promptly to every request, even if it cannot reach any other server."),
           m_faults(setting.membership),
           m_patience{10 * setting.limits.connectTimeout.us} {}
 
@@ -170,12 +168,11 @@ private:
 class EnoughTakePart : public Check {
 public:
     explicit EnoughTakePart(const trace::Setting& setting)
-        : Check(
-              "A-09", "Enough servers take part",
-              "A write that was answered ok is on the disks of as many servers as the ensemble asks for. A read shows "
-              "nothing that was already out of date on so many of them.",
-              StoreGhost::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn, trace::ClientDisconnected,
-                                                     trace::NodeKilled>()),
+        : Check("A-09", "Read and write quorums",
+                "An acknowledged write is durable on a write quorum. A read returns data at least as recent as some "
+                "read quorum had when the read began.",
+                StoreGhost::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn,
+                                                       trace::ClientDisconnected, trace::NodeKilled>()),
           m_rules(setting.store),
           m_servers(setting.membership.all().nodes()) {}
 
@@ -273,11 +270,10 @@ private:
 class UnreadStays : public Check {
 public:
     explicit UnreadStays(const trace::Setting& setting)
-        : Check(
-              "A-10", "What nobody has read stays",
-              "Where concurrent writes stand beside each other, a version goes only once a client that has read it has "
-              "written one in its place.",
-              StoreGhost::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn>()),
+        : Check("A-10", "No lost updates",
+                "When concurrent writes are kept as siblings, a version is discarded only after a client that has read "
+                "it overwrites it.",
+                StoreGhost::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn>()),
           m_keepsSiblings(setting.store.keepsSiblings) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {

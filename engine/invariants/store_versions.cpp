@@ -13,10 +13,9 @@ namespace {
 class NewestWins : public Check {
 public:
     NewestWins()
-        : Check("A-01", "The newest wins",
-                "Of all versions of a znode that have reached a server, it shows the newest. So servers that have "
-                "heard of "
-                "the same writes show the same data.",
+        : Check("A-01", "Last writer wins",
+                "A server exposes the newest version of a znode that it has received, so servers that have received "
+                "the same writes have the same data.",
                 StoreGhost::kinds() |
                     trace::Kinds::of<trace::MessageSent, trace::MessageReceived, trace::MessageDropped>()) {}
 
@@ -66,8 +65,7 @@ private:
 class DeletedStaysDeleted : public Check {
 public:
     DeletedStaysDeleted()
-        : Check("A-04", "Deleted stays deleted",
-                "A znode that was deleted reappears only through a write with a later timestamp.",
+        : Check("A-04", "No resurrection", "A deleted znode reappears only through a write with a later timestamp.",
                 StoreGhost::kinds()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
@@ -89,7 +87,8 @@ private:
 class AgreeLater : public Check {
 public:
     explicit AgreeLater(const trace::Setting& setting)
-        : Check("A-02", "Servers agree later", "Once nothing disturbs them, all servers soon hold the same data."),
+        : Check("A-02", "Eventual consistency",
+                "Once faults and writes stop, all servers converge to the same data in bounded time."),
           m_limits(setting.limits),
           m_all(setting.membership.all()),
           m_faults(setting.membership) {}

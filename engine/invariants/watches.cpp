@@ -196,7 +196,7 @@ private:
 class WatchesFireOnce : public WatchCheck {
 public:
     WatchesFireOnce()
-        : WatchCheck("S-10", "Watches fire once", "A one-shot watch fires at most once after it was set.") {}
+        : WatchCheck("S-10", "Watches fire once", "A one-time watch fires at most once each time it is set.") {}
 
     void judge(const trace::Record& r, Judgement j, const std::string& path) override {
         if (!wasOwed(j) && j != Judgement::Again) return;
@@ -208,9 +208,8 @@ public:
 class EventsBeforeAnswers : public WatchCheck {
 public:
     EventsBeforeAnswers()
-        : WatchCheck(
-              "S-11", "Events before answers",
-              "A connection hears of a change it watches before it gets any answer that may reflect the change.") {}
+        : WatchCheck("S-11", "Events before responses",
+                     "A client receives the watch event for a change before any response that reflects the change.") {}
 
     void judge(const trace::Record& r, Judgement j, const std::string& path) override {
         if (j == Judgement::Answer || j == Judgement::TooSoon) evaluated(true);
@@ -224,9 +223,8 @@ class EventsInOrder : public WatchCheck {
 public:
     EventsInOrder()
         : WatchCheck(
-              "S-12", "Events in order",
-              "A connection hears of changes in the order of their transactions. Replay after a reconnect has no "
-              "order.") {}
+              "S-12", "Ordered watch events",
+              "A client receives watch events in transaction order. Events replayed after a reconnect are exempt.") {}
 
     void judge(const trace::Record& r, Judgement j, const std::string& path) override {
         if (!wasOwed(j)) return;
@@ -240,8 +238,8 @@ public:
 class NoEventWithoutCause : public WatchCheck {
 public:
     NoEventWithoutCause()
-        : WatchCheck("S-13", "No event without cause",
-                     "A watch event tells of a change that was made and was watched.") {}
+        : WatchCheck("S-13", "No spurious events",
+                     "Every watch event corresponds to an actual change to a watched znode.") {}
 
     void judge(const trace::Record& r, Judgement j, const std::string& path) override {
         if (!wasOwed(j) && j != Judgement::NoCause) return;

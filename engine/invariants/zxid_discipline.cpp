@@ -10,8 +10,8 @@ namespace {
 class ZxidDiscipline : public Check {
 public:
     explicit ZxidDiscipline(std::uint32_t start)
-        : Check("Z-16", "zxid discipline",
-                "Within an epoch the zxids grow by one from its start, never wrap, and no zxid names two transactions.",
+        : Check("Z-16", "Consecutive zxids",
+                "Within an epoch, zxids increase by one and never wrap. No two transactions have the same zxid.",
                 trace::Kinds::of<trace::Proposed>()),
           m_start(start) {}
 

@@ -62,9 +62,9 @@ private slots:
     void aFrame_data() {
         QTest::addColumn<int>("messages");
         QTest::addColumn<bool>("changes");
-        QTest::addColumn<int>("mostAllocations");
+        QTest::addColumn<int>("maxAllocations");
         QTest::newRow("500 messages") << 500 << false << 300;
-        QTest::newRow("500 messages, a new picture each frame") << 500 << true << 900;
+        QTest::newRow("500 messages, new state in every frame") << 500 << true << 900;
         QTest::newRow("5000 messages") << 5000 << false << 300;
     }
     void aFrame() {
@@ -79,7 +79,7 @@ private slots:
         canvas.resize(1280, 800);
         canvas.setTheme(darkTheme());
         index.append(busyEnsemble(membership, messages));
-        if (index.flights().size() != static_cast<std::size_t>(messages)) qFatal("not all messages are on their way");
+        if (index.flights().size() != static_cast<std::size_t>(messages)) qFatal("not all messages are in flight");
 
         QImage frame(1280, 800, QImage::Format_ARGB32_Premultiplied);
         std::vector<double> times;
@@ -101,7 +101,7 @@ private slots:
               QTest::currentDataTag(), times[times.size() / 2], times[times.size() * 99 / 100],
               static_cast<unsigned long long>(allocations[allocations.size() / 2]),
               static_cast<unsigned long long>(p99));
-        QVERIFY2(p99 <= static_cast<std::uint64_t>(mostAllocations), "a frame does more than it should");
+        QVERIFY2(p99 <= static_cast<std::uint64_t>(mostAllocations), "a frame exceeds the allocation limit");
     }
 };
 

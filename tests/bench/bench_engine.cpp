@@ -144,7 +144,7 @@ void loadAndFaults(benchmark::State& state, bool checksOn) {
         Load load(++seed, checksOn);
         while (load.now() < Span)
             load.step();
-        if (load.violations() > 0) state.SkipWithError("a check found a violation");
+        if (load.violations() > 0) state.SkipWithError("an invariant was violated");
         records += load.records();
         committed += load.committed();
         faults += load.faults();
@@ -178,7 +178,7 @@ void checkpoint(benchmark::State& state) {
         execute("client c: create /n" + std::to_string(i) + " some-bytes-of-data");
         lab.runUntil(lab.now() + VirtualTime::ofMs(100));
     }
-    if (lab.treeOf(lab.leader())->size() < 1000) state.SkipWithError("the znodes are not there");
+    if (lab.treeOf(lab.leader())->size() < 1000) state.SkipWithError("the znodes were not created");
     (void)lab.takeBatch();
     for (auto _ : state) {
         sim::Lab copy(lab);

@@ -13,7 +13,7 @@ namespace {
 void create(sim::Lab& lab, int from, int to) {
     for (int i = from; i < to; ++i) {
         const auto command = command::parse("client c: create /n" + std::to_string(i) + " data").value();
-        if (!lab.execute(command, trace::CommandSource::Campaign).ok()) qFatal("refused");
+        if (!lab.execute(command, trace::CommandSource::Campaign).ok()) qFatal("command rejected");
         lab.runUntil(lab.now() + VirtualTime::ofMs(100));
         lab.takeBatch();
         lab.takeClientAnswers();
@@ -35,7 +35,7 @@ private slots:
         sim::Lab lab(sim::LabConfig{});
         lab.runUntil(VirtualTime::ofMs(3000));
         if (!lab.execute(command::parse("client c at all").value(), trace::CommandSource::Campaign).ok())
-            qFatal("refused");
+            qFatal("command rejected");
         create(lab, 0, 100);
         const std::uint64_t early = blocksOfCopy(lab);
         create(lab, 100, 2000);

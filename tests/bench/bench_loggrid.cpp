@@ -86,7 +86,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(m_grid.ledger().columns().size(), std::size_t{Transactions}, 60'000);
         QTRY_COMPARE_WITH_TIMEOUT(m_grid.ledger().committedAt({Transactions}, m_index.records().size()) != 0, true,
                                   60'000);
-        qInfo("taking in the run, picture and grid: %.0f ms", cpuMs() - begin);
+        qInfo("loading the run into the index and the grid: %.0f ms", cpuMs() - begin);
         m_grid.resize(1200, 300);
         m_grid.setTheme(darkTheme());
         m_grid.show();
@@ -124,7 +124,7 @@ private slots:
             m_index.showRecord(size - i * 50);
             paint(frames);
         }
-        report("redraw of the past", frames);
+        report("redraw history", frames);
         m_index.showLive();
     }
 

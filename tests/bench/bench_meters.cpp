@@ -52,7 +52,7 @@ private slots:
             const double seconds = timeOf([&] { readAllMeters(system, plan.load.deadline); });
             const auto operations = static_cast<double>(system.history().size());
             QCOMPARE(operations, 30'000.0);
-            qInfo("all meters on %.0f operations: %.3f s, %.0f a second", operations, seconds, operations / seconds);
+            qInfo("all metrics on %.0f operations: %.3f s, %.0f per second", operations, seconds, operations / seconds);
             judging += seconds;
         }
         qInfo("simulating both: %.3f s", simulating);

@@ -69,7 +69,7 @@ private slots:
         m_index.append(run());
         const double begin = cpuMs();
         m_view = std::make_unique<TimelineView>(m_index, m_state);
-        qInfo("timeline: %llu records taken in in %.0f ms", static_cast<unsigned long long>(m_index.records().size()),
+        qInfo("timeline: %llu records loaded in %.0f ms", static_cast<unsigned long long>(m_index.records().size()),
               cpuMs() - begin);
         m_view->resize(1200, 400);
         m_view->show();
@@ -115,7 +115,7 @@ private:
               what, percentile(frames.ms, 50), percentile(frames.ms, 100),
               static_cast<unsigned long long>(percentile(frames.allocations, 50)),
               static_cast<unsigned long long>(worst));
-        QVERIFY2(worst <= mostAllocations, "a frame does more than it should");
+        QVERIFY2(worst <= mostAllocations, "a frame exceeds the allocation limit");
     }
 
     TraceIndex m_index{trace::Setting{Membership::ofSize(5, 0)}};

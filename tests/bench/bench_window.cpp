@@ -150,9 +150,8 @@ private slots:
         const double leaderMs = msSinceStart();
         QTest::qWait(5000);
         const double idle = test::residentMb();
-        qInfo("from the start of the process to the window %.0f ms, to a leader in it %.0f ms; idle %.0f MB", paint.ms,
-              leaderMs, idle);
-        QVERIFY2(idle < 80, "an idle window must fit into 80 MB");
+        qInfo("process start to first paint %.0f ms, to leader shown %.0f ms; idle %.0f MB", paint.ms, leaderMs, idle);
+        QVERIFY2(idle < 80, "an idle window must use less than 80 MB");
     }
 
     void aMillionRecordsAtFullSpeed() {
@@ -193,15 +192,15 @@ private slots:
         const double rate = static_cast<double>(seen - before) * 1000 / static_cast<double>(run.elapsed());
         const double full = test::residentMb();
         qInfo(
-            "%llu records, %.0f a second into the window: longest turn of the event loop %.1f ms, %.1f of CPU, most "
-            "records in one of the %lld turns %llu; %.0f MB",
+            "%llu records, %.0f per second: longest event loop iteration %.1f ms (%.1f ms CPU); %lld iterations with "
+            "at most %llu records each; %.0f MB",
             static_cast<unsigned long long>(seen), rate, static_cast<double>(longestNs) / 1e6, longestCpu,
             static_cast<long long>(turns), static_cast<unsigned long long>(mostAtOnce), full);
         QVERIFY(seen >= Records);
         QVERIFY(session.run().index.live().leader());
         // The ensemble waits while nine batches wait for the window; a batch has some 10,000 records.
-        QVERIFY2(mostAtOnce <= 150'000, "the ensemble runs ahead of the window");
-        QVERIFY2(full < 250, "a million records must fit into 250 MB");
+        QVERIFY2(mostAtOnce <= 150'000, "the backend runs too far ahead of the GUI");
+        QVERIFY2(full < 250, "one million records must use less than 250 MB");
     }
 
     void savingALargeValue_data() {
@@ -223,9 +222,9 @@ private slots:
         QCOMPARE(atLeader(session, "/large")->version, 1);
         const Turns told = turnsOf([] {}, after(500));
         const Turns later = turnsOf([&] { session.window().update(); }, after(500));
-        qInfo("longest turn until it is saved %.1f ms of CPU, then %.1f; later %.1f, with %.2f MB allocated",
+        qInfo("longest iteration while saving %.1f ms CPU, just after %.1f ms, later %.1f ms with %.2f MB allocated",
               saving.longestMs, told.longestMs, later.longestMs, later.mostBytes / 1e6);
-        QVERIFY2(later.mostBytes < 2 * ValueBytes, "no frame may cost what the value costs");
+        QVERIFY2(later.mostBytes < 2 * ValueBytes, "frame cost must not grow with the size of the value");
     }
 
     void keysAmongThreeHundredThousandChildren_data() { addPlacesOfZnodes({"events"}); }
@@ -253,7 +252,7 @@ private slots:
         using enum Qt::Key;
         for (const Qt::Key key : {Key_Right, Key_Down, Key_PageDown, Key_End, Key_PageUp, Key_Up, Key_Home})
             longestMs = std::max(longestMs, turnsOf([&] { QTest::keyClick(view, key); }, after(400)).longestMs);
-        qInfo("longest turn %.1f ms of CPU, during %d writes", longestMs, static_cast<int>(children() - before));
+        qInfo("longest iteration %.1f ms CPU, during %d writes", longestMs, static_cast<int>(children() - before));
         QVERIFY(children() > before);
     }
 
@@ -273,7 +272,7 @@ private slots:
         auto* view = showZnode(session, "/folder").findChild<QTreeView*>(u"znodeTree"_s);
         QTest::qWait(1000);
         const Turns turns = turnsOf([view] { QTest::keyClick(view, Qt::Key_Right); }, after(3000));
-        qInfo("longest turn %.1f ms of CPU", turns.longestMs);
+        qInfo("longest iteration %.1f ms CPU", turns.longestMs);
     }
 
 private:

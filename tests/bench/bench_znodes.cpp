@@ -106,7 +106,7 @@ public:
         m_deed = m_between = {};
         step(deed);
         for (const QDeadlineTimer end(120'000); isDone && !isDone(); wait(KeyMs, false)) {
-            if (end.hasExpired()) qFatal("never done: %s", title);
+            if (end.hasExpired()) qFatal("timed out: %s", title);
             if (m_bench) write();
         }
         finish(title);
@@ -116,7 +116,7 @@ public:
     std::uint64_t takeMostBlocks() { return std::exchange(m_mostBlocks, 0); }
 
     /// Prints the longest time in which the index took the records of one deed's writes.
-    void printRecords() const { qInfo("the index takes the writes: %.1f (%.1f) ms", m_records.ms, m_records.wallMs); }
+    void printRecords() const { qInfo("indexing the writes: %.1f (%.1f) ms", m_records.ms, m_records.wallMs); }
 
     int pauseMs = 50;       ///< time without work of the window after which a deed is over
     int writesPerKey = 10;  ///< number of creations, of changes and of deletions
@@ -153,7 +153,7 @@ private:
 
     void finish(const char* title) {
         wait(pauseMs);
-        qInfo("%-38s deed %6.1f (%6.1f) ms, %7llu allocations; after it %6.1f (%6.1f) ms, %7llu allocations", title,
+        qInfo("%-38s action %6.1f (%6.1f) ms, %7llu allocations; afterward %6.1f (%6.1f) ms, %7llu allocations", title,
               m_deed.ms, m_deed.wallMs, static_cast<unsigned long long>(m_deed.blocks), m_between.ms, m_between.wallMs,
               static_cast<unsigned long long>(m_between.blocks));
         m_mostBlocks = std::max({m_mostBlocks, m_deed.blocks, m_between.blocks});
@@ -266,15 +266,14 @@ private slots:
         b.view->collapse(b.folder());
         qInfo(
             "%d children: rows on screen %lld ms, all listed %lld ms, %llu allocations; scroll anywhere median %.1f "
-            "ms, longest %.1f ms, "
-            "%llu allocations; update %lld ms, %llu allocations; %.1f MB more open than closed",
+            "ms, longest %.1f ms, %llu allocations; update %lld ms, %llu allocations; %.1f MB more when expanded",
             Children, openMs, allMs, static_cast<unsigned long long>(opening.blocks), frames[frames.size() / 2],
             frames.back(), static_cast<unsigned long long>(mostPerFrame), updateMs,
             static_cast<unsigned long long>(updating.blocks), opened);
-        QVERIFY2(opening.blocks <= Children * 3 / 2, "opening may allocate once for each child");
-        QVERIFY2(mostPerFrame <= 6000, "scrolling may cost only what is visible");
-        QVERIFY2(updating.blocks <= 200, "an update may cost only what has changed");
-        QVERIFY2(opened < 30, "an open folder may cost 30 MB");
+        QVERIFY2(opening.blocks <= Children * 3 / 2, "expanding must allocate only about once per child");
+        QVERIFY2(mostPerFrame <= 6000, "scrolling cost must depend only on the visible rows");
+        QVERIFY2(updating.blocks <= 200, "update cost must depend only on what changed");
+        QVERIFY2(opened < 30, "an expanded znode must use less than 30 MB");
     }
 
     void keysAmongThreeHundredThousandChildren() {
@@ -282,12 +281,12 @@ private slots:
         Bench b(300'000, "订单-");
         Typist typist(b.panel, &b);
         const QPersistentModelIndex folder = b.folder();
-        typist.press("opening the folder", b.view, {Key_Right});
+        typist.press("expanding the znode", b.view, {Key_Right});
         QVERIFY(b.view->model()->rowCount(folder) >= 300'000);
         typist.press("arrows and pages", b.view,
                      {Key_Down, Key_PageDown, Key_End, Key_PageUp, Key_Up, Key_Home, Key_Down, Key_Down});
-        typist.press("highlighting all", b.view, {Key_A}, Qt::ControlModifier);
-        typist.press("highlighting pages, and the rest", b.view, {Key_PageDown, Key_PageDown, Key_End, Key_Home},
+        typist.press("selecting all", b.view, {Key_A}, Qt::ControlModifier);
+        typist.press("selecting pages, and the rest", b.view, {Key_PageDown, Key_PageDown, Key_End, Key_Home},
                      Qt::ShiftModifier);
         typist.press("back into the folder", b.view, {Key_Down, Key_Down});
         QTest::keyClick(b.view, Key_F, Qt::ControlModifier);
@@ -297,9 +296,9 @@ private slots:
         typist.press("emptying the filter", filter, std::vector<int>(6, Key_Backspace));
         typist.press("a filter that leaves scattered rows", filter, {'7', '7', Key_Backspace, Key_Escape});
         typist.writesPerKey = 300;
-        typist.press("arrows during 900 writes a key", b.view, std::vector<int>(12, Key_Down));
+        typist.press("arrows during 900 writes per key", b.view, std::vector<int>(12, Key_Down));
         typist.printRecords();
-        QVERIFY2(typist.takeMostBlocks() <= 40'000, "no step may cost what all children cost");
+        QVERIFY2(typist.takeMostBlocks() <= 40'000, "step cost must not grow with the number of children");
     }
 
     void keysAmongThreeHundredThousandChildrenOfOthers() {
@@ -324,7 +323,7 @@ private slots:
             for (int row = 0; const std::string& name : names)
                 QCOMPARE(model->index(row++, 0, folder).data().toString().toStdString(), name);
         };
-        list("opening the folder", namesWithOthers(1), [&] { send(view, Key_Right); });
+        list("expanding the znode", namesWithOthers(1), [&] { send(view, Key_Right); });
         typist.press("arrows and pages", view, {Key_Down, Key_PageDown, Key_End, Key_PageUp, Key_Up});
         const QPersistentModelIndex chosen = view->currentIndex();
         list("3 children are replaced", namesWithOthers(100'000), [] {});
@@ -339,7 +338,7 @@ private slots:
             "searching", [words] { send(words, Key_Return); }, [search] { return !search->running(); });
         QCOMPARE(search->rowCount(), ZnodeSearch::MostMatches);
         list("all but two are deleted", {"a", "订单"}, [] {});
-        QVERIFY2(typist.takeMostBlocks() <= 40'000, "no step may cost what all children cost");
+        QVERIFY2(typist.takeMostBlocks() <= 40'000, "step cost must not grow with the number of children");
     }
 
     void keysInLargeValues_data() {
@@ -366,8 +365,8 @@ private slots:
         Typist typist(b.panel, &b);
         b.view->setFocus();
         b.panel.expandTo("/值0");
-        typist.press("arrows from value to value", b.view, {Key_Down, Key_Down, Key_Up});
-        QVERIFY2(typist.takeMostBlocks() <= 40'000, "an arrow may not cost what a whole value costs");
+        typist.press("arrows between values", b.view, {Key_Down, Key_Down, Key_Up});
+        QVERIFY2(typist.takeMostBlocks() <= 40'000, "arrow key cost must not grow with the size of the value");
         auto* text = b.panel.findChild<DataEdit*>(u"znodeData"_s);
         auto* editor = b.panel.findChild<ZnodeEditor*>();
         auto* beginning = b.panel.findChild<QWidget*>(u"znodePrettyData"_s);
@@ -377,8 +376,7 @@ private slots:
         std::string theirs = value.toStdString();
         theirs.replace(theirs.find("port"), 4, "PORT");
         typist.act(
-            "somebody else writes it", [&] { b.ensemble.set("/值1", theirs); },
-            [&] { return text->bytes() == theirs; });
+            "a concurrent write", [&] { b.ensemble.set("/值1", theirs); }, [&] { return text->bytes() == theirs; });
         typist.press("typing in the editor", text, {Key_PageDown, Key_End, '1', '2', Key_Return, Key_Backspace});
         QVERIFY(editor->isDirty());
         typist.act("leaving it just after a key", [&] {
@@ -405,7 +403,7 @@ private slots:
         typist.press("finding in it", editor->findChild<QLineEdit*>(), {'0', '~', Key_Escape});
         auto* format = b.panel.findChild<QComboBox*>(u"znodeFormat"_s);
         const int first = format->currentIndex();
-        for (const QString& name : {u"Hex"_s, u"Single bytes"_s, u"Decoded (base64)"_s, u"Text"_s, u"JSON"_s})
+        for (const QString& name : {u"Hex"_s, u"Hex dump"_s, u"Decoded (base64)"_s, u"Text"_s, u"JSON"_s})
             typist.act(qPrintable(u"showing it as "_s + name), [&] { format->setCurrentText(name); });
         format->setCurrentIndex(first);
         if (auto* pretty = b.panel.findChild<QToolButton*>(u"znodePretty"_s); pretty->isVisible()) {
@@ -435,7 +433,7 @@ private slots:
             compareValues(u"/值1"_s, {{}, value.toStdString()}, {{}, theirs}, &b.panel);
         });
         stepThrough("to the next of 200 differences", b.panel);
-        QVERIFY2(typist.takeMostBlocks() <= 40'000, "no deed may cost something for each line of a value");
+        QVERIFY2(typist.takeMostBlocks() <= 40'000, "action cost must not grow with the number of lines");
     }
 
     void keysInPackedValues() {
@@ -451,12 +449,12 @@ private slots:
         Typist typist(b.panel, &b);
         b.view->setFocus();
         b.panel.expandTo("/值0");
-        typist.press("arrows from value to value", b.view, {Key_Down, Key_Down, Key_Up});
+        typist.press("arrows between values", b.view, {Key_Down, Key_Down, Key_Up});
         auto* text = b.panel.findChild<QPlainTextEdit*>(u"znodePrettyData"_s);
         typist.act(
             "entering the value", [text] { text->setFocus(); }, [text] { return text->blockCount() > 1000; });
         QVERIFY(text->toPlainText().endsWith(u"}\n]"_s));
-        QVERIFY2(typist.takeMostBlocks() <= 40'000, "no deed may cost something for each line of a value");
+        QVERIFY2(typist.takeMostBlocks() <= 40'000, "action cost must not grow with the number of lines");
     }
 
     /// Each deed opens its dialogs, which run event loops of their own, so a timer measures the turns.
@@ -480,15 +478,15 @@ private slots:
                 auto* edit = dialog ? dialog->findChild<QLineEdit*>(QLatin1String(field)) : nullptr;
                 if (!edit || edit->objectName().isEmpty()) return;
                 if (++keys <= 3) return send(edit, '1');
-                const auto isWorking = [](const QLabel* label) { return label->text().startsWith(u"Going"_s); };
+                const auto isWorking = [](const QLabel* label) { return label->text().startsWith(u"Scanning"_s); };
                 if (std::ranges::none_of(dialog->findChildren<QLabel*>(), isWorking)) dialog->close();
             });
             turns.start(1);
             deed();
             note();
-            qInfo("%-12s longest turn %.1f ms, %llu allocations", title, longest,
+            qInfo("%-12s longest iteration %.1f ms, %llu allocations", title, longest,
                   static_cast<unsigned long long>(most));
-            QVERIFY2(most <= 40'000, "no turn may cost what all children cost");
+            QVERIFY2(most <= 40'000, "iteration cost must not grow with the number of children");
             QVERIFY(keys > 3 || *field == 0);
         };
         const auto trigger = [&b](const char* name) {
@@ -520,17 +518,17 @@ private slots:
             };
             typist.act(title, deed, [source] { return !source->comparing() || source->comparison().isKnown(); });
         };
-        typist.press("opening the folder", b.view, {Key_Right});
-        choose("comparing with a node that lags", u"znodeOther"_s, 2);
+        typist.press("expanding the znode", b.view, {Key_Right});
+        choose("comparing with a lagging node", u"znodeOther"_s, 2);
         QCOMPARE(source->comparison().diff().kindOf("/folder/新-7919"), DifferenceKind::OnlyHere);
-        typist.press("from difference to difference", b.view, {Key_F8, Key_F8, Key_End, Key_F8});
+        typist.press("stepping through differences", b.view, {Key_F8, Key_F8, Key_End, Key_F8});
         choose("comparing with an empty node", u"znodeOther"_s, 3);
         QVERIFY(source->comparison().diff().below("/folder") >= 300'000);
-        typist.press("from difference to difference", b.view, {Key_F8, Key_F8, Key_End, Key_F8});
+        typist.press("stepping through differences", b.view, {Key_F8, Key_F8, Key_End, Key_F8});
         choose("ending the comparison", u"znodeOther"_s, 0);
         choose("showing another node", u"znodeReplica"_s, 2);
         choose("showing the empty node", u"znodeReplica"_s, 3);
-        QVERIFY2(typist.takeMostBlocks() <= 40'000, "no step may cost what all children cost");
+        QVERIFY2(typist.takeMostBlocks() <= 40'000, "step cost must not grow with the number of children");
     }
 };
 

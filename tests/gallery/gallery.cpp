@@ -102,7 +102,7 @@ Arrange dialog(Of... of) {
 /// The window with the start page and three recent files.
 QWidget* startPage(StillWindow& scene) {
     RunFiles& files = scene.window().files();
-    files.remember(u"/runs/Same crash, two futures.scenario"_s, false);
+    files.remember(u"/runs/Same crash, two outcomes.scenario"_s, false);
     files.remember(u"/runs/Lock with 50 clients.scenario"_s, true, 40);
     files.remember(u"/runs/Friday workshop.scenario"_s, true, 120);
     scene.window().frame().open(u"start"_s);
@@ -166,7 +166,7 @@ Arrange comparison(Compared what) {
 
 QWidget* startFilms(StillWindow& scene) {
     startPage(scene);
-    scene.window().frame().currentPicture()->findChild<QAbstractButton*>(u"startFilms"_s)->click();
+    scene.window().frame().currentPicture()->findChild<QAbstractButton*>(u"startDemos"_s)->click();
     return &scene.window();
 }
 
@@ -306,17 +306,17 @@ QList<Sight> sights() {
         {u"one-way"_s, five, {u"at 3s cut 1->5"_s, u"cut 3->4"_s, write}, 15027},
         {u"refused"_s,
          five,
-         {u"client dan at 4 patience 1s"_s, u"at 3s cut 1,2,3<->4,5"_s, u"at 14s client ada: set /hello b"_s,
+         {u"client dan at 4 send-timeout 1s"_s, u"at 3s cut 1,2,3<->4,5"_s, u"at 14s client ada: set /hello b"_s,
           u"client dan: set /hello c"_s},
          15500},
         {u"unknown"_s,
          five,
-         {u"client emma at 5 patience 1s"_s, u"at 10s cut 1,2,3<->4,5"_s, u"client emma: set /hello x"_s},
+         {u"client emma at 5 send-timeout 1s"_s, u"at 10s cut 1,2,3<->4,5"_s, u"client emma: set /hello x"_s},
          13000},
         {u"clients"_s,
          u"replicas=9"_s,
-         {u"client an-order-service-with-a-long-name at 2 patience 1s"_s, u"client cleo at 3 patience 1s"_s,
-          u"client cleo-2 at 3 patience 1s"_s, u"at 12s client cleo: get /hello"_s,
+         {u"client an-order-service-with-a-long-name at 2 send-timeout 1s"_s, u"client cleo at 3 send-timeout 1s"_s,
+          u"client cleo-2 at 3 send-timeout 1s"_s, u"at 12s client cleo: get /hello"_s,
           u"client an-order-service-with-a-long-name: create /orders/of/a/long/path/2026-12-23 \"a long value\""_s,
           u"client cleo-2: get /hello"_s},
          13000},
@@ -330,7 +330,7 @@ QList<Shot> shotsOfSights() {
         QStringList lines{u"ensemble zab latency=10ms tick=500ms "_s + each.ensemble, u"client ada at 1"_s,
                           u"at 2s client ada: create /hello a"_s};
         const QString scenario = (lines + each.steps + QStringList{u"wait 5s"_s, {}}).join(u'\n');
-        const QString name = u"sight-"_s + each.name;
+        const QString name = u"topology-"_s + each.name;
         out.append({name, scenario, each.millis, wholeWindow});
         out.append({name + u"-dark"_s, scenario, each.millis, panel(u"logs"_s), u"dark"_s});
         out.append({name + u"-low"_s, scenario, each.millis, wholeWindow, u"light"_s, u"zh_CN"_s, {1280, 720}});
@@ -370,7 +370,7 @@ QList<Shot> shotsOfLessons() {
         return inEveryLook(shot);
     };
     const QString partition = u"minority_partition"_s;
-    return lesson(u"task"_s, partition, {2, Stage::Task}) + lesson(u"judged"_s, partition, {2, Stage::Explained}) +
+    return lesson(u"task"_s, partition, {2, Stage::Task}) + lesson(u"feedback"_s, partition, {2, Stage::Explained}) +
            lesson(u"store"_s, u"both_sides_write"_s, {1, Stage::Explained}) +
            lesson(u"lock"_s, u"lock_held_twice"_s, {1, Stage::Explained}) +
            lesson(u"list"_s, partition, {1, Stage::Asked}, lessonList);
@@ -416,8 +416,8 @@ QList<Shot> shotsOfDebug() {
         u"client billing: get -w /config/billing"_s,
         u"client worker-a: ls -w /locks"_s,
         u"client worker-b: delete /jobs"_s,
-        u"at 4s client window at 3"_s,
-        u"client window: set /config/billing \"{\\\"rate\\\": 0.21, \\\"retries\\\": 3}\""_s,
+        u"at 4s client you at 3"_s,
+        u"client you: set /config/billing \"{\\\"rate\\\": 0.21, \\\"retries\\\": 3}\""_s,
         u"at 5s client billing: get /config/billing"_s,
         u"delay client billing 1s"_s,
         u"at 6s client billing: set /config/billing \"{}\""_s,
@@ -428,7 +428,7 @@ QList<Shot> shotsOfDebug() {
     QList<Shot> out;
     for (const auto& [name, scenario] : {std::pair(u"debug"_s, services), {u"debug-empty"_s, nobody}}) {
         out += inEveryLook({name, scenario, OnItsWay, debugging});
-        out.append({name + u"-least"_s, scenario, OnItsWay, debugging, u"light"_s, u"en"_s, {1024, 640}});
+        out.append({name + u"-minimum"_s, scenario, OnItsWay, debugging, u"light"_s, u"en"_s, {1024, 640}});
     }
     return out;
 }
@@ -455,20 +455,20 @@ QList<Shot> shots() {
                {u"new-servers"_s, life, 172, dialog<LocalEnsembleDialog>(servers, false, ClosingRun{})},
                {u"new-servers-chinese-dark"_s, life, 172, dialog<LocalEnsembleDialog>(servers, false, ClosingRun{}),
                 u"dark"_s, u"zh_CN"_s},
-               {u"start-least"_s, life, 172, startPage, u"dark"_s, u"en"_s, {1024, 640}},
+               {u"start-minimum"_s, life, 172, startPage, u"dark"_s, u"en"_s, {1024, 640}},
                {u"start-search"_s, life, 172, startSearch},
-               {u"start-films"_s, life, 172, startFilms, u"light"_s, u"en"_s, {1280, 720}},
-               {u"explore-least"_s, partition, 3000, panel(u"faults"_s), u"light"_s, u"en"_s, {1024, 640}},
+               {u"start-demos"_s, life, 172, startFilms, u"light"_s, u"en"_s, {1280, 720}},
+               {u"explore-minimum"_s, partition, 3000, panel(u"faults"_s), u"light"_s, u"en"_s, {1024, 640}},
                {u"explore-two-panels"_s, partition, 2600, twoPanels},
            };
 }
 
 constexpr auto ServerLog =
-    "2026-12-23 20:00:00.012 replica 1 looks for a leader\n"
-    "2026-12-23 20:00:00.219 replica 1 follows replica 3 in epoch 1\n"
-    "2026-12-23 20:00:01.530 the connection to replica 3 has ended: connection reset by peer\n"
-    "2026-12-23 20:00:01.744 replica 1 follows replica 2 in epoch 2\n"
-    "2026-12-23 20:00:04.049 replica 1 follows replica 3 in epoch 3\n";
+    "2026-12-23 20:00:00.012 node 1 is LOOKING\n"
+    "2026-12-23 20:00:00.219 node 1 is following node 3 in epoch 1\n"
+    "2026-12-23 20:00:01.530 connection to node 3 closed: connection reset by peer\n"
+    "2026-12-23 20:00:01.744 node 1 is following node 2 in epoch 2\n"
+    "2026-12-23 20:00:04.049 node 1 is following node 3 in epoch 3\n";
 
 bool draw(const Shot& each, const QDir& folder) {
     const QTemporaryDir scratch;
@@ -514,23 +514,23 @@ int main(int argc, char** argv) {
     const test::OwnSettings settings;
     QStringList names = QCoreApplication::arguments().mid(1);
     if (names.isEmpty()) {
-        QTextStream(stderr) << "gallery: a folder is missing: gallery FOLDER [NAME...]\n";
+        QTextStream(stderr) << "usage: gallery FOLDER [NAME...]\n";
         return 2;
     }
     const QDir folder(names.takeFirst());
     const bool all = names.isEmpty();
     if (!folder.mkpath(u"."_s)) {
-        QTextStream(stderr) << "gallery: " << folder.path() << " cannot be made\n";
+        QTextStream(stderr) << "gallery: cannot create " << folder.path() << '\n';
         return 1;
     }
     for (const Shot& each : shots()) {
         if (!all && !names.removeOne(each.name)) continue;
         const bool here = each.scale == 1 || qFuzzyCompare(qApp->devicePixelRatio(), each.scale);
         if (here ? draw(each, folder) : drawAtScale(each, folder)) continue;
-        QTextStream(stderr) << "gallery: " << each.name << " cannot be drawn\n";
+        QTextStream(stderr) << "gallery: cannot render " << each.name << '\n';
         return 1;
     }
     if (names.isEmpty()) return 0;
-    QTextStream(stderr) << "gallery: no such picture: " << names.join(u", "_s) << '\n';
+    QTextStream(stderr) << "gallery: no such screenshot: " << names.join(u", "_s) << '\n';
     return 2;
 }

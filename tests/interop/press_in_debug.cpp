@@ -34,7 +34,7 @@ QAbstractButton* offered(const QString& words) {
 void press(const QString& words) {
     mainWindow().frame().open(u"debug"_s);
     if (!QTest::qWaitFor([&] { return offered(words) != nullptr; }, PatienceMs))
-        qFatal("no button says: %s", qPrintable(words));
+        qFatal("no enabled button is labeled: %s", qPrintable(words));
     QTest::mouseClick(offered(words), Qt::LeftButton);
 }
 

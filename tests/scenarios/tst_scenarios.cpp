@@ -135,7 +135,7 @@ private slots:
                         runner.collect();
                         runner.noteDeed(meant);
                     }
-                    QVERIFY2(runner.place().stage == Stage::Playing, "the task was not noticed");
+                    QVERIFY2(runner.place().stage == Stage::Playing, "task completion was not detected");
                 }
             }
             QVERIFY2(!runner.failure(), runner.failure() ? runner.failure()->message().c_str() : "");

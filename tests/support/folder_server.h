@@ -17,7 +17,7 @@ class FolderServer {
 public:
     /// `text` is the data of every znode. If it is not empty, it also appears in ACLs and four-letter word responses.
     explicit FolderServer(std::string text = {}) : m_server(new QTcpServer), m_text(std::move(text)) {
-        if (!m_server->listen(QHostAddress::LocalHost)) qFatal("no port is free");
+        if (!m_server->listen(QHostAddress::LocalHost)) qFatal("no free port");
         m_address = QStringLiteral("127.0.0.1:%1").arg(m_server->serverPort());
         QObject::connect(m_server, &QTcpServer::newConnection, m_server, [this] { accept(); });
         QObject::connect(&m_thread, &QThread::finished, m_server, &QObject::deleteLater);

@@ -52,12 +52,12 @@ inline QStringList misplacedWidgets(const QWidget& window) {
             if (!child->isVisible() || child->isWindow() || dynamic_cast<const app::Grip*>(child)) continue;
             const QRect place = child->geometry();
             if (!parent->rect().contains(place) && !place.isEmpty())
-                found << u"%1 at %2 is outside of %3 of %4"_s.arg(nameOf(*child), placeOf(place), nameOf(*parent),
-                                                                  placeOf(parent->rect()));
+                found << u"%1 at %2 is outside %3 at %4"_s.arg(nameOf(*child), placeOf(place), nameOf(*parent),
+                                                               placeOf(parent->rect()));
             for (const QWidget* other : inside)
                 if (place.intersects(other->geometry()))
-                    found << u"%1 at %2 lies over %3 at %4"_s.arg(nameOf(*child), placeOf(place), nameOf(*other),
-                                                                  placeOf(other->geometry()));
+                    found << u"%1 at %2 overlaps %3 at %4"_s.arg(nameOf(*child), placeOf(place), nameOf(*other),
+                                                                 placeOf(other->geometry()));
             inside << child;
         }
     }

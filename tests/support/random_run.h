@@ -119,7 +119,7 @@ private:
                                                    "fire sessionTick {n}",
                                                    "fire syncLimit {n}",
                                                    "client c at {n}",
-                                                   "client d at all rude",
+                                                   "client d at all misbehaving",
                                                    "client c: create /a 1",
                                                    "client c: set /a \"two words\"",
                                                    "client d: create -e -s /e",

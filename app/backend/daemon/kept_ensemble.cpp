@@ -37,7 +37,7 @@ constexpr std::size_t RecordsAtOnce = 4096;
 
 /// The command line of the keeper.
 QStringList argumentsFor(const LocalEnsembleOptions& options) {
-    QStringList out{u"--headless"_s, u"--keep-running"_s, u"--world"_s, u"local"_s};
+    QStringList out{u"--headless"_s, u"--detach"_s, u"--backend"_s, u"local"_s};
     const auto* own = std::get_if<OwnServers>(&options.servers);
     if (!own) return out << u"--configs"_s << folderOf(options);
     out << u"--data-dir"_s << own->folder << u"--replicas"_s << QString::number(own->voters) << u"--observers"_s
@@ -173,7 +173,7 @@ void KeptEnsemble::stop() {
 void KeptEnsemble::end() {
     if (!isConnected()) return;
     m_stage = Stage::Ending;
-    m_socket->write(kept::encode(kept::End{}));
+    m_socket->write(daemon_protocol::encode(daemon_protocol::End{}));
 }
 
 /// The keeper needs the password of a command; the answer, which every log shows, has its hash.
@@ -190,7 +190,8 @@ void KeptEnsemble::reportStatus() {
 void KeptEnsemble::ask(const Asked& asked) {
     m_asked.enqueue(asked);
     if (m_stage == Stage::Ended) return answerAll();
-    if (m_stage == Stage::Greeted || m_stage == Stage::Ending) m_socket->write(kept::encode(kept::Ask{asked.command}));
+    if (m_stage == Stage::Greeted || m_stage == Stage::Ending)
+        m_socket->write(daemon_protocol::encode(daemon_protocol::Ask{asked.command}));
 }
 
 void KeptEnsemble::read() {
@@ -214,36 +215,37 @@ bool KeptEnsemble::readOnce() {
 }
 
 /// Handles one message. False: nothing may be read after it.
-bool KeptEnsemble::take(const kept::Message& message) {
-    return std::visit(overload{
-                          [this](const kept::Hello& m) {
-                              if (m.version != kept::Version) {
-                                  giveUp(qs::say<Phrase::KeeperOfAnotherVersion>());
-                                  return false;
-                              }
-                              if (m_stage == Stage::Connected) {
-                                  m_stage = Stage::Greeted;
-                                  for (const Asked& each : std::as_const(m_asked))
-                                      m_socket->write(kept::encode(kept::Ask{each.command}));
-                              }
-                              emit paceChanged(1.0, {});
-                              return true;
-                          },
-                          [this](const kept::Trace& m) { return takeTrace(m); },
-                          [this](const kept::Answer& m) { return answerNext(m.ok, m.text), true; },
-                          [this](const kept::Endpoints& m) { return emit endpointsChanged(m.endpoints), true; },
-                          [this](const kept::Leader& m) { return emit leaderChanged(m.leader), true; },
-                          [this](const kept::Rate& m) { return emit rateMeasured(m.records, 1.0), true; },
-                          [this](const kept::Usage& m) { return emit usageMeasured(m.usage), true; },
-                          [this](const kept::Line& m) { return emit logged(m.text), true; },
-                          [this](const kept::Unseen& m) { return emit logged(m.why), true; },
-                          [this](const kept::Over& m) { return giveUp(m.why), false; },
-                          [this](const auto&) { return giveUp(qs::say<Phrase::KeeperNotUnderstood>()), false; },
-                      },
-                      message);
+bool KeptEnsemble::take(const daemon_protocol::Message& message) {
+    return std::visit(
+        overload{
+            [this](const daemon_protocol::Hello& m) {
+                if (m.version != daemon_protocol::Version) {
+                    giveUp(qs::say<Phrase::KeeperOfAnotherVersion>());
+                    return false;
+                }
+                if (m_stage == Stage::Connected) {
+                    m_stage = Stage::Greeted;
+                    for (const Asked& each : std::as_const(m_asked))
+                        m_socket->write(daemon_protocol::encode(daemon_protocol::Ask{each.command}));
+                }
+                emit paceChanged(1.0, {});
+                return true;
+            },
+            [this](const daemon_protocol::Trace& m) { return takeTrace(m); },
+            [this](const daemon_protocol::Answer& m) { return answerNext(m.ok, m.text), true; },
+            [this](const daemon_protocol::Endpoints& m) { return emit endpointsChanged(m.endpoints), true; },
+            [this](const daemon_protocol::Leader& m) { return emit leaderChanged(m.leader), true; },
+            [this](const daemon_protocol::Rate& m) { return emit rateMeasured(m.records, 1.0), true; },
+            [this](const daemon_protocol::Usage& m) { return emit usageMeasured(m.usage), true; },
+            [this](const daemon_protocol::Line& m) { return emit logged(m.text), true; },
+            [this](const daemon_protocol::Unseen& m) { return emit logged(m.why), true; },
+            [this](const daemon_protocol::Over& m) { return giveUp(m.why), false; },
+            [this](const auto&) { return giveUp(qs::say<Phrase::KeeperNotUnderstood>()), false; },
+        },
+        message);
 }
 
-bool KeptEnsemble::takeTrace(const kept::Trace& message) {
+bool KeptEnsemble::takeTrace(const daemon_protocol::Trace& message) {
     m_pieces.assign(message.sections.constData(), static_cast<std::size_t>(message.sections.size()));
     if (!m_reader) {
         auto reader = trace::StreamReader::open(m_pieces);

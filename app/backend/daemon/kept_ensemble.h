@@ -44,8 +44,8 @@ private:
     bool readOnce();
     void answerNext(bool ok, const Text& text);
     void answerAll();
-    bool take(const kept::Message& message);
-    bool takeTrace(const kept::Trace& message);
+    bool take(const daemon_protocol::Message& message);
+    bool takeTrace(const daemon_protocol::Trace& message);
     void sendUpTrace();
     struct Asked {
         QString command;  ///< empty: a request for the status
@@ -64,7 +64,7 @@ private:
     qint64 m_tries = 0;               ///< number of refused connections
     qint64 m_triesAfterAll = 0;       ///< number of refused connections since the process m_keeper has ended
     Stage m_stage = Stage::Searching;
-    kept::Decoder m_said;
+    daemon_protocol::Decoder m_said;
     std::string m_pieces;  ///< the trace sections that m_reader reads
     std::optional<trace::StreamReader> m_reader;
     trace::Batch m_read;  ///< the trace that was read and not sent up yet

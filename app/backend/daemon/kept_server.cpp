@@ -46,11 +46,12 @@ KeptServer::KeptServer(const QString& folder, const trace::Setting& setting, Bac
         m_leader = {leader};
         tellAll(m_leader);
     });
-    connect(from, &Backend::rateMeasured, this, [this](double records, double) { tellAll(kept::Rate{records}); });
+    connect(from, &Backend::rateMeasured, this,
+            [this](double records, double) { tellAll(daemon_protocol::Rate{records}); });
     connect(from, &Backend::usageMeasured, this,
-            [this](const QList<ReplicaUsage>& usage) { tellAll(kept::Usage{usage}); });
-    connect(from, &Backend::logged, this, [this](const Text& line) { tellAll(kept::Line{line}); });
-    connect(from, &Backend::failed, this, [this](const Text& why) { tellAll(kept::Over{why}); });
+            [this](const QList<ReplicaUsage>& usage) { tellAll(daemon_protocol::Usage{usage}); });
+    connect(from, &Backend::logged, this, [this](const Text& line) { tellAll(daemon_protocol::Line{line}); });
+    connect(from, &Backend::failed, this, [this](const Text& why) { tellAll(daemon_protocol::Over{why}); });
 }
 
 KeptServer::~KeptServer() {
@@ -114,11 +115,11 @@ void KeptServer::accept() {
 }
 
 void KeptServer::greet(QLocalSocket* socket) {
-    socket->write(kept::encode(kept::Hello{}));
-    socket->write(kept::encode(m_endpoints));
-    socket->write(kept::encode(m_leader));
+    socket->write(daemon_protocol::encode(daemon_protocol::Hello{}));
+    socket->write(daemon_protocol::encode(m_endpoints));
+    socket->write(daemon_protocol::encode(m_leader));
     if (m_spool.problem().empty()) return pump(socket);
-    socket->write(kept::encode(kept::Unseen{m_spool.problem()}));
+    socket->write(daemon_protocol::encode(daemon_protocol::Unseen{m_spool.problem()}));
 }
 
 void KeptServer::hear(QLocalSocket* socket) {
@@ -132,13 +133,13 @@ void KeptServer::hear(QLocalSocket* socket) {
     }
 }
 
-void KeptServer::obey(QLocalSocket* socket, const kept::Message& message) {
+void KeptServer::obey(QLocalSocket* socket, const daemon_protocol::Message& message) {
     const QPointer<QLocalSocket> asker(socket);
     const EnsembleDesk::Answered answered = [asker](bool ok, const Text& text) {
-        if (asker) asker->write(kept::encode(kept::Answer{ok, text}));
+        if (asker) asker->write(daemon_protocol::encode(daemon_protocol::Answer{ok, text}));
     };
-    if (std::holds_alternative<kept::End>(message)) return emit endAsked();
-    const auto* ask = std::get_if<kept::Ask>(&message);
+    if (std::holds_alternative<daemon_protocol::End>(message)) return emit endAsked();
+    const auto* ask = std::get_if<daemon_protocol::Ask>(&message);
     if (!ask) return socket->abort();
     if (ask->command.isEmpty()) return m_desk.reportStatus(answered);
     const auto command = command::parse(ask->command.toStdString());
@@ -152,13 +153,13 @@ void KeptServer::obey(QLocalSocket* socket, const kept::Message& message) {
 void KeptServer::feed(const trace::Batch& batch) {
     const bool wasWell = m_spool.problem().empty();
     const bool isNews = !batch.records.empty() || !batch.texts.empty() || !batch.txns.empty();
-    if (isNews && !m_spool.append(batch) && wasWell) tellAll(kept::Unseen{m_spool.problem()});
+    if (isNews && !m_spool.append(batch) && wasWell) tellAll(daemon_protocol::Unseen{m_spool.problem()});
     if (!m_spool.problem().empty()) return;
     for (const auto& [socket, window] : m_windows) {
         if (isNews) {
             pump(socket);
         } else if (window.at == m_spool.size() && socket->bytesToWrite() == 0 && window.at > 0) {
-            socket->write(kept::encode(kept::Trace{batch.upTo, {}}));
+            socket->write(daemon_protocol::encode(daemon_protocol::Trace{batch.upTo, {}}));
         }
     }
 }
@@ -174,8 +175,8 @@ void KeptServer::pump(QLocalSocket* socket) {
     }
 }
 
-void KeptServer::tellAll(const kept::Message& message) {
-    const QByteArray bytes = kept::encode(message);
+void KeptServer::tellAll(const daemon_protocol::Message& message) {
+    const QByteArray bytes = daemon_protocol::encode(message);
     for (const auto& [socket, window] : m_windows)
         socket->write(bytes);
 }

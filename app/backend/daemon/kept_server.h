@@ -42,16 +42,16 @@ signals:
 
 private:
     struct Window {
-        kept::Decoder said;
+        daemon_protocol::Decoder said;
         qint64 at = 0;  ///< number of bytes of m_spool that were sent
     };
     void listenAgain();
     void accept();
     void greet(QLocalSocket* socket);
     void hear(QLocalSocket* socket);
-    void obey(QLocalSocket* socket, const kept::Message& message);
+    void obey(QLocalSocket* socket, const daemon_protocol::Message& message);
     void pump(QLocalSocket* socket);
-    void tellAll(const kept::Message& message);
+    void tellAll(const daemon_protocol::Message& message);
 
     const QString m_folder;
     EnsembleDesk& m_desk;
@@ -60,8 +60,8 @@ private:
     QTimer m_looking;                   ///< timer for the next check that the socket file exists
     std::unique_ptr<QLockFile> m_lock;  ///< lock that admits one process for each folder
     std::map<QLocalSocket*, Window> m_windows;
-    kept::Endpoints m_endpoints;
-    kept::Leader m_leader;
+    daemon_protocol::Endpoints m_endpoints;
+    daemon_protocol::Leader m_leader;
 };
 
 }  // namespace qs::app

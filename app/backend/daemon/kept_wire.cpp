@@ -9,7 +9,7 @@
 #include "engine/base/for_each_member.h"
 #include "engine/base/phrases.h"
 
-namespace qs::app::kept {
+namespace qs::app::daemon_protocol {
 
 namespace {
 
@@ -135,19 +135,19 @@ Result<std::optional<Message>> Decoder::next() {
     };
     if (in.size() < LengthBytes) return more();
     const qint64 length = lengthOf(in);
-    if (length > LongestMessage || length == LengthBytes) return Error{{}, "a message of no length that can be"};
+    if (length > LongestMessage || length == LengthBytes) return Error{{}, "invalid message length"};
     if (in.size() < length) return more();
     QDataStream stream(QByteArray::fromRawData(in.data() + LengthBytes, length - LengthBytes));
     stream.setVersion(StreamVersion);
     quint8 kind = 0;
     stream >> kind;
     auto message = empty(kind, std::make_index_sequence<std::variant_size_v<Message>>());
-    if (!message) return Error{{}, "a message of unknown kind " + std::to_string(kind)};
+    if (!message) return Error{{}, "unknown message kind " + std::to_string(kind)};
     std::visit(Take(stream), *message);
     if (stream.status() != QDataStream::Ok || !stream.atEnd())
-        return Error{{}, "a message of kind " + std::to_string(kind) + " that cannot be read"};
+        return Error{{}, "malformed message of kind " + std::to_string(kind)};
     m_at += length;
     return message;
 }
 
-}  // namespace qs::app::kept
+}  // namespace qs::app::daemon_protocol

@@ -11,7 +11,7 @@
 #include "app/backend/api/backend.h"
 #include "engine/base/result.h"
 
-namespace qs::app::kept {
+namespace qs::app::daemon_protocol {
 
 inline constexpr quint32 Version = 2;
 
@@ -97,4 +97,4 @@ inline constexpr qint64 LengthBytes = 4;
 /// Size of the message that `bytes` begins with, including its length field. Requires: at least LengthBytes bytes.
 qint64 lengthOf(QByteArrayView bytes);
 
-}  // namespace qs::app::kept
+}  // namespace qs::app::daemon_protocol

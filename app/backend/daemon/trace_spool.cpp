@@ -22,8 +22,8 @@ bool TraceSpool::append(const trace::Batch& batch) {
         QFile::remove(m_file.fileName());
     }
     m_writer.write(batch);
-    const QByteArray message =
-        kept::encode(kept::Trace{batch.upTo, QByteArray(m_sections.data(), static_cast<qsizetype>(m_sections.size()))});
+    const QByteArray message = daemon_protocol::encode(
+        daemon_protocol::Trace{batch.upTo, QByteArray(m_sections.data(), static_cast<qsizetype>(m_sections.size()))});
     m_sections.clear();
     if (m_size + message.size() > m_most) {
         m_problem = say<Phrase::TraceTooLong>(m_most >> 20);
@@ -43,10 +43,10 @@ QByteArray TraceSpool::read(qint64 offset, qint64 most) {
         m_file.seek(offset);
         return m_file.read(count);
     };
-    QByteArray out = from(std::min(std::max(most, kept::LengthBytes), m_size - offset));
+    QByteArray out = from(std::min(std::max(most, daemon_protocol::LengthBytes), m_size - offset));
     qint64 end = 0;
-    for (qint64 next = 0; end + kept::LengthBytes <= out.size(); end = next) {
-        next = end + kept::lengthOf(QByteArrayView(out).sliced(end));
+    for (qint64 next = 0; end + daemon_protocol::LengthBytes <= out.size(); end = next) {
+        next = end + daemon_protocol::lengthOf(QByteArrayView(out).sliced(end));
         if (next <= out.size()) continue;
         if (end == 0) return from(next);  // the first message alone is longer than `most`
         break;

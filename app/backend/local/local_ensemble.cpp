@@ -209,7 +209,7 @@ void LocalEnsemble::execute(const command::Command& command, trace::CommandSourc
 
 void LocalEnsemble::reportStatus() {
     m_responses.say([this] {
-        emit statusReported(m_servers.empty() ? u"the ensemble does not run"_s
+        emit statusReported(m_servers.empty() ? u"the cluster is not running"_s
                                               : QString::fromStdString(m_servers.status()));
     });
 }

@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr const char* Place = "own lines";
+constexpr const char* Place = "extra config";
 
 constexpr std::string_view ChosenElsewhere[] = {
     "dataDir", "dataLogDir", "clientPort", "clientPortAddress", "peerType", "dynamicConfigFile", "standaloneEnabled",
@@ -27,7 +27,8 @@ Result<OwnLines> readOwnLines(const QString& text) {
     const std::string lines = text.toStdString();
     for (const config::Property& each : config::readProperties(lines)) {
         if (isChosenElsewhere(config::bareKey(each.key)))
-            return Error{Place + (":" + std::to_string(each.line)), each.key + " is not for a line of one's own"};
+            return Error{Place + (":" + std::to_string(each.line)),
+                         each.key + " is managed by Quorumscope and cannot be overridden"};
     }
     const auto read = config::parseZooConfig(lines + "\ndataDir=/d\nclientPort=2181\n", Place);
     if (!read) return read.error();

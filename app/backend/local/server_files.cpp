@@ -30,7 +30,7 @@ constexpr const char* Common =
     "preAllocSize=1024\n"
     "extendedTypesEnabled=true\n";
 constexpr const char* OwnLinesBegin = "\n# Own lines\n";
-constexpr QLatin1String InUse("another window uses this folder");
+constexpr QLatin1String InUse("the directory is in use by another Quorumscope instance");
 
 std::optional<Error> write(const QString& path, const QString& text, io::Access access) {
     return io::saveFile(nativePath(path), text.toStdString(), access);
@@ -178,11 +178,11 @@ std::optional<Error> ServerFiles::claimFolder(const QString& folder) {
     const QString whole = QDir(folder).absolutePath();
     if (auto error = checkFolder(whole)) return error;
     if (const int reason = makePrivateDirectory(whole))
-        return fileError(whole, u"cannot be created: "_s + QString::fromLocal8Bit(std::strerror(reason)));
+        return fileError(whole, u"cannot create the directory: "_s + QString::fromLocal8Bit(std::strerror(reason)));
     // Another user may have created a part of the path since the first check.
     if (auto error = checkFolder(whole)) return error;
     const QFileInfo info(whole);
-    if (!info.isReadable() || !info.isWritable()) return fileError(whole, u"cannot be written"_s);
+    if (!info.isReadable() || !info.isWritable()) return fileError(whole, u"the directory is not writable"_s);
     // The data contains secrets. From here on, no other user can reach any entry, whatever its own mode is.
     if (::chmod(nativePath(whole).c_str(), S_IRWXU) != 0)
         return fileError(whole, QString::fromLocal8Bit(std::strerror(errno)));
@@ -200,7 +200,7 @@ Result<ServerEntries> writeServers(const QString& folder, const ServerPlan& plan
         const QString data = whole + u'/' + QString::number(server.value) + u"/data"_s;
         const ServerEntry entry{configIn(whole, server), data, ServerFiles::logIn(whole, server),
                                 plan.ports.at(server.value - 1U)};
-        if (!QDir().mkpath(entry.data)) return fileError(entry.data, u"cannot be made"_s);
+        if (!QDir().mkpath(entry.data)) return fileError(entry.data, u"cannot create the directory"_s);
         if (const auto error =
                 write(entry.data + u"/myid"_s, QString::number(server.value) + u'\n', io::Access::Default))
             return *error;
@@ -221,7 +221,8 @@ Result<ServerFiles> ServerFiles::open(const QString& folder, const ServerPlan& p
     const Membership& wanted = plan.membership;
     const Membership there = *held ? (*held)->membership : wanted;
     if (there.voters != wanted.voters || there.observers != wanted.observers)
-        return fileError(whole, u"it holds an ensemble of %1, not of %2"_s.arg(words(there), words(wanted)));
+        return fileError(whole,
+                         u"the existing cluster has %1, but %2 were requested"_s.arg(words(there), words(wanted)));
     auto servers = writeServers(whole, plan);
     if (!servers) return servers.error();
     return ServerFiles(std::move(servers).value(), std::move(lock).value());

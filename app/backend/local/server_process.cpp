@@ -67,7 +67,8 @@ ServerProcess::~ServerProcess() {
 
 QString ServerProcess::start(const std::vector<control::Order>& orders) {
     m_channel = std::make_unique<Channel>();
-    if (!m_channel->ok()) return u"no control channel: %1"_s.arg(QString::fromLocal8Bit(std::strerror(errno)));
+    if (!m_channel->ok())
+        return u"cannot create the control channel: %1"_s.arg(QString::fromLocal8Bit(std::strerror(errno)));
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(QString::fromLatin1(control::DescriptorVariable), QString::number(m_channel->theirs()));
     environment.insert(QString::fromLatin1(control::TraceVariable), u"protocol"_s);

@@ -95,14 +95,14 @@ Result<Read> read(const QString& path) {
         out.id = own->id;
         const auto line = out.config.ensemble.servers.find(out.id);
         if (line == out.config.ensemble.servers.end())
-            return fileError(path, u"there is no server.%1, which %2 says it is"_s.arg(out.id.value).arg(idFile));
+            return fileError(path, u"missing server.%1 entry for the ID in %2"_s.arg(out.id.value).arg(idFile));
         out.entry.ports = {0, line->second.quorum.port, line->second.election.port};
         if (line->second.client) client = line->second.client;
     }
-    if (!client) return fileError(path, u"there is no clientPort"_s);
+    if (!client) return fileError(path, u"clientPort is not set"_s);
     if (!answersOnLoopback(client->host)) {
-        return fileError(path,
-                         u"clients reach it at %1 alone, not at 127.0.0.1"_s.arg(QString::fromStdString(client->host)));
+        return fileError(path, u"the server listens only on %1 and is not reachable at 127.0.0.1"_s.arg(
+                                   QString::fromStdString(client->host)));
     }
     out.entry.ports.client = client->port;
     return out;
@@ -113,18 +113,19 @@ std::optional<Error> contradiction(const Read& one, const Read& other) {
     const config::ZooConfig& a = one.config;
     const config::ZooConfig& b = other.config;
     if (one.id == other.id)
-        return fileError(other.entry.config, u"it is of server %1, as is %2"_s.arg(one.id.value).arg(one.entry.config));
+        return fileError(other.entry.config,
+                         u"server ID %1 is also used by %2"_s.arg(one.id.value).arg(one.entry.config));
     config::ServerList mine = a.ensemble;
     config::ServerList theirs = b.ensemble;
     mine.version = theirs.version = 0;
     if (mine != theirs)
-        return fileError(other.entry.config, u"its servers are others than in %1"_s.arg(one.entry.config));
+        return fileError(other.entry.config, u"the server list differs from the one in %1"_s.arg(one.entry.config));
     if (a.tick != b.tick || a.initLimit != b.initLimit || a.syncLimit != b.syncLimit) {
         return fileError(other.entry.config,
-                         u"tickTime, initLimit or syncLimit are others than in %1"_s.arg(one.entry.config));
+                         u"tickTime, initLimit or syncLimit differs from the value in %1"_s.arg(one.entry.config));
     }
     if (one.entry.data == other.entry.data)
-        return fileError(other.entry.config, u"its dataDir is the one of %1"_s.arg(one.entry.config));
+        return fileError(other.entry.config, u"dataDir is also used by %1"_s.arg(one.entry.config));
     return std::nullopt;
 }
 
@@ -135,10 +136,11 @@ std::optional<Error> meetingPorts(const ServerSet& set) {
             if (port == 0) continue;
             const auto [it, first] = taken.emplace(port, id);
             if (first) continue;
-            return fileError(server.config,
-                             u"port %1 is used twice: servers %2 and %3 cannot run on one machine"_s.arg(port)
-                                 .arg(it->second.value)
-                                 .arg(id.value));
+            return fileError(
+                server.config,
+                u"port %1 is used by both server %2 and server %3, so they cannot run on the same machine"_s.arg(port)
+                    .arg(it->second.value)
+                    .arg(id.value));
         }
     }
     return std::nullopt;
@@ -163,10 +165,11 @@ Result<ServerSet> together(const QString& folder, const std::vector<Read>& all) 
     for (const NodeId id : out.membership.all().nodes()) {
         if (!id.canBeTraced()) {
             return fileError(folder,
-                             u"server %1: only ids from 1 to %2 are shown"_s.arg(id.value).arg(NodeId::MaxTraced));
+                             u"cannot display server %1: only IDs from 1 to %2 are supported"_s.arg(id.value).arg(
+                                 NodeId::MaxTraced));
         }
         if (!out.servers.contains(id))
-            return fileError(folder, u"there is no configuration of server %1"_s.arg(id.value));
+            return fileError(folder, u"no configuration file found for server %1"_s.arg(id.value));
     }
     if (auto error = meetingPorts(out)) return *std::move(error);
     return out;
@@ -195,7 +198,7 @@ Result<std::optional<ServerSet>> findServerSet(const QString& folder) {
 Result<ServerSet> openServerSet(const QString& folder) {
     auto found = findServerSet(folder);
     if (!found) return found.error();
-    if (!*found) return fileError(folder, u"there are no zoo.cfg files"_s);
+    if (!*found) return fileError(folder, u"no zoo.cfg files found"_s);
     return **found;
 }
 

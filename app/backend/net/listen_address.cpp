@@ -22,8 +22,8 @@ QHostAddress ownWayTo(const QHostAddress& listen) {
 QString warningAbout(const QHostAddress& listen) {
     if (listen.isLoopback()) return {};
     return QCoreApplication::translate("ListenAddress",
-                                       "Other computers can connect at %1, and there is no protection: whoever reaches "
-                                       "that address can read, change and delete all data.")
+                                       "Other computers can connect to %1 without authentication. Anyone who can reach "
+                                       "this address can read, modify and delete all data.")
         .arg(hostFor(listen));
 }
 

@@ -36,7 +36,7 @@ void askWord(const ServerPlace& place, const std::optional<Tls>& tls, const QByt
         if (socket->bytesAvailable() > maxBytes) end({});
     });
     QObject::connect(patience, &QTimer::timeout, context, [end] {
-        end(QCoreApplication::translate("ServerWord", "no answer for %1 s").arg(PatienceMs / 1000));
+        end(QCoreApplication::translate("ServerWord", "no response within %1 s").arg(PatienceMs / 1000));
     });
     patience->start(PatienceMs);
     connectSocket(*socket, place, [socket, word] { socket->write(word); });

@@ -23,7 +23,7 @@ public:
 
     QList<QSslCertificate> certificates(const QString& name) {
         QList<QSslCertificate> out = QSslCertificate::fromData(contentOf(name));
-        if (out.isEmpty()) refuse(name, tr("there is no certificate in it as PEM"));
+        if (out.isEmpty()) refuse(name, tr("no PEM certificate found"));
         return out;
     }
 
@@ -39,7 +39,7 @@ private:
         if (m_problem.isEmpty()) m_problem = u"%1: %2"_s.arg(name, why);
     }
     void refuseLocked(const QString& name) {
-        refuse(name, m_passphrase.isEmpty() ? tr("its key needs the passphrase") : tr("the passphrase does not fit"));
+        refuse(name, m_passphrase.isEmpty() ? tr("the key requires a passphrase") : tr("incorrect passphrase"));
     }
 
     QByteArray contentOf(const QString& name) {
@@ -71,7 +71,7 @@ private:
         if (pem.contains("ENCRYPTED")) {
             refuseLocked(name);
         } else {
-            refuse(name, tr("there is no private key in it"));
+            refuse(name, tr("no private key found"));
         }
         return {};
     }

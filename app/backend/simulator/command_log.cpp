@@ -67,7 +67,7 @@ std::string CommandLog::textWithEnd(const BilingualText& name, const std::string
     std::string out = (name.text.empty() ? "" : "scenario " + scenario::quoted(name) + "\n") + m_ensemble;
     const std::size_t begin = out.size();
     out += m_steps.read();
-    if (m_recorded) out.insert(begin + *m_recorded, "# recorded from here on\n");
+    if (m_recorded) out.insert(begin + *m_recorded, "# recording starts here\n");
     // A scenario must have at least one step.
     return out + (end.empty() && m_steps.size() == 0 ? "wait 0ms\n" : end);
 }

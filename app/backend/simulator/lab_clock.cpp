@@ -30,9 +30,9 @@ double LabClock::calmSpeed() const {
         case sim::Activity::Kind::Storing:
             return within(m_fsync, DiskUs);
         case sim::Activity::Kind::Writing:
-            return within(m_latency, calm::WriteUs);
+            return within(m_latency, slow_motion::WriteUs);
         case sim::Activity::Kind::Electing:
-            return within(m_latency, calm::ElectionUs);
+            return within(m_latency, slow_motion::ElectionUs);
     }
     return 1;
 }
@@ -56,10 +56,10 @@ void LabClock::see(std::span<const trace::Record> news) {
     if (m_pace.paused || !m_pace.automatic || m_apartUs > 0) return;
     // The opening of a session is no activity, so that time does not stand at its commit.
     const bool isWriting = m_activity.kind == sim::Activity::Kind::Writing;
-    const auto isEarly = [this](const trace::Record& r) { return calm::isEarlyCommit(r, m_voters); };
-    const qint64 stands = std::ranges::any_of(news, calm::isTakenOver)      ? calm::TakenOverUs
-                          : isWriting && std::ranges::any_of(news, isEarly) ? calm::CommitUs
-                                                                            : 0;
+    const auto isEarly = [this](const trace::Record& r) { return slow_motion::isEarlyCommit(r, m_voters); };
+    const qint64 stands = std::ranges::any_of(news, slow_motion::isTakenOver) ? slow_motion::TakenOverUs
+                          : isWriting && std::ranges::any_of(news, isEarly)   ? slow_motion::CommitUs
+                                                                              : 0;
     if (stands == 0) return;
     m_standsUs = stands;
     m_apartUs = stands + CommitApartUs;

@@ -54,7 +54,7 @@ void LabEnsemble::start() {
         const QString file =
             m_run ? m_run->log().writeReport(message) : CommandLog(configOf(m_options)).writeReport(message);
         if (file.isEmpty()) return "the seed and the commands could not be written to a file";
-        return "seed and commands are in " + file.toStdString();
+        return "the seed and the commands were saved to " + file.toStdString();
     });
     try {
         createRun();
@@ -154,7 +154,7 @@ void LabEnsemble::execute(const command::Command& command, trace::CommandSource 
 }
 
 void LabEnsemble::reportStatus() {
-    QString text = QStringLiteral("the ensemble does not run");
+    QString text = QStringLiteral("the cluster is not running");
     guarded([&] { text = QString::fromStdString(lab().status()); });
     emit statusReported(text);
 }
@@ -284,7 +284,7 @@ void LabEnsemble::tick() {
         const Pace& pace = m_clock.pace();
         const bool animated = m_clock.speed() != 0 && m_clock.speed() < 1;
         const bool quiet = !lab().activity().any() && !animated && pending.sayings.empty() &&
-                           std::ranges::all_of(pending.records, calm::isRoutine);
+                           std::ranges::all_of(pending.records, slow_motion::isRoutine);
         const int interval = quiet && !m_goal ? QuietTickMs : TickMs;
         if (!pace.paused && m_timer->interval() != interval) m_timer->setInterval(interval);
         if (now - m_lastPublishUs < (quiet ? QuietFrameUs : FrameUs) && pending.records.size() < LargeBatchRecords)
@@ -414,7 +414,7 @@ void LabEnsemble::propagate() {
     if (!m_clock.pace().stopsAtSentences || m_clock.pace().paused) return;
     // Time stops until the UI has seen records that may produce a caption, so that the UI can pause there.
     const auto records = collect().records;
-    if (std::ranges::all_of(records, calm::isRoutine)) return;
+    if (std::ranges::all_of(records, slow_motion::isRoutine)) return;
     m_unread = records.back().seq;
     m_reporter->publish();
 }

@@ -38,7 +38,7 @@ Result<scenario::Scenario> readScenario(const QString& file, io::Pipes pipes,
     scenario::Reading reading(view, file.toStdString());
     for (std::size_t done = Portion; reading.goOn(Portion); done += Portion)
         if (goesOn && !goesOn(static_cast<int>(std::min(done, view.size()) * 100 / view.size())))
-            return Error{file.toStdString(), "given up"};
+            return Error{file.toStdString(), "canceled"};
     return reading.finish();
 }
 

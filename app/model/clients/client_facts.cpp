@@ -101,13 +101,13 @@ QString lifeInWords(const SessionLife& life) {
         case SessionLife::State::Renewed:
             return SessionWords::tr("connected");
         case SessionLife::State::RunningOut:
-            if (life.left.us == 0) return SessionWords::tr("expires any moment");
-            return (life.isCutOff ? SessionWords::tr("cut off, %1 s left") : SessionWords::tr("%1 s left, silent"))
+            if (life.left.us == 0) return SessionWords::tr("about to expire");
+            return (life.isCutOff ? SessionWords::tr("isolated, %1 s left") : SessionWords::tr("expires in %1 s"))
                 .arg(seconds);
         case SessionLife::State::NoLeader:
             return SessionWords::tr("paused: no leader");
         case SessionLife::State::Expired:
-            return life.isCutOff ? SessionWords::tr("cut off, expired") : SessionWords::tr("expired");
+            return life.isCutOff ? SessionWords::tr("isolated, expired") : SessionWords::tr("expired");
     }
     return {};
 }
@@ -124,6 +124,7 @@ QString shortSessionName(SessionId session, const RequestLedger& requests) {
 
 QString clientName(SessionId session, const RequestLedger& requests) {
     const std::string& client = requests.clientOf(session);
+    if (isWindowClient(client)) return SessionWords::tr("client \"%1\"").arg(QString::fromStdString(client));
     if (!client.empty()) return SessionWords::tr("client %1").arg(QString::fromStdString(client));
     return QString::fromStdString(requests.outsideName(session));
 }

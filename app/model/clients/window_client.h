@@ -48,7 +48,7 @@ std::string windowClient(const RequestLedger& requests);
 
 class WindowClient {
 public:
-    static constexpr const char* ClientName = "window";
+    static constexpr const char* ClientName = "you";
 
     /// `requests`: ledger of the run, in which an earlier window may have started the client.
     WindowClient(CommandSink& sink, const RequestLedger& requests) : m_sink(sink), m_requests(requests) {}

@@ -98,13 +98,13 @@ QString newsInWords(const LostPlace& lost) {
     const bool mayWork = lost.worksUntil.isNever();
     const QString until = mayWork ? QString() : timeInWords(lost.worksUntil);
     if (lost.worksUntil <= lost.at && lost.worksUntil < lost.news.at)
-        return LossWords::tr("It had closed its connection at %1: the program has probably ended.").arg(until);
+        return LossWords::tr("It disconnected at %1 and has probably exited.").arg(until);
     if (mayWork)
-        return lost.news.kind == None ? LossWords::tr("It has not been told, and may still be working.")
-                                      : LossWords::tr("It may not know, and may still be working.");
-    if (lost.news.at > lost.worksUntil) return LossWords::tr("It may have worked until %1.").arg(until);
-    return lost.news.kind == Told ? LossWords::tr("It was told at %1, and has to stop by itself.").arg(until)
-                                  : LossWords::tr("It came back with a new session at %1.").arg(until);
+        return lost.news.kind == None ? LossWords::tr("It has not been notified and may still be working.")
+                                      : LossWords::tr("It may be unaware of this and still be working.");
+    if (lost.news.at > lost.worksUntil) return LossWords::tr("It may have kept working until %1.").arg(until);
+    return lost.news.kind == Told ? LossWords::tr("It was notified at %1 and must stop on its own.").arg(until)
+                                  : LossWords::tr("It reconnected with a new session at %1.").arg(until);
 }
 
 }  // namespace
@@ -153,11 +153,12 @@ std::vector<LostPlace> lostPlacesOf(const std::string& path, const TraceIndex& i
 }
 
 QString lossInWords(const LostPlace& lost) {
-    QString story = LossWords::tr("Its session expired at %1. %2").arg(timeInWords(lost.at), newsInWords(lost));
+    QString story =
+        LossWords::tr("The client's session expired at %1. %2").arg(timeInWords(lost.at), newsInWords(lost));
     if (lost.next.isEmpty()) return story;
     if (lost.worksUntil.isNever() || lost.worksUntil <= lost.nextFrom)
-        return LossWords::tr("%1 Meanwhile %2 took over.").arg(story, lost.next);
-    return LossWords::tr("%1 By then it may have worked for %2 after %3 took over.")
+        return LossWords::tr("%1 Meanwhile, %2 acquired the lock.").arg(story, lost.next);
+    return LossWords::tr("%1 It may have kept working for %2 after %3 acquired the lock.")
         .arg(story, timeInWords(lost.worksUntil - lost.nextFrom), lost.next);
 }
 

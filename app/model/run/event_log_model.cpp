@@ -123,7 +123,7 @@ QVariant EventLogModel::headerData(int section, Qt::Orientation orientation, int
     if (role == Qt::TextAlignmentRole && section == Time) return int(Qt::AlignRight | Qt::AlignVCenter);
     if (role != Qt::DisplayRole) return {};
     if (section == Time) return tr("Time");
-    return section == What ? tr("What happened") : QVariant();
+    return section == What ? tr("Event") : QVariant();
 }
 
 int EventLogModel::rowOf(quint64 seq) const {

@@ -68,7 +68,7 @@ void LiveFacts::tell(const QString& line) {
 }
 
 void LiveFacts::answer(const QString& command, bool ok, const QString& text) {
-    tell((ok ? tr("%1    - %2") : tr("%1    - not done: %2")).arg(briefCommand(command), text));
+    tell((ok ? tr("%1    - %2") : tr("%1    - failed: %2")).arg(briefCommand(command), text));
     emit answered(command, ok, text);
 }
 

@@ -34,7 +34,7 @@ bool selectsByRole(const command::Command& command) {
 
 bool PresentSink::isPresent() {
     if (m_index.isLive()) return true;
-    emit refused(tr("This is the past: nothing can be changed in it. Return to the present (Ctrl+End) first."));
+    emit refused(tr("You cannot make changes while viewing history. Go to live (Ctrl+End) first."));
     return false;
 }
 
@@ -51,7 +51,7 @@ bool PresentSink::repeats(std::span<const command::Command> commands) {
 }
 
 QString PresentSink::whyNot(const command::Command& command) const {
-    return m_index.isLive() ? m_sink.whyNot(command) : tr("This is the past: nothing can be changed in it.");
+    return m_index.isLive() ? m_sink.whyNot(command) : tr("Not available while viewing history.");
 }
 
 }  // namespace qs::app

@@ -32,7 +32,7 @@ std::optional<TxnWords::Change> TxnWords::changeOf(const tree::TxnBody& body) {
 }
 
 QString TxnWords::together(const tree::MultiTxn& txn) {
-    return tr("%n change(s) in one", nullptr, static_cast<int>(txn.parts.size()));
+    return tr("multi with %n operation(s)", nullptr, static_cast<int>(txn.parts.size()));
 }
 
 QString TxnWords::brief(const tree::TxnBody& body) {
@@ -46,12 +46,12 @@ QString TxnWords::outcome(const tree::TxnBody& body) {
     if (const auto change = changeOf(body)) return value(shortened(change->path), change->data);
     if (const auto* multi = std::get_if<tree::MultiTxn>(&body)) return together(*multi);
     const auto* deleted = std::get_if<tree::DeleteTxn>(&body);
-    return deleted ? tr("%1 is gone").arg(shortened(deleted->path)) : describe(body);
+    return deleted ? tr("%1 was deleted").arg(shortened(deleted->path)) : describe(body);
 }
 
 QString TxnWords::value(const QString& path, const tree::Data& data) {
     if (const auto text = textOf(data)) return tr("%1 is \"%2\"").arg(path, *text);
-    if (data.size() == 0) return tr("%1 is there, without data").arg(path);
+    if (data.size() == 0) return tr("%1 exists with no data").arg(path);
     return tr("%1 has %n byte(s)", nullptr, static_cast<int>(data.size())).arg(path);
 }
 

@@ -28,7 +28,7 @@ struct ZnodeWords {
 };
 
 QString by(Zxid zxid) {
-    if (zxid == Zxid{}) return ZnodeWords::tr("the empty tree");
+    if (zxid == Zxid{}) return ZnodeWords::tr("the initial tree");
     return ZnodeWords::tr("zxid %1").arg(linked(u"zxid"_s, toText(zxid)));
 }
 
@@ -131,16 +131,16 @@ QString aclAsRichText(const tree::AclList& acl) {
 QString lifeInWords(const tree::Znode& znode, const QString& owner) {
     switch (znode.kind) {
         case tree::ZnodeKind::Persistent:
-            return ZnodeWords::tr("until it is deleted (persistent)");
+            return ZnodeWords::tr("until deleted (persistent)");
         case tree::ZnodeKind::Ephemeral:
             if (owner.isEmpty())
                 return ZnodeWords::tr("until session %1 ends (ephemeral)").arg(nameOfSession(znode.owner));
             return ZnodeWords::tr("until session %1 of %2 ends (ephemeral)")
                 .arg(nameOfSession(znode.owner), abbreviated(owner).toHtmlEscaped());
         case tree::ZnodeKind::Container:
-            return ZnodeWords::tr("until its last child is gone (container)");
+            return ZnodeWords::tr("until its last child is deleted (container)");
         case tree::ZnodeKind::Ttl:
-            return ZnodeWords::tr("until it has no children and %1 ms have passed since its last change (TTL)")
+            return ZnodeWords::tr("until it has no children and is unmodified for %1 ms (TTL)")
                 .arg(QLocale::c().toString(static_cast<qlonglong>(znode.ttlMs())));
     }
     return {};
@@ -166,30 +166,30 @@ QList<StatLine> statInWords(const tree::Znode& znode, bool epochTimes, const QSt
     lines.append({ZnodeWords::tr("Children"), stat.cversion > 0 ? children : unchanged});
     lines.append(
         {ZnodeWords::tr("ACL"), ZnodeWords::tr("%1, version %2").arg(aclAsRichText(znode.acl), number(stat.aversion))});
-    lines.append({ZnodeWords::tr("Lives"), lifeInWords(znode, owner)});
+    lines.append({ZnodeWords::tr("Lifetime"), lifeInWords(znode, owner)});
     return lines;
 }
 
 QString reasonInWords(tree::ErrorCode error) {
     switch (error) {
         case tree::ErrorCode::BadVersion:
-            return ZnodeWords::tr("the znode has another version by now");
+            return ZnodeWords::tr("the znode's version does not match");
         case tree::ErrorCode::NoNode:
-            return ZnodeWords::tr("there is no such znode");
+            return ZnodeWords::tr("the znode does not exist");
         case tree::ErrorCode::NodeExists:
-            return ZnodeWords::tr("it exists already");
+            return ZnodeWords::tr("the znode already exists");
         case tree::ErrorCode::NotEmpty:
             return ZnodeWords::tr("the znode has children");
         case tree::ErrorCode::NoChildrenForEphemerals:
             return ZnodeWords::tr("an ephemeral znode cannot have children");
         case tree::ErrorCode::SessionExpired:
-            return ZnodeWords::tr("the session of this window expired");
+            return ZnodeWords::tr("your session has expired");
         case tree::ErrorCode::NoAuth:
-            return ZnodeWords::tr("the ACL does not permit it to this client");
+            return ZnodeWords::tr("the ACL denies access to this client");
         case tree::ErrorCode::InvalidAcl:
             return ZnodeWords::tr("the ACL has an unknown scheme or an invalid identity");
         case tree::ErrorCode::NoWatcher:
-            return ZnodeWords::tr("this client has no watch there");
+            return ZnodeWords::tr("this client has no watch on that path");
         default:
             return QString::fromStdString(tree::toString(error));
     }
@@ -198,18 +198,18 @@ QString reasonInWords(tree::ErrorCode error) {
 QString watchInWords(tree::WatchKind kind, tree::WatcherType tables) {
     switch (kind) {
         case tree::WatchKind::DataWatch:
-            return ZnodeWords::tr("data, once");
+            return ZnodeWords::tr("one-time data");
         case tree::WatchKind::ExistsWatch:
-            return ZnodeWords::tr("existence, once");
+            return ZnodeWords::tr("one-time exists");
         case tree::WatchKind::ChildWatch:
-            return ZnodeWords::tr("children, once");
+            return ZnodeWords::tr("one-time child");
         case tree::WatchKind::Persistent:
-            if (tables == tree::WatcherType::DataWatches) return ZnodeWords::tr("data, for good");
-            if (tables == tree::WatcherType::ChildWatches) return ZnodeWords::tr("children, for good");
-            return ZnodeWords::tr("data and children, for good");
+            if (tables == tree::WatcherType::DataWatches) return ZnodeWords::tr("persistent data");
+            if (tables == tree::WatcherType::ChildWatches) return ZnodeWords::tr("persistent child");
+            return ZnodeWords::tr("persistent");
         case tree::WatchKind::PersistentRecursive:
-            if (tables == tree::WatcherType::ChildWatches) return ZnodeWords::tr("deletions below, for good");
-            return ZnodeWords::tr("all below, for good");
+            if (tables == tree::WatcherType::ChildWatches) return ZnodeWords::tr("recursive, deletes only");
+            return ZnodeWords::tr("persistent recursive");
     }
     return {};
 }

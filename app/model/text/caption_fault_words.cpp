@@ -26,26 +26,26 @@ public:
             case CaptionKind::Killed:
                 return killed();
             case CaptionKind::Restarted:
-                return {tr("Node %1 starts again").arg(node()),
-                        isLeaderless() ? tr("It goes on with what its disk has, and compares that with the others.")
-                                       : tr("A leader must bring it up to date before it takes writes."),
+                return {tr("Node %1 restarted").arg(node()),
+                        isLeaderless() ? tr("It loads its data from disk and reconciles it with the other nodes.")
+                                       : tr("It must sync with a leader before it accepts writes."),
                         standing()};
             case CaptionKind::Frozen:
-                return {tr("Node %1 is frozen").arg(node()), tr("It does nothing, and the others hear only silence."),
+                return {tr("Node %1 is frozen").arg(node()), tr("Its process is paused and does not respond."),
                         standing()};
             case CaptionKind::Thawed:
-                return {tr("Node %1 runs again").arg(node()),
-                        tr("It may still believe what is over: reads there may be old."), standing()};
+                return {tr("Node %1 resumed").arg(node()),
+                        tr("Its state may be out of date, so it can serve stale reads."), standing()};
             case CaptionKind::LinksCut:
                 return linksCut();
             case CaptionKind::LinksHealed:
                 return linksHealed();
             case CaptionKind::Held:
-                return {tr("Messages are held"), tr("Those on %1 wait until they are let go.").arg(linkText()),
+                return {tr("Messages are held"), tr("Messages on %1 wait until released.").arg(linkText()),
                         onlyOrder()};
             case CaptionKind::HoldEnded:
                 if (!disturbed().empty()) return oneOfSeveral();
-                return {tr("Messages go on"), tr("Nothing holds those on %1 any more.").arg(linkText()), inOrder()};
+                return {tr("Hold released"), tr("Messages on %1 are no longer held.").arg(linkText()), inOrder()};
             case CaptionKind::MessageLost:
             case CaptionKind::MessageRepeated:
                 return tampered();
@@ -56,16 +56,16 @@ public:
             case CaptionKind::DiskFault:
                 return diskFault();
             case CaptionKind::DiskEnded:
-                return {tr("Node %1 has crashed at its disk").arg(node()),
-                        m_c.event<trace::DiskFailed>().unreadable ? tr("It cannot start from what the disk holds.")
-                                                                  : tr("It could not write what it must keep."),
+                return {tr("Node %1 crashed on a disk error").arg(node()),
+                        m_c.event<trace::DiskFailed>().unreadable ? tr("It cannot recover from the data on its disk.")
+                                                                  : tr("It failed to persist its state."),
                         standing()};
             case CaptionKind::DiskChangedHands:
                 return diskChangedHands();
             case CaptionKind::ReadOnly:
-                return {tr("Node %1 serves reads only").arg(node()),
-                        tr("It has no leader, and answers from what it has."),
-                        tr("It may show what never was committed, and miss what was.")};
+                return {tr("Node %1 is read-only").arg(node()),
+                        tr("It has no leader and serves reads from local data."),
+                        tr("Reads may return uncommitted data or miss committed writes.")};
             default:
                 break;  // caption_words.cpp has these
         }
@@ -77,10 +77,8 @@ private:
     QString node() const { return nameOf(m_c.node, m_index.tables()); }
     QString standing() const { return standingSentence(m_index); }
     bool isLeaderless() const { return m_index.shown().isLeaderless(); }
-    static QString onlyOrder() {
-        return tr("The order within a connection is promised, but never how long a message takes.");
-    }
-    static QString inOrder() { return tr("What waited arrives in its old order, unless its connection was closed."); }
+    static QString onlyOrder() { return tr("A connection guarantees message order, but not delivery time."); }
+    static QString inOrder() { return tr("Queued messages arrive in order unless their connection was closed."); }
 
     int linkCount() const { return countLinks(m_c.links); }
     QString linkText() const { return listLinks(m_c.links, m_index.tables()); }
@@ -89,71 +87,69 @@ private:
 
     CaptionText killed() const {
         const bool power = m_c.event<trace::NodeKilled>().power;
-        QString title = m_c.was == Role::Leading ? tr("Node %1, the leader, has crashed") : tr("Node %1 has crashed");
-        if (power) title = tr("The power of node %1 has failed");
-        QString what = power ? tr("What was not yet on its disk is gone.") : tr("Its disk keeps what it had.");
+        QString title = m_c.was == Role::Leading ? tr("The leader, node %1, crashed") : tr("Node %1 crashed");
+        if (power) title = tr("Node %1 lost power");
+        QString what = power ? tr("Data not synced to disk is lost.") : tr("Its data on disk is intact.");
         if (m_c.was == Role::Leading && m_c.open > 0)
-            what = tr("%n write(s) of it are not decided: each may survive or be dropped.", nullptr, m_c.open);
-        if (m_c.unanswered > 0) what = tr("%n write(s) have no answer: unknown, not failed.", nullptr, m_c.unanswered);
+            what = tr("Its %n uncommitted write(s) may be committed later or discarded.", nullptr, m_c.open);
+        if (m_c.unanswered > 0)
+            what = tr("%n write(s) got no response, so the outcome is unknown.", nullptr, m_c.unanswered);
         return {title.arg(node()), what, standing()};
     }
 
     CaptionText slowed() const {
         if (!m_c.links.empty())
-            return {tr("A link is slow"), tr("Messages on %1 come late.").arg(linkText()),
+            return {tr("A link is slow"), tr("Messages on %1 are delayed.").arg(linkText()),
                     isLeaderless() ? tr("Replicas still converge, but reads can be stale for longer.")
-                                   : tr("Late is not lost: agreement and order hold, only timeouts may run out.")};
+                                   : tr("Delays can cause timeouts, but never break agreement or ordering.")};
         if (trace::as<trace::TimersHeld>(m_c.record))
-            return {tr("Timers of node %1 wait").arg(node()), tr("They run out only when they are told to."),
+            return {tr("Node %1's timers are paused").arg(node()), tr("They fire only on command."),
                     isLeaderless()
-                        ? tr("Until then it sends nothing again, and compares its data with nobody.")
-                        : tr("Agreement and order hold without timers; elections and sessions may not go on.")};
+                        ? tr("Meanwhile, it does not retransmit or run anti-entropy.")
+                        : tr("Safety does not depend on timers, but elections and session expiry may stall.")};
         if (trace::as<trace::ClockChanged>(m_c.record)) return wrongClock();
-        return {tr("Node %1 is slow").arg(node()), tr("It needs longer for each event."), whoWaitsForIt()};
+        return {tr("Node %1 is slow").arg(node()), tr("It takes longer to process each event."), whoWaitsForIt()};
     }
 
     CaptionText wrongClock() const {
-        const QString title = tr("The clock of node %1 is wrong").arg(node());
+        const QString title = tr("Node %1's clock is skewed").arg(node());
         if (!isLeaderless())
-            return {title, tr("Sessions, TTLs and timeouts there go by it."),
-                    tr("Agreement and order never depend on clocks.")};
-        return {title, tr("It stamps its writes with that time."),
+            return {title, tr("This affects its sessions, TTLs and timeouts."),
+                    tr("Agreement and ordering do not depend on clocks.")};
+        return {title, tr("Its writes get skewed timestamps."),
                 m_index.shown().store().keepsSiblings
-                    ? tr("Concurrent writes stay beside each other, whatever their stamps.")
-                    : tr("The latest timestamp wins, so an earlier write can overwrite a later one.")};
+                    ? tr("Concurrent writes are kept as siblings, regardless of timestamps.")
+                    : tr("With last-writer-wins, an earlier write can overwrite a later one.")};
     }
 
     /// The effect of the caption's node, which is slow, on others.
     QString whoWaitsForIt() const {
-        if (isLeaderless()) return tr("Its own clients wait for it, and others where an answer needs it.");
-        if (m_index.leader() == m_c.node) return tr("It leads, so every write goes through it and waits.");
+        if (isLeaderless()) return tr("This delays its clients and any request that needs its response.");
+        if (m_index.leader() == m_c.node) return tr("It is the leader, so every write is delayed.");
         if (!hasQuorumOf([](const NodeView& node) { return node.cost.us == 0; }))
-            return tr("Every quorum has a slow node in it, so each decision waits.");
-        return tr("Writes do not wait for it; its own clients do.");
+            return tr("Every quorum includes a slow node, so every decision is delayed.");
+        return tr("Commits are not delayed, but its own clients are.");
     }
 
     std::vector<Link> disturbed() const { return disturbedLinks(m_c, m_index.shown()); }
     CaptionText oneOfSeveral() const {
-        return {tr("One fault of a link is over"),
-                tr("Another one still stops or slows messages on %1.").arg(listLinks(disturbed(), m_index.tables())),
-                {}};
+        return {
+            tr("One link fault cleared"),
+            tr("Another fault still blocks or delays messages on %1.").arg(listLinks(disturbed(), m_index.tables())),
+            {}};
     }
 
     CaptionText mended() const {
         if (!disturbed().empty()) return oneOfSeveral();
         if (!m_c.links.empty())
-            return {tr("A link is fast again"), tr("Messages on %1 take their usual time.").arg(linkText()), {}};
+            return {tr("Link delay removed"), tr("Latency on %1 is back to normal.").arg(linkText()), {}};
         if (trace::as<trace::TimersHeld>(m_c.record))
-            return {tr("Timers of node %1 run again").arg(node()), tr("They run out when they are due."), {}};
+            return {tr("Node %1's timers resumed").arg(node()), tr("They fire on schedule again."), {}};
         if (trace::as<trace::ClockChanged>(m_c.record))
-            return {tr("The clock of node %1 is right again").arg(node()),
-                    tr("It shows the right time, at the right speed."),
-                    {}};
+            return {tr("Node %1's clock is back in sync").arg(node()), tr("It has no offset or drift."), {}};
         if (trace::as<trace::DiskChanged>(m_c.record))
-            return {tr("The disk of node %1 works again").arg(node()),
-                    tr("What it failed to keep does not come back by that."),
-                    {}};
-        return {tr("Node %1 is fast again").arg(node()), tr("It needs no longer than usual."), {}};
+            return {tr("Node %1's disk recovered").arg(node()), tr("Any data that it lost is not restored."), {}};
+        return {tr("Node %1 is no longer slow").arg(node()), tr("It processes events at normal speed."), {}};
     }
 
     /// Whether the nodes that fit contain a quorum; of acceptors if the ensemble runs Paxos.
@@ -169,51 +165,51 @@ private:
 
     /// The effect of the caption's disk, which is slow or waits, on others.
     QString whoWaitsForDisk() const {
-        if (isLeaderless()) return tr("A write is answered as soon as enough servers have it on disk.");
+        if (isLeaderless()) return tr("A write is acknowledged once enough servers have it on disk.");
         const auto isQuick = [](const NodeView& node) {
             return !node.disk.has(trace::DiskState::Slow) && !node.disk.has(trace::DiskState::Held);
         };
-        return hasQuorumOf(isQuick) ? tr("Writes do not wait for it.")
-                                    : tr("Every quorum has such a disk in it, so each decision waits.");
+        return hasQuorumOf(isQuick) ? tr("Commits are not delayed.")
+                                    : tr("Every quorum includes a slow disk, so every decision is delayed.");
     }
 
     CaptionText diskFault() const {
         QString title;
-        QString what = tr("A node that cannot trust its disk ends.");
-        QString why = tr("It acknowledges nothing that is not on disk for good.");
-        const QString late = tr("Its acknowledgements wait for the disk.");
+        QString what = tr("A node exits when it hits a disk error.");
+        QString why = tr("It never acknowledges data that is not durable.");
+        const QString late = tr("Its ACKs wait for the disk.");
         switch (m_c.event<trace::DiskChanged>().state) {
             case trace::DiskState::Full:
-                title = tr("The disk of node %1 is full");
+                title = tr("Node %1's disk is full");
                 break;
             case trace::DiskState::Failing:
-                title = tr("The disk of node %1 will fail");
+                title = tr("Node %1's disk is failing");
                 break;
             case trace::DiskState::Lying:
-                title = tr("The disk of node %1 lies");
-                what = tr("It says that it has kept what it has not.");
-                why = tr("This is outside the model: a power failure may lose acknowledged writes.");
+                title = tr("Node %1's disk ignores fsync");
+                what = tr("It reports unsynced data as durable.");
+                why = tr("This is outside the fault model. A power failure can lose acknowledged writes.");
                 break;
             case trace::DiskState::Slow:
-                title = tr("The disk of node %1 is slow");
+                title = tr("Node %1's disk is slow");
                 what = late;
                 why = whoWaitsForDisk();
                 break;
             case trace::DiskState::Held:
-                title = tr("The disk of node %1 waits");
+                title = tr("Node %1's disk is stalled");
                 what = late;
                 why = whoWaitsForDisk();
                 break;
             case trace::DiskState::NoFiles:
-                title = tr("Node %1 can open no more files");
+                title = tr("Node %1 is out of file handles");
                 break;
             case trace::DiskState::Short:
-                title = tr("The disk of node %1 writes in halves");
-                what = tr("It takes half of each write first.");
-                why = tr("Its checksum tells a write that was cut short from a whole one.");
+                title = tr("Node %1's disk does short writes");
+                what = tr("Each write is only half done at first.");
+                why = tr("Checksums detect incomplete writes.");
                 break;
             case trace::DiskState::Ok:
-                title = tr("The disk of node %1 works again");
+                title = tr("Node %1's disk recovered");
                 break;
         }
         return {title.arg(node()), what, why};
@@ -222,12 +218,12 @@ private:
     CaptionText diskChangedHands() const {
         const auto* damaged = trace::as<trace::DiskDamaged>(m_c.record);
         if (damaged && !damaged->readable)
-            return {tr("The disk of node %1 is damaged").arg(node()), tr("What it holds was changed."),
-                    tr("Checksums tell: the node will not start on what it cannot trust.")};
-        return {tr("The disk of node %1 has lost data").arg(node()), tr("It had promised to keep them."),
+            return {tr("Node %1's disk is corrupted").arg(node()), tr("Its stored data was altered."),
+                    tr("Checksums detect this, and the node refuses to start from corrupt data.")};
+        return {tr("Node %1's disk lost data").arg(node()), tr("The data was supposed to be durable."),
                 isLeaderless()
-                    ? tr("This is outside the model: writes that no other server has are lost.")
-                    : tr("This is outside the model: where a quorum relied on it, committed writes may be lost.")};
+                    ? tr("This is outside the fault model. Writes stored only on this node are lost.")
+                    : tr("This is outside the fault model. Committed writes that relied on this disk may be lost.")};
     }
 
     // --- Faults of links -------------------------------------------------------------------------------------------
@@ -237,12 +233,13 @@ private:
         if (side.empty()) {
             const auto reach = isLeaderless() ? std::nullopt : reachOf(m_index.shown(), m_index.membership());
             if (reach) return {reach->title, reach->whoLeads, standing()};
-            return {tr("%n link(s) are cut", nullptr, linkCount()), tr("Messages wait on %1.").arg(linkText()),
+            return {tr("%n link(s) cut", nullptr, linkCount()), tr("Messages on %1 are blocked.").arg(linkText()),
                     standing()};
         }
         const NodeSet rest = m_index.membership().all().without(side);
-        const QString title = side.size() == 1 ? tr("Node %1 is cut off from %2") : tr("Nodes %1 are cut off from %2");
-        return {title.arg(spoken(side), spoken(rest)), tr("No message passes between them."), standing()};
+        const QString title =
+            side.size() == 1 ? tr("Node %1 is isolated from %2") : tr("Nodes %1 are partitioned from %2");
+        return {title.arg(spoken(side), spoken(rest)), tr("No messages can cross the partition."), standing()};
     }
 
     /// The smaller side of a partition, if the caption's links are exactly those between two sides of the ensemble;
@@ -265,23 +262,24 @@ private:
 
     CaptionText linksHealed() const {
         if (!disturbed().empty()) return oneOfSeveral();
-        if (m_c.quorum) return {tr("Every link works again"), tr("What waited arrives in its old order."), standing()};
-        return {tr("%n link(s) work again", nullptr, linkCount()),
-                tr("Whole again: %1. Other links are still cut.").arg(linkText()), standing()};
+        if (m_c.quorum) return {tr("All links healed"), tr("Queued messages arrive in order."), standing()};
+        return {tr("%n link(s) healed", nullptr, linkCount()),
+                tr("Healed: %1. Other links are still cut.").arg(linkText()), standing()};
     }
 
     CaptionText tampered() const {
         const QString kind = latin(toString(m_c.message));
         const bool lost = m_c.kind == CaptionKind::MessageLost;
         const QString title =
-            lost ? tr("%n message(s) lost", nullptr, m_c.count) : tr("%n message(s) come twice", nullptr, m_c.count);
-        const QString what = (lost ? tr("%1 is lost on %2.") : tr("%1 comes twice on %2.")).arg(kind, linkText());
+            lost ? tr("%n message(s) dropped", nullptr, m_c.count) : tr("%n message(s) duplicated", nullptr, m_c.count);
+        const QString what =
+            (lost ? tr("%1 was dropped on %2.") : tr("%1 was duplicated on %2.")).arg(kind, linkText());
         if (isLeaderless())
-            return {title, what, tr("This is inside the model: servers send again, and compare their data.")};
+            return {title, what, tr("This is within the fault model. Servers retransmit and run anti-entropy.")};
         if (m_c.message == trace::MessageKind::Notification)
-            return {title, what, tr("Votes are sent again until there is a leader: an election only takes longer.")};
-        return {title, what,
-                tr("This is outside the model: ZAB counts on channels that keep order and break as a whole.")};
+            return {title, what,
+                    tr("Votes are resent until a leader is elected, so this can only delay the election.")};
+        return {title, what, tr("This is outside the fault model. ZAB assumes reliable FIFO channels, such as TCP.")};
     }
 
     const Caption& m_c;

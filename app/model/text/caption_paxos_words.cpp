@@ -26,28 +26,28 @@ public:
             case CaptionKind::PaxosStep:
                 return step();
             case CaptionKind::Killed:
-                return CaptionText{tr("%1 has crashed").arg(node()), whatACrashLeaves(), standing()};
+                return CaptionText{tr("%1 crashed").arg(node()), whatACrashLeaves(), standing()};
             case CaptionKind::Restarted:
-                return CaptionText{tr("%1 starts again").arg(node()), whatAStartKnows(), standing()};
+                return CaptionText{tr("%1 restarted").arg(node()), whatAStartKnows(), standing()};
             case CaptionKind::Frozen:
-                return CaptionText{tr("%1 is frozen").arg(node()),
-                                   tr("It does nothing, and the others hear only silence."), standing()};
+                return CaptionText{tr("%1 is frozen").arg(node()), tr("Its process is paused and does not respond."),
+                                   standing()};
             case CaptionKind::Thawed:
-                return CaptionText{tr("%1 runs again").arg(node()), tr("It goes on where it stood."), standing()};
+                return CaptionText{tr("%1 resumed").arg(node()), tr("It continues where it left off."), standing()};
             case CaptionKind::LinksCut:
-                return CaptionText{tr("%n link(s) are cut", nullptr, linkCount()),
-                                   tr("No message passes: %1.").arg(linkText()), standing()};
+                return CaptionText{tr("%n link(s) cut", nullptr, linkCount()),
+                                   tr("Messages on %1 are blocked.").arg(linkText()), standing()};
             case CaptionKind::LinksHealed:
                 if (!disturbedLinks(m_c, m_index.shown()).empty()) return {};
-                return CaptionText{tr("%n link(s) work again", nullptr, linkCount()),
-                                   tr("Messages pass again: %1.").arg(linkText()), standing()};
+                return CaptionText{tr("%n link(s) healed", nullptr, linkCount()),
+                                   tr("Messages flow again on %1.").arg(linkText()), standing()};
             case CaptionKind::MessageLost:
-                return CaptionText{tr("%n message(s) lost", nullptr, m_c.count),
-                                   tr("%1 never arrives: %2.").arg(latin(toString(m_c.message)), linkText()),
+                return CaptionText{tr("%n message(s) dropped", nullptr, m_c.count),
+                                   tr("%1 was dropped on %2.").arg(latin(toString(m_c.message)), linkText()),
                                    tr("Paxos tolerates message loss. Unanswered requests are sent again.")};
             case CaptionKind::MessageRepeated:
-                return CaptionText{tr("%n message(s) come twice", nullptr, m_c.count),
-                                   tr("%1 comes twice: %2.").arg(latin(toString(m_c.message)), linkText()),
+                return CaptionText{tr("%n message(s) duplicated", nullptr, m_c.count),
+                                   tr("%1 was duplicated on %2.").arg(latin(toString(m_c.message)), linkText()),
                                    tr("Paxos tolerates duplicates. No acceptor is counted twice.")};
             default:
                 return {};
@@ -63,8 +63,8 @@ private:
 
     /// Reason for which the rules of Paxos do not protect this run; empty: they do.
     QString whyUnsafe() const {
-        if (m_rules.variant != ProtocolVariant::None) return tr("A bug is switched on, so this is not safe.");
-        if (m_c.paxos.hasLostVotes) return tr("An acceptor has lost its votes, so this is not safe.");
+        if (m_rules.variant != ProtocolVariant::None) return tr("A bug is enabled, so safety is not guaranteed.");
+        if (m_c.paxos.hasLostVotes) return tr("An acceptor lost its votes, so safety is not guaranteed.");
         return {};
     }
     QString unlessUnsafe(const QString& why) const {
@@ -93,17 +93,17 @@ private:
     CaptionText offered(const trace::ValueOffered& e) const {
         const PaxosNodeView& proposer = m_paxos.node(m_c.node);
         const QString value = text(e.value);
-        const QString why = proposer.proposes.index == 0
-                                ? tr("It proposes %1 there, unless a promise tells of another value.").arg(value)
-                                : tr("It proposes %1 there, and %2 has to wait for a later ballot.")
-                                      .arg(text(proposer.proposes), value);
-        return {tr("%1 has got %2").arg(node(), value),
-                tr("Its ballot %1 is still open, so it begins no other.").arg(spelt(proposer.ballot)), why};
+        const QString why =
+            proposer.proposes.index == 0
+                ? tr("It will propose %1 unless a promise reports another value.").arg(value)
+                : tr("It is proposing %1, so %2 must wait for a later ballot.").arg(text(proposer.proposes), value);
+        return {tr("%1 received %2").arg(node(), value),
+                tr("Ballot %1 is still in progress, so no new ballot starts.").arg(spelt(proposer.ballot)), why};
     }
 
     CaptionText begun(const trace::BallotBegun& e) const {
         return {tr("%1 prepares ballot %2").arg(node(), spelt(e.ballot)),
-                tr("It asks the acceptors to accept nothing below, and to tell what they have accepted."), standing()};
+                tr("It asks the acceptors to reject lower ballots and report any accepted value."), standing()};
     }
 
     CaptionText promised(const trace::BallotPromised& e) const {
@@ -114,20 +114,20 @@ private:
         const QString why =
             isProposed ? standing()
             : m_c.paxos.missing == 0
-                ? tr("A quorum has promised: %1 may propose a value once it hears from them.").arg(proposer)
-                : tr("%1 may propose a value after %n more promise(s).", nullptr, m_c.paxos.missing).arg(proposer);
+                ? tr("A quorum has promised. %1 can propose once the promises arrive.").arg(proposer)
+                : tr("%1 needs %n more promise(s) to propose a value.", nullptr, m_c.paxos.missing).arg(proposer);
         return {title.arg(nodes(), spelt(e.ballot)), whatThePromiseTells(proposer), why};
     }
 
     QString whatThePromiseTells(const QString& proposer) const {
         if (m_c.paxos.isFaulty) return tr("A promise does not count if the acceptor cannot read its last vote.");
         if (m_c.paxos.value.index == 0)
-            return single() ? tr("It will reject lower ballots, and reports no accepted value.")
-                            : tr("They will reject lower ballots, and report no accepted value.");
+            return single() ? tr("It will reject lower ballots and has no accepted value to report.")
+                            : tr("They will reject lower ballots and have no accepted value to report.");
         if (m_rules.variant == ProtocolVariant::Notes)
-            return tr("By the bug that is switched on, %1 is not told of %2.").arg(proposer, text(m_c.paxos.value));
-        return (single() ? tr("It tells %1 that it has accepted %2 in ballot %3.")
-                         : tr("They tell %1 that they have accepted %2 in ballot %3."))
+            return tr("Because of the injected bug, %1 does not learn about %2.").arg(proposer, text(m_c.paxos.value));
+        return (single() ? tr("It reports to %1 that it accepted %2 in ballot %3.")
+                         : tr("They report to %1 that they accepted %2 in ballot %3."))
             .arg(proposer, text(m_c.paxos.value), spelt(m_c.paxos.ballot));
     }
 
@@ -135,30 +135,29 @@ private:
         const QString value = text(e.value);
         if (!e.reporter && isHalf(e.ballot))
             return {tr("%1 proposes %2").arg(node(), value),
-                    tr("By the bug that is switched on, half of the promises are enough for it."),
-                    tr("The other half may have accepted another value, and has not answered.")};
+                    tr("The injected bug treats half of the acceptors as a quorum."),
+                    tr("The other half has not responded and may have accepted another value.")};
         if (!e.reporter)
             return {tr("%1 proposes %2").arg(node(), value),
                     m_rules.variant == ProtocolVariant::Notes
-                        ? tr("The promises told it nothing, so it takes its own value.")
-                        : tr("No promise told of another value, so it may take its own."),
+                        ? tr("The promises reported nothing, so it uses its own value.")
+                        : tr("No promise reported a value, so it can use its own."),
                     tr("It asks the acceptors to accept %1 in ballot %2.").arg(value, spelt(e.ballot))};
         const QString what =
             m_c.paxos.isReportedByQuorum
                 ? tr("A quorum of acceptors reported accepting it in ballot %1.").arg(spelt(e.from))
-                : (isOneOfSeveral(e) ? tr("%1 has accepted it in ballot %2, and the highest ballot counts.")
-                                     : tr("%1 has accepted it in ballot %2, and said so in its promise."))
+                : (isOneOfSeveral(e) ? tr("%1 accepted it in ballot %2, the highest ballot reported.")
+                                     : tr("%1 accepted it in ballot %2 and reported it in its promise."))
                       .arg(spokenName(e.reporter, m_tables), spelt(e.from));
         const bool knows = m_c.paxos.isReportedByQuorum || m_c.paxos.hasLearned;
         if (m_c.paxos.value.index == 0 || m_c.paxos.value == e.value)
             return {tr("%1 proposes %2 again").arg(node(), value), what,
                     knows ? tr("%1 knows that a value is already chosen.").arg(node())
-                          : tr("It may be chosen already, so no later ballot may change it.")};
-        const QString why = knows
-                                ? tr("%1 must adopt the value of the highest-numbered accepted ballot reported, not "
-                                     "%2. It also knows that a value is already chosen.")
-                                : tr("It may be chosen already, and %1 cannot know: so it gives up %2, its own value.");
-        return {tr("%1 has to propose %2").arg(node(), value), what, why.arg(node(), text(m_c.paxos.value))};
+                          : tr("It may already be chosen, so later ballots must not change it.")};
+        const QString why = knows ? tr("%1 must adopt the value of the highest-numbered accepted ballot reported, not "
+                                       "%2. It also knows that a value is already chosen.")
+                                  : tr("%1 cannot rule out that it is already chosen, so it drops its own value, %2.");
+        return {tr("%1 must propose %2").arg(node(), value), what, why.arg(node(), text(m_c.paxos.value))};
     }
 
     /// Whether the ballot has the promises of half of the acceptors alone, which a bug takes for a quorum.
@@ -184,28 +183,27 @@ private:
         const bool retries = m_c.paxos.value.index != 0 && !m_c.paxos.hasLearned;
         const QString why = !retries ? tr("%1 has nothing left to propose, so it does not retry.").arg(node())
                             : m_c.paxos.inVain >= Many
-                                ? tr("%n ballot(s) in a row chose nothing: the proposers overtake each other. That is "
-                                     "safe, but may go on for ever.",
+                                ? tr("%n ballot(s) in a row failed because the proposers preempt each other. This "
+                                     "livelock is safe, but can last forever.",
                                      nullptr, m_c.paxos.inVain)
-                                : tr("%1 tries again with a higher ballot.").arg(node());
+                                : tr("%1 retries with a higher ballot.").arg(node());
         return {tr("Ballot %1 is rejected").arg(spelt(e.ballot)),
-                tr("%1 has promised ballot %2, which is higher.").arg(spokenName(e.by, m_tables), spelt(e.promised)),
-                why};
+                tr("%1 has promised a higher ballot, %2.").arg(spokenName(e.by, m_tables), spelt(e.promised)), why};
     }
 
     CaptionText accepted(const trace::ValueAccepted& e) const {
         const QString title = single() ? tr("%1 accepts %2") : tr("%1 accept %2");
         return {title.arg(nodes(), text(e.value)),
-                single() ? tr("It has promised nothing above ballot %1.").arg(spelt(e.ballot))
-                         : tr("They have promised nothing above ballot %1.").arg(spelt(e.ballot)),
+                single() ? tr("It has not promised a ballot higher than %1.").arg(spelt(e.ballot))
+                         : tr("They have not promised a ballot higher than %1.").arg(spelt(e.ballot)),
                 whatItStillTakes(e.value)};
     }
 
     QString whatItStillTakes(trace::TextRef value) const {
         if (m_c.paxos.missing == 0) return standing();
         if (std::ranges::find(m_paxos.chosen(), value, &ChosenValue::value) != m_paxos.chosen().end())
-            return tr("It is chosen already; this ballot only repeats it.");
-        return tr("It is chosen as soon as %n more acceptor(s) accept it in this ballot.", nullptr, m_c.paxos.missing);
+            return tr("The value is already chosen. This ballot only repeats it.");
+        return tr("The value needs %n more acceptor(s) in this ballot to be chosen.", nullptr, m_c.paxos.missing);
     }
 
     CaptionText refused(const trace::MessageReceived& e) const {
@@ -215,12 +213,12 @@ private:
         const bool isWritten = std::ranges::all_of(
             m_c.nodes.nodes(), [&](NodeId each) { return m_paxos.node(each).promised > late.ballot; });
         if (!single())
-            return {tr("%1 refuse %2").arg(nodes(), value),
+            return {tr("%1 reject %2").arg(nodes(), value),
                     isWritten ? tr("They have promised a higher ballot.")
-                              : tr("They hold to a higher ballot already, while their disks write the promise."),
+                              : tr("They are already persisting a promise for a higher ballot."),
                     standing()};
-        return {tr("%1 refuses %2").arg(node(), value),
-                tr("It has promised ballot %1, and %2 comes in ballot %3.")
+        return {tr("%1 rejects %2").arg(node(), value),
+                tr("It promised ballot %1, but %2 was sent in ballot %3.")
                     .arg(spelt(m_paxos.node(m_c.node).bound()), value, spelt(late.ballot)),
                 standing()};
     }
@@ -228,17 +226,17 @@ private:
     CaptionText chosen(const trace::ValueChosen& e) const {
         const NodeSet by{e.acceptors};
         const QString value = text(e.value);
-        const QString what = tr("%1 accepted %2 in ballot %3, and %4 of %5 are a quorum.")
+        const QString what = tr("%1 accepted %2 in ballot %3, forming a quorum (%4 of %5).")
                                  .arg(spokenNames(by, m_tables), value, spelt(e.ballot), QString::number(by.size()),
                                       QString::number(m_rules.acceptors.size()));
         if (m_c.paxos.earlier.index != 0)
             return {tr("A second value is chosen"), what,
-                    tr("%1 was chosen before, and no protocol may allow two.").arg(text(m_c.paxos.earlier)) + u' ' +
+                    tr("%1 was already chosen, so this violates agreement.").arg(text(m_c.paxos.earlier)) + u' ' +
                         whyUnsafe()};
         const QString why =
-            m_c.about ? tr("%1 wants %2, but every quorum that it can ask has %3 in it, and they will tell.")
+            m_c.about ? tr("%1 wants %2, but every quorum includes %3 and will report the chosen value.")
                             .arg(spokenName(m_c.about, m_tables), text(m_c.paxos.value), eitherName(by, m_tables))
-                      : tr("Every quorum has %1 in it, so every later ballot hears of %2.")
+                      : tr("Every quorum includes %1, so every later ballot will find %2.")
                             .arg(eitherName(by, m_tables), value);
         return {tr("Chosen"), what, unlessUnsafe(why)};
     }
@@ -248,18 +246,18 @@ private:
         const auto* cause = records.contains(m_c.record.cause)
                                 ? trace::as<trace::MessageReceived>(records.at(m_c.record.cause))
                                 : nullptr;
-        const QString title = single() ? tr("%1 knows that %2 is chosen") : tr("%1 know that %2 is chosen");
+        const QString title = single() ? tr("%1 learns that %2 is chosen") : tr("%1 learn that %2 is chosen");
         const QString what = cause && cause->kind == MessageKind::Accepted
-                                 ? tr("A quorum has told of accepting it in ballot %1.").arg(spelt(e.ballot))
-                             : cause ? tr("%1 has told it.").arg(spokenName(cause->from, m_tables))
+                                 ? tr("A quorum reported accepting it in ballot %1.").arg(spelt(e.ballot))
+                             : cause ? tr("%1 announced it.").arg(spokenName(cause->from, m_tables))
                                      : tr("It was chosen in ballot %1.").arg(spelt(e.ballot));
         return {title.arg(nodes(), text(e.value)), what, standing()};
     }
 
     CaptionText unreadable() const {
-        return {tr("%1 cannot read what it has accepted").arg(node()),
+        return {tr("%1 cannot read its accepted value").arg(node()),
                 tr("Its promises do not count until it accepts again."),
-                tr("What it accepted may be chosen, and nobody may promise not to know.")};
+                tr("That value may be chosen, so it must not claim to have accepted nothing.")};
     }
 
     // --- Faults ----------------------------------------------------------------------------------------------------
@@ -269,26 +267,25 @@ private:
             if (m_index.shown().node(m_c.node).disk.has(trace::DiskState::Lying))
                 return tr("Its disk ignores fsync, so a power failure can lose promises and votes.");
             return m_rules.variant == ProtocolVariant::Forgetful
-                       ? tr("By the bug that is switched on, it forgets what it has promised.")
-                       : tr("Its disk keeps what it has promised and accepted.");
+                       ? tr("Because of the injected bug, it forgets its promises.")
+                       : tr("Its promises and accepted values are on disk.");
         }
-        if (!m_rules.proposers.contains(m_c.node)) return tr("What it has learned is gone, and can be learned again.");
+        if (!m_rules.proposers.contains(m_c.node)) return tr("It loses the learned value, but can learn it again.");
         const bool isHeard =
             std::ranges::any_of(m_index.flights(), [this](const auto& each) { return each.second.from == m_c.node; });
-        return isHeard ? tr("What it has sent is still under way.") : QString();
+        return isHeard ? tr("Its messages are still in flight.") : QString();
     }
 
     QString whatAStartKnows() const {
         if (m_rules.acceptors.contains(m_c.node)) {
             const Ballot forgotten = forgottenPromise();
-            return forgotten ? tr("It has forgotten its promise of %1, so it may accept a lower ballot.")
+            return forgotten ? tr("It forgot its promise for ballot %1, so it may accept a lower ballot.")
                                    .arg(spelt(forgotten))
-                             : tr("It holds to what its disk says of its promises and votes.");
+                             : tr("It restores its promises and votes from disk.");
         }
         if (!m_rules.proposers.contains(m_c.node)) return tr("It asks the acceptors what they have accepted.");
-        return m_paxos.node(m_c.node).hasLostDisk
-                   ? tr("Its disk has lost data, so it may reuse a ballot. That is not safe.")
-                   : tr("It has forgotten its value, but never uses a ballot twice.");
+        return m_paxos.node(m_c.node).hasLostDisk ? tr("Its disk lost data, so it may reuse a ballot, which is unsafe.")
+                                                  : tr("It has lost its value, but never reuses a ballot.");
     }
 
     /// The highest ballot that the acceptor has promised, if a bug that is switched on has made it forget that. Its

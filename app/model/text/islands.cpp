@@ -109,9 +109,9 @@ std::ptrdiff_t groupsOf(NodeSet voters, const Membership& membership) {
 QString reachTitle(const Picture& picture, const Membership& membership) {
     const std::set<Link>& cuts = picture.cuts();
     const auto [from, to] = *cuts.begin();
-    if (cuts.size() == 1) return IslandWords::tr("Node %1 does not hear node %2").arg(to.value).arg(from.value);
+    if (cuts.size() == 1) return IslandWords::tr("Node %1 cannot receive from node %2").arg(to.value).arg(from.value);
     if (cuts.size() == 2 && cuts.contains({to, from}))
-        return IslandWords::tr("Nodes %1 and %2 do not reach each other").arg(from.value).arg(to.value);
+        return IslandWords::tr("Nodes %1 and %2 cannot reach each other").arg(from.value).arg(to.value);
     NodeSet whole;
     for (const NodeId node : membership.all().nodes())
         if (answers(picture.node(node))) whole.insert(node);
@@ -119,23 +119,23 @@ QString reachTitle(const Picture& picture, const Membership& membership) {
         whole.erase(a);
         whole.erase(b);
     }
-    if (whole.empty()) return IslandWords::tr("No node reaches all others");
-    return (whole.size() == 1 ? IslandWords::tr("Only node %1 reaches all others")
-                              : IslandWords::tr("Only nodes %1 reach all others"))
+    if (whole.empty()) return IslandWords::tr("No node can reach all others");
+    return (whole.size() == 1 ? IslandWords::tr("Only node %1 can reach all others")
+                              : IslandWords::tr("Only nodes %1 can reach all others"))
         .arg(spoken(whole));
 }
 
 /// Without leaders, a server needs others only to have enough of them for a request.
 QString whoAnswers(const Picture& picture) {
     const StoreRules& rules = picture.store();
-    if (rules.isAlone()) return IslandWords::tr("Each node answers without asking another one.");
+    if (rules.isAlone()) return IslandWords::tr("Each node serves requests on its own.");
     const NodeSet running = picture.runningVoters();
     NodeSet able;
     for (const NodeId node : running.nodes())
         if (linkedWith(node, picture, picture.cuts()).size() >= std::max(rules.reads, rules.writes)) able.insert(node);
-    if (able.empty()) return IslandWords::tr("No node reaches enough others to answer.");
-    if (able == running) return IslandWords::tr("Each node still reaches enough others to answer.");
-    return IslandWords::tr("Only these nodes reach enough others to answer: %1.").arg(spoken(able));
+    if (able.empty()) return IslandWords::tr("No node can reach enough peers to respond.");
+    if (able == running) return IslandWords::tr("Every node can still reach enough peers to respond.");
+    return IslandWords::tr("Only these nodes can reach enough peers to respond: %1.").arg(spoken(able));
 }
 
 }  // namespace
@@ -150,14 +150,14 @@ std::optional<Reach> reachOf(const Picture& picture, const Membership& membershi
         if (membership.isQuorum(linkedWith(voter, picture, cuts))) able.insert(voter);
     Reach out{reachTitle(picture, membership), {}};
     if (able.empty()) {
-        out.whoLeads = IslandWords::tr("No node reaches a quorum: nobody can lead.");
+        out.whoLeads = IslandWords::tr("No node can reach a quorum, so none can lead.");
     } else if (able == running) {
         out.whoLeads = membership.observers.empty()
-                           ? IslandWords::tr("Each node still reaches a quorum, and could lead.")
-                           : IslandWords::tr("Each voter still reaches a quorum, and could lead.");
+                           ? IslandWords::tr("Every node can still reach a quorum and could lead.")
+                           : IslandWords::tr("Every voter can still reach a quorum and could lead.");
     } else {
-        out.whoLeads = (able.size() == 1 ? IslandWords::tr("Only node %1 reaches a quorum, and could lead.")
-                                         : IslandWords::tr("Only nodes %1 reach a quorum, and could lead."))
+        out.whoLeads = (able.size() == 1 ? IslandWords::tr("Only node %1 can reach a quorum and could lead.")
+                                         : IslandWords::tr("Only nodes %1 can reach a quorum and could lead."))
                            .arg(spoken(able));
     }
     return out;
@@ -194,7 +194,7 @@ QString islandShare(const Island& island, const Membership& membership) {
 QString islandWords(IslandState state) {
     switch (state) {
         case IslandState::CanWrite:
-            return IslandWords::tr("can write");
+            return IslandWords::tr("has quorum");
         case IslandState::Electing:
             return IslandWords::tr("electing");
         case IslandState::LostLeader:
@@ -202,11 +202,11 @@ QString islandWords(IslandState state) {
         case IslandState::CannotCommit:
             return IslandWords::tr("cannot commit");
         case IslandState::ReadsOnly:
-            return IslandWords::tr("reads only");
+            return IslandWords::tr("read-only");
         case IslandState::Unconfirmed:
-            return IslandWords::tr("confirms nothing");
+            return IslandWords::tr("cannot ack");
         case IslandState::Refuses:
-            return IslandWords::tr("refuses");
+            return IslandWords::tr("no quorum");
     }
     return {};
 }

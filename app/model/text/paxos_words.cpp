@@ -20,11 +20,11 @@ public:
         if (chosen.empty()) return undecided();
         const trace::TextRef value = chosen.front().value;
         if (chosen.size() > 1)
-            return {tr("%1 and %2 are both chosen: that must never happen").arg(text(value), text(chosen[1].value)),
+            return {tr("%1 and %2 are both chosen, which violates agreement").arg(text(value), text(chosen[1].value)),
                     {},
                     true};
         const bool isSafe = !m_outlook.isKnown || m_outlook.values == std::vector{value};
-        if (!isSafe) return {tr("%1 is chosen, and yet another value can still be").arg(text(value)), value, true};
+        if (!isSafe) return {tr("%1 is chosen, but another value can still be chosen").arg(text(value)), value, true};
         return {whoKnows(value).arg(text(value)), value};
     }
 
@@ -38,19 +38,19 @@ private:
         const int count = knowing.size();
         if (count == 0)
             return m_paxos.wasLearned() ? tr("%1 is chosen, but no running node knows it")
-                                        : tr("%1 is chosen, and nobody knows it yet");
-        if (knowing == m_paxos.rules().all()) return tr("%1 is chosen, and everybody knows it");
-        if (count > MostNames) return tr("%1 is chosen, and %n node(s) know it", nullptr, count);
+                                        : tr("%1 is chosen, but no node knows it yet");
+        if (knowing == m_paxos.rules().all()) return tr("%1 is chosen, and every node knows it");
+        if (count > MostNames) return tr("%1 is chosen and known to %n node(s)", nullptr, count);
         const QString words = count == 1 ? tr("%1 is chosen, and %2 knows it") : tr("%1 is chosen, and %2 know it");
         return words.arg(QStringLiteral("%1"), spokenNames(knowing, m_tables));
     }
 
     PaxosStanding undecided() const {
-        if (m_paxos.values().empty()) return {tr("Nothing is proposed yet: any value can win")};
+        if (m_paxos.values().empty()) return {tr("No proposals yet: any value can be chosen")};
         if (!m_outlook.isKnown || (!m_outlook.any && m_outlook.values.empty())) return {tr("Nothing is chosen yet")};
         if (m_outlook.any) return {tr("Nothing is chosen yet: any value can still win")};
         const trace::TextRef first = m_outlook.values.front();
-        if (m_outlook.values.size() == 1) return {tr("From now on only %1 can win").arg(text(first)), first};
+        if (m_outlook.values.size() == 1) return {tr("Only %1 can be chosen now").arg(text(first)), first};
         QStringList values;
         for (const trace::TextRef value : m_outlook.values)
             values << text(value);

@@ -29,7 +29,7 @@ public:
         if (m_clients && brief.startsWith(u"name conn ")) {
             const QString name = brief.section(u' ', -1);
             const QString before = spelt(m_clients->requests.nameAt(currentName(name.toStdString()), m_seq - 1));
-            if (before != name) brief = RecordWords::tr("%1 (%2 is now called %3)").arg(brief, before, name);
+            if (before != name) brief = RecordWords::tr("%1 (%2 renamed to %3)").arg(brief, before, name);
         }
         return brief.toStdString();
     }

@@ -14,14 +14,14 @@ public:
         if (node.frozen) return tr("Frozen");
         switch (node.zab.role) {
             case trace::Role::Looking:
-                return node.voter ? tr("Electing") : tr("No leader");
+                return node.voter ? tr("LOOKING") : tr("No leader");
             case trace::Role::Following:
-                if (node.zab.leader) return tr("Following");
-                return store.isAlone() ? tr("Answers alone") : tr("Answers with others");
+                if (node.zab.leader) return tr("FOLLOWING");
+                return store.isAlone() ? tr("Serves locally") : tr("Serves with peers");
             case trace::Role::Leading:
-                return node.serving ? tr("Leading") : tr("Elected");
+                return node.serving ? tr("LEADING") : tr("Prospective leader");
             case trace::Role::Observing:
-                return tr("Observing");
+                return tr("OBSERVING");
             case trace::Role::Down:
                 break;
         }

@@ -20,32 +20,33 @@ public:
         if (!leader) return withoutLeader();
         if (m_picture.node(leader).frozen && !m_membership.isQuorum(m_picture.runningVoters())) return withoutLeader();
         if (m_picture.node(leader).frozen)
-            return tr("Node %1 leads, but is frozen: nobody can write before the others replace it.").arg(leader.value);
+            return tr("The leader, node %1, is frozen. Writes stall until it is replaced.").arg(leader.value);
         const NodeSet linked = linkedWith(leader, m_picture, m_picture.cuts());
         if (!m_membership.isQuorum(linked) && linked.size() == 1)
-            return tr("Node %1 leads, but reaches no other node: nobody can write.").arg(leader.value);
+            return tr("The leader, node %1, is isolated. Writes cannot commit.").arg(leader.value);
         if (!m_membership.isQuorum(linked))
-            return tr("Node %1 leads, but reaches only %2: nobody can write.")
+            return tr("The leader, node %1, can reach only %2. Writes cannot commit.")
                 .arg(spelt(leader), shortOfQuorum(linked, m_membership));
         const NodeSet served = servedBy(leader);
         if (!m_membership.isQuorum(served))
-            return tr("Node %1 is elected: it can write once a quorum follows it.").arg(leader.value);
-        if (served.size() == 1) return tr("Node %1 leads, and can write.").arg(leader.value);
+            return tr("Node %1 is elected and will accept writes once a quorum syncs.").arg(leader.value);
+        if (served.size() == 1) return tr("Node %1 is the leader and accepts writes.").arg(leader.value);
         if (served == m_membership.all())
-            return tr("Node %1 leads, and all %2 nodes can write.").arg(leader.value).arg(served.size());
-        return tr("Node %1 leads, and nodes %2 can write.").arg(spelt(leader), spoken(served));
+            return tr("Node %1 is the leader. All %2 nodes accept writes.").arg(leader.value).arg(served.size());
+        return tr("Node %1 is the leader. Nodes %2 accept writes.").arg(spelt(leader), spoken(served));
     }
 
 private:
     QString withoutLeaders() const {
         const NodeSet running = m_picture.runningVoters();
-        if (running.empty()) return tr("Nobody can write: no node runs.");
+        if (running.empty()) return tr("Writes are unavailable: no node is running.");
         const int needed = m_picture.store().writes;
-        if (running.size() < needed) return tr("Nobody can write: it takes %n node(s).", nullptr, needed);
-        if (needed > 1) return tr("Nodes %1 can write, %2 of them together.").arg(spoken(running)).arg(needed);
-        if (running.size() == 1) return tr("Node %1 can write, and asks nobody.").arg(spoken(running));
-        if (running == m_membership.all()) return tr("Every node can write, and asks nobody.");
-        return tr("Nodes %1 can write, and ask nobody.").arg(spoken(running));
+        if (running.size() < needed) return tr("Writes are unavailable: they need %n node(s).", nullptr, needed);
+        if (needed > 1)
+            return tr("Nodes %1 accept writes. Each write needs %2 of them.").arg(spoken(running)).arg(needed);
+        if (running.size() == 1) return tr("Node %1 accepts writes on its own.").arg(spoken(running));
+        if (running == m_membership.all()) return tr("Every node accepts writes on its own.");
+        return tr("Nodes %1 accept writes on their own.").arg(spoken(running));
     }
 
     QString withoutLeader() const {
@@ -59,12 +60,12 @@ private:
             if (reaches && node.zab.role == trace::Role::Leading) elected = id;
         }
         if (!m_membership.isQuorum(running))
-            return tr("Nobody can write with only %1.").arg(shortOfQuorum(running, m_membership));
-        if (elected) return tr("Node %1 is elected: it can write once a quorum follows it.").arg(elected.value);
-        if (hear) return tr("Nobody can write yet: the nodes elect a leader.");
+            return tr("Writes are unavailable with only %1.").arg(shortOfQuorum(running, m_membership));
+        if (elected) return tr("Node %1 is elected and will accept writes once a quorum syncs.").arg(elected.value);
+        if (hear) return tr("Writes are unavailable during leader election.");
         if (!m_membership.weights.empty() || !m_membership.groups.empty())
-            return tr("Nobody can write: no quorum of nodes reach each other.");
-        return tr("Nobody can write: no %1 nodes reach each other.").arg(m_membership.voters.size() / 2 + 1);
+            return tr("Writes are unavailable: no quorum can communicate.");
+        return tr("Writes are unavailable: no %1 nodes can reach each other.").arg(m_membership.voters.size() / 2 + 1);
     }
 
     /// The nodes that serve clients under this leader, and reach it.
@@ -92,7 +93,7 @@ QString shortOfQuorum(NodeSet nodes, const Membership& membership) {
     const int some = nodes.intersect(membership.voters).size();
     if (!membership.weights.empty() || !membership.groups.empty())
         return Sentence::tr("%1 of %2 nodes (no quorum)").arg(some).arg(all);
-    return Sentence::tr("%1 of %2 nodes (a quorum is %3)").arg(some).arg(all).arg(all / 2 + 1);
+    return Sentence::tr("%1 of %2 nodes (quorum is %3)").arg(some).arg(all).arg(all / 2 + 1);
 }
 
 }  // namespace qs::app

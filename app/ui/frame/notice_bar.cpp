@@ -53,8 +53,8 @@ NoticeBar::NoticeBar(QWidget* parent) : QWidget(parent), m_close(new QToolButton
     m_close->setIcon(lineIcon(Icon::Close));
     m_close->setAutoRaise(true);
     m_close->setFocusPolicy(Qt::TabFocus);
-    m_close->setToolTip(tr("Close the notice (Esc)"));
-    m_close->setAccessibleName(tr("Close the notice"));
+    m_close->setToolTip(tr("Dismiss notice (Esc)"));
+    m_close->setAccessibleName(tr("Dismiss notice"));
     m_close->hide();
     connect(m_close, &QToolButton::clicked, this, &NoticeBar::closeAsked);
 }

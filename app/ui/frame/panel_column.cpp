@@ -27,7 +27,7 @@ PanelFrame* PanelColumn::frameOf(const QString& name) const {
 PanelFrame* PanelColumn::made(const QString& name) {
     if (PanelFrame* frame = frameOf(name)) return frame;
     const auto panel = std::find_if(m_panels.begin(), m_panels.end(), [&](const Panel& p) { return p.name == name; });
-    if (panel == m_panels.end()) qFatal("there is no panel %s", qPrintable(name));
+    if (panel == m_panels.end()) qFatal("unknown panel: %s", qPrintable(name));
     auto* frame = new PanelFrame(name, panel->title, panel->make());
     frame->setParent(this);
     frame->hide();

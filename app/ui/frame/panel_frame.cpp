@@ -40,8 +40,8 @@ PanelFrame::PanelFrame(const QString& name, const QString& title, QWidget* conte
     : m_name(name),
       m_head(new QWidget(this)),
       m_title(new ElidedLabel(m_head)),
-      m_window(headButton(Icon::OwnWindow, u"panelWindow"_s, tr("A window of its own"), m_head)),
-      m_close(headButton(Icon::Close, u"panelClose"_s, tr("Close (Esc returns to the picture)"), m_head)),
+      m_window(headButton(Icon::OwnWindow, u"panelWindow"_s, tr("Open in separate window"), m_head)),
+      m_close(headButton(Icon::Close, u"panelClose"_s, tr("Close (Esc returns focus to the main view)"), m_head)),
       m_scroll(new QScrollArea(this)),
       m_content(content) {
     setObjectName(u"panel_"_s + name);

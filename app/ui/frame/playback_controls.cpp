@@ -14,11 +14,11 @@ namespace qs::app {
 using namespace Qt::StringLiterals;
 
 void PauseAction::showPaused(bool paused, const QString& toolTip) {
-    const QString defaultTip = paused ? tr("Lets virtual time run (Space)") : tr("Stops virtual time (Space)");
+    const QString defaultTip = paused ? tr("Resume virtual time (Space)") : tr("Pause virtual time (Space)");
     setToolTip(toolTip.isEmpty() ? defaultTip : toolTip);
     if (std::exchange(m_paused, paused) == paused) return;  // Setting an icon always repaints the button.
-    setText(paused ? tr("&Continue") : tr("&Pause"));
-    setIconText(paused ? tr("Continue") : tr("Pause"));
+    setText(paused ? tr("Resu&me") : tr("&Pause"));
+    setIconText(paused ? tr("Resume") : tr("Pause"));
     setIcon(lineIcon(paused ? Icon::Continue : Icon::Pause));
 }
 

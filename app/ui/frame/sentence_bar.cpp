@@ -66,7 +66,7 @@ QString firstLineOf(const QString& text, int width, const QFontMetrics& metrics)
 
 SentenceBar::SentenceBar(const Actions& actions, QWidget* parent) : QWidget(parent), m_room(new QWidget(this)) {
     setObjectName(u"sentenceBar"_s);
-    setAccessibleName(tr("What happened"));
+    setAccessibleName(tr("Caption"));
     m_room->setAttribute(Qt::WA_TransparentForMouseEvents);
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(BarMargin, 0, BarMargin, 0);

@@ -60,7 +60,7 @@ TabStrip::TabStrip(QWidget* parent)
       m_tabs(new Tabs(this)),
       m_row(new QHBoxLayout(this)),
       m_notice(new NoticeBar(this)),
-      m_leave(new QPushButton(tr("Leave"), this)) {
+      m_leave(new QPushButton(tr("Exit"), this)) {
     m_tabs->setObjectName(QStringLiteral("workspaces"));
     m_tabs->setAccessibleName(tr("Workspaces"));
     m_row->setContentsMargins(TabMargin, 0, TabMargin, 0);
@@ -68,7 +68,7 @@ TabStrip::TabStrip(QWidget* parent)
     m_row->addWidget(m_notice, 1, Qt::AlignVCenter);
     m_row->addWidget(m_leave, 0, Qt::AlignVCenter);
     m_leave->setObjectName(QStringLiteral("leaveStage"));
-    m_leave->setToolTip(tr("Leave presenter mode (Esc)"));
+    m_leave->setToolTip(tr("Exit presenter mode (Esc)"));
     m_leave->setFocusPolicy(Qt::TabFocus);
     m_leave->hide();
     connect(m_leave, &QPushButton::clicked, this, &TabStrip::leaveAsked);

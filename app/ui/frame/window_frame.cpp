@@ -54,7 +54,7 @@ WindowFrame::WindowFrame(SentenceBar* sentence, QWidget* lanes, QWidget* time, Q
     connect(&m_tabs->notice(), &NoticeBar::closeAsked, this, &WindowFrame::noticeCloseAsked);
     m_edge->setBackgroundRole(QPalette::Base);  // like the row below it
     m_edge->setAutoFillBackground(true);
-    m_edge->setToolTip(tr("Drag it, or double click: all lanes of the timeline"));
+    m_edge->setToolTip(tr("Drag or double-click to open the sequence diagram"));
     connect(m_edge, &Grip::dragged, this, [this](int pixels) {
         const int wanted = m_dragged - pixels;
         setLanesHeight(wanted);
@@ -114,7 +114,7 @@ void WindowFrame::make(int workspace) {
 int WindowFrame::indexOf(const QString& name) const {
     for (int i = 0; i < m_workspaces.size(); ++i)
         if (m_workspaces.at(i).name == name) return i;
-    qFatal("there is no workspace %s", qPrintable(name));
+    qFatal("unknown workspace: %s", qPrintable(name));
 }
 
 QWidget* WindowFrame::picture(const QString& name) {

@@ -61,13 +61,13 @@ ConnectionPanel::ConnectionPanel(const QString& host, QWidget* parent)
     m_library->setAccessibleName(tr("Client library"));
     for (const ClientLine& line : clientLines(QString()))
         m_library->addItem(line.library);
-    m_line->setAccessibleName(tr("Line for the client library"));
-    addText(*column, m_library, m_line, tr("Copy the line"));
+    m_line->setAccessibleName(tr("Connection snippet"));
+    addText(*column, m_library, m_line, tr("Copy the snippet"));
     connect(m_library, &QComboBox::currentIndexChanged, this, &ConnectionPanel::fillLines);
 
     m_noClients->setText(
-        tr("No outside client is connected. Type the line for zkCli.sh or the C client into a terminal, and put the "
-           "others into your program."));
+        tr("No external clients are connected. Run the zkCli.sh or C client command in a terminal, or paste another "
+           "snippet into your code."));
     m_list->setAccessibleName(tr("Connected clients"));
     m_list->setHeaderLabels({tr("Client"), tr("Node"), tr("Session")});
     m_list->setRootIsDecorated(false);
@@ -113,7 +113,7 @@ void ConnectionPanel::fillClients() {
     for (const OutsideClient& client : m_clients) {
         const QString node = QString::fromStdString(toString(client.node));
         const auto name = m_names.find(client.connection);
-        const QString address = client.address.isEmpty() ? tr("not known yet") : client.address;
+        const QString address = client.address.isEmpty() ? tr("unknown") : client.address;
         const QString who = name == m_names.end() ? address : name->second;
         auto* row = new QTreeWidgetItem(m_list, {who, node, sessionText(m_sessions, client.connection)});
         row->setToolTip(0, client.address);

@@ -214,7 +214,7 @@ QString SessionModel::factWords(const SessionFact& fact, int column) const {
     switch (fact.kind) {
         case SessionFact::Kind::Connection:
             return column == What ? tr("connection %1").arg(fact.connection.value)
-                                  : tr("at node %1").arg(fact.node.value);
+                                  : tr("on node %1").arg(fact.node.value);
         case SessionFact::Kind::Ephemeral:
             return column == What ? path : tr("ephemeral");
         case SessionFact::Kind::Watch:
@@ -241,7 +241,7 @@ QString SessionModel::placeOf(const Session& session) {
     NodeId node;
     for (const SessionFact& fact : session.facts)
         if (fact.kind == SessionFact::Kind::Connection) node = fact.node;
-    return node ? tr("node %1").arg(node.value) : tr("no node", "a session without a connection");
+    return node ? tr("node %1").arg(node.value) : tr("none", "a session without a connection");
 }
 
 QVariant SessionModel::sessionData(const Session& session, int column, int role) const {
@@ -264,9 +264,9 @@ QVariant SessionModel::sessionData(const Session& session, int column, int role)
     if (column == Life) return lifeInWords(session.life);
     if (role == Qt::DisplayRole) return session.name;
     if (session.timeoutMs == 0)
-        return tr("%1: the session is over. The client cannot learn of it while it is cut off.")
+        return tr("%1: the session has expired. The client cannot find out while it is isolated.")
             .arg(sessionName(session.id, m_facts.requests));
-    return tr("%1, timeout %2 ms. The leader ends it at the first tick after its time is over.")
+    return tr("%1, timeout %2 ms. The leader expires the session at the first tick after the timeout.")
         .arg(sessionName(session.id, m_facts.requests), QString::number(session.timeoutMs));
 }
 
@@ -300,7 +300,8 @@ bool SessionModel::setData(const QModelIndex& index, const QVariant& value, int 
 
 QVariant SessionModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    return QStringList{tr("Client"), tr("State"), tr("At", "a node"), tr("Owns"), tr("Watches")}.value(section);
+    return QStringList{tr("Client"), tr("State"), tr("Server", "a node"), tr("Ephemerals"), tr("Watches")}.value(
+        section);
 }
 
 }  // namespace qs::app

@@ -47,9 +47,9 @@ class NameValidator : public QValidator {
 public:
     explicit NameValidator(QLineEdit* field) : QValidator(field) {
         connect(field, &QLineEdit::inputRejected, this, [field] {
-            QToolTip::showText(field->mapToGlobal(field->rect().bottomLeft()),
-                               SessionView::tr("Commands take this name, so it has only a-z, A-Z, 0-9, _ and -."),
-                               field);
+            QToolTip::showText(
+                field->mapToGlobal(field->rect().bottomLeft()),
+                SessionView::tr("The name is used in commands, so it can contain only a-z, A-Z, 0-9, _ and -."), field);
         });
     }
     State validate(QString& text, int&) const override {
@@ -87,9 +87,9 @@ SessionView::SessionView(const TraceIndex& index, const ClientFacts& facts, View
       m_count(named(wrappingLabel(this), u"sessionCount"_s)),
       m_view(named(new QTreeView(this), u"sessionTree"_s)),
       m_rename(named(new QAction(tr("&Rename"), this), u"sessionRename"_s)),
-      m_reset(named(new QAction(tr("&Break its connection"), this), u"sessionReset"_s)),
-      m_close(named(new QAction(tr("&Close the session"), this), u"sessionClose"_s)),
-      m_expire(named(new QAction(tr("Let the session &expire"), this), u"sessionExpire"_s)) {
+      m_reset(named(new QAction(tr("&Break connection"), this), u"sessionReset"_s)),
+      m_close(named(new QAction(tr("&Close session"), this), u"sessionClose"_s)),
+      m_expire(named(new QAction(tr("&Expire session"), this), u"sessionExpire"_s)) {
     m_view->setAccessibleName(tr("Sessions"));
     m_view->setModel(m_model);
     for (const int column : {SessionModel::At, SessionModel::Owns, SessionModel::Watches})
@@ -163,7 +163,7 @@ void SessionView::makeActions() {
     });
     connect(m_close, &QAction::triggered, this, [this] { m_client.submit(closeRequest(clientChosen())); });
     connect(m_expire, &QAction::triggered, this, [this] { m_client.submit(expiry()); });
-    auto* go = new QAction(tr("&Go to its znode or server"), this);
+    auto* go = new QAction(tr("&Go to znode or server"), this);
     connect(go, &QAction::triggered, this, [this] { activate(m_view->currentIndex()); });
     m_view->addActions({go, m_rename, m_reset, m_close, m_expire});
 }
@@ -210,8 +210,8 @@ void SessionView::refresh(NodeId replica) {
         m_view->setVisible(sessions > 0);
         return refreshActions();
     }
-    m_count->setText(sessions == 0 ? tr("No session: as soon as a client connects, it stands here.")
-                                   : tr("%n session(s); an ephemeral goes with its session, not with its connection.",
+    m_count->setText(sessions == 0 ? tr("No sessions. Clients appear here when they connect.")
+                                   : tr("%n session(s). Ephemerals are tied to the session, not to the connection.",
                                         nullptr, m_model->openSessions()));
     refreshActions();
 }
@@ -292,10 +292,10 @@ std::string SessionView::nameChosen() const {
 void SessionView::refreshActions() {
     const QModelIndex row = m_model->indexOf(currentSession());
     m_rename->setEnabled(m_model->flags(row).testFlag(Qt::ItemIsEditable));
-    m_rename->setToolTip(m_rename->isEnabled() ? tr("The program keeps the name when it is started anew.")
-                                               : tr("Only a program of yours that is connected can be renamed."));
+    m_rename->setToolTip(m_rename->isEnabled() ? tr("The client keeps this name after a restart.")
+                                               : tr("Only connected external clients can be renamed."));
     const QString whyNot =
-        m_readOnly.isEmpty() && !breaking() ? tr("No client of this session is connected.") : m_readOnly;
+        m_readOnly.isEmpty() && !breaking() ? tr("This session has no connected client.") : m_readOnly;
     m_reset->setEnabled(whyNot.isEmpty());
     m_reset->setToolTip(whyNot.isEmpty() ? commandText(*breaking()) : whyNot);
     const std::string client = clientChosen();
@@ -303,7 +303,7 @@ void SessionView::refreshActions() {
     m_close->setEnabled(m_readOnly.isEmpty() && !outside);
     m_close->setToolTip(m_close->isEnabled()    ? commandText(closeRequest(client))
                         : !m_readOnly.isEmpty() ? m_readOnly
-                                                : tr("Only the program that opened the session can close it."));
+                                                : tr("Only the client that opened the session can close it."));
     m_expire->setEnabled(m_readOnly.isEmpty() && expiry().session && !m_model->hasExpired(m_view->currentIndex()));
     m_expire->setToolTip(m_readOnly.isEmpty() ? commandText(expiry()) : m_readOnly);
 }

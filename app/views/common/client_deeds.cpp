@@ -23,25 +23,25 @@ trace::ClientLinkChanged faultOf(const std::string& client, const Picture& now) 
 }
 
 ClientDeed connecting(const std::string& client, NodeSet cutFrom) {
-    return {Icon::Heal, ClientDeeds::tr("Connect it again"), command::HealClient{client, {}},
+    return {Icon::Heal, ClientDeeds::tr("Reconnect"), command::HealClient{client, {}},
             ClientDeeds::tr("cut off from %1").arg(listed(cutFrom))};
 }
 
 }  // namespace
 
 std::vector<ClientDeed> clientDeeds(const std::string& client, ConnectionId outside, const Picture& now) {
-    std::vector<ClientDeed> out{{Icon::Split, ClientDeeds::tr("Break its connection"), breakingOf(client, outside),
-                                 ClientDeeds::tr("it reconnects")}};
+    std::vector<ClientDeed> out{{Icon::Split, ClientDeeds::tr("Break connection"), breakingOf(client, outside),
+                                 ClientDeeds::tr("will reconnect")}};
     if (!command::isClientName(client)) return out;
     const trace::ClientLinkChanged fault = faultOf(client, now);
     out.push_back(fault.cutFrom != 0 ? connecting(client, NodeSet{fault.cutFrom}) : cutFromAll(client, now));
     const bool isLate = fault.delay.us != 0;
     const VirtualTime delay = isLate ? fault.delay : Delay;
-    out.push_back({Icon::Slow, isLate ? ClientDeeds::tr("End its delay") : ClientDeeds::tr("Delay its messages"),
+    out.push_back({Icon::Slow, isLate ? ClientDeeds::tr("Remove delay") : ClientDeeds::tr("Delay messages"),
                    command::DelayClient{client, isLate ? VirtualTime{} : Delay},
                    ClientDeeds::tr("%1 each").arg(spelt(formatDuration(delay)))});
-    out.push_back({Icon::Clock, ClientDeeds::tr("Let its session expire"), command::ExpireSession{client, {}},
-                   ClientDeeds::tr("its locks go")});
+    out.push_back({Icon::Clock, ClientDeeds::tr("Expire session"), command::ExpireSession{client, {}},
+                   ClientDeeds::tr("releases locks")});
     return out;
 }
 
@@ -52,15 +52,15 @@ bool isCutFromAll(const std::string& client, const Picture& now) {
 
 ClientDeed cutFromAll(const std::string& client, const Picture& now) {
     if (isCutFromAll(client, now)) return connecting(client, NodeSet{faultOf(client, now).cutFrom});
-    return {Icon::Split, ClientDeeds::tr("Cut it off from all servers"), command::CutClient{client, {}},
-            ClientDeeds::tr("it expires", "the session of a client")};
+    return {Icon::Split, ClientDeeds::tr("Isolate from all servers"), command::CutClient{client, {}},
+            ClientDeeds::tr("will expire", "the session of a client")};
 }
 
 ClientDeed cutFromNode(const std::string& client, NodeId node, const Picture& now) {
     const NodeSet cutFrom{faultOf(client, now).cutFrom};
     if (!cutFrom.empty() && !isCutFromAll(client, now)) return connecting(client, cutFrom);
-    return {Icon::Split, ClientDeeds::tr("Cut it off from node %1").arg(node.value),
-            command::CutClient{client, command::only(node)}, ClientDeeds::tr("it moves on")};
+    return {Icon::Split, ClientDeeds::tr("Cut off from node %1").arg(node.value),
+            command::CutClient{client, command::only(node)}, ClientDeeds::tr("fails over")};
 }
 
 }  // namespace qs::app

@@ -41,10 +41,10 @@ std::vector<CutSets> setsOf(std::set<std::pair<NodeId, NodeId>> links, bool both
 
 ActiveFault cutFault(const CutSets& sets, bool bothWays, const TraceIndex& index) {
     const bool isPair = sets.from.size() == 1 && sets.to.size() == 1;
-    const QString text = !bothWays ? FaultPanel::tr("Cut from %1 to %2: messages wait, the way back is open")
-                         : isPair  ? FaultPanel::tr("%1 and %2 are cut off from each other: messages wait")
-                         : sets.from.size() == 1 ? FaultPanel::tr("Node %1 is cut off from %2")
-                                                 : FaultPanel::tr("Nodes %1 are cut off from %2");
+    const QString text = !bothWays               ? FaultPanel::tr("One-way cut from %1 to %2: messages are queued")
+                         : isPair                ? FaultPanel::tr("Link between %1 and %2 is cut: messages are queued")
+                         : sets.from.size() == 1 ? FaultPanel::tr("Node %1 is isolated from %2")
+                                                 : FaultPanel::tr("Nodes %1 are partitioned from %2");
     return {text.arg(plainNames(sets.from, index.tables()), plainNames(sets.to, index.tables())),
             FaultPanel::tr("Heal"),
             command::Heal{selectionOf(sets.from.nodes()), selectionOf(sets.to.nodes()), bothWays}};
@@ -53,11 +53,11 @@ ActiveFault cutFault(const CutSets& sets, bool bothWays, const TraceIndex& index
 ActiveFault shapeFault(const FoundShape& found) {
     const command::Selection all{command::NodeSelector::all()};
     ActiveFault out{found.shape == NetworkShape::Ring
-                        ? FaultPanel::tr("Ring: each node hears only its two neighbours")
-                        : FaultPanel::tr("Chain: each node hears only its neighbours in a row"),
+                        ? FaultPanel::tr("Ring: each node can reach only its two neighbors")
+                        : FaultPanel::tr("Chain: each node can reach only adjacent nodes"),
                     FaultPanel::tr("Heal"), command::Heal{all, all, true}, shapeName(found.shape)};
     if (found.more == 0) return out;
-    out.words = FaultPanel::tr("%1, and %n more link(s) are cut", nullptr, found.more).arg(out.words);
+    out.words = FaultPanel::tr("%1 (%n more link(s) cut)", nullptr, found.more).arg(out.words);
     return out;
 }
 
@@ -66,26 +66,25 @@ QString diskFault(const trace::DiskChanged& fault) {
         case trace::DiskState::Ok:
             break;
         case trace::DiskState::Full:
-            return FaultPanel::tr("The disk of %1 is full: the node crashes when it must write");
+            return FaultPanel::tr("Disk of node %1 is full: the next write crashes the node");
         case trace::DiskState::Failing:
-            return FaultPanel::tr("The disk of %1 fails at the next sync");
+            return FaultPanel::tr("Disk of node %1 fails on the next sync");
         case trace::DiskState::Lying:
-            return FaultPanel::tr("The disk of %1 says it synced, and did not");
+            return FaultPanel::tr("Disk of node %1 acknowledges syncs but skips them");
         case trace::DiskState::Slow:
-            return FaultPanel::tr("The disk of %1 takes %n time(s) as long for a sync", nullptr,
-                                  static_cast<int>(fault.factor));
+            return FaultPanel::tr("Disk syncs on node %1 are %n× slower", nullptr, static_cast<int>(fault.factor));
         case trace::DiskState::Held:
-            return FaultPanel::tr("The disk of %1 syncs only when told to");
+            return FaultPanel::tr("Disk syncs on node %1 are held until released");
         case trace::DiskState::NoFiles:
-            return FaultPanel::tr("%1 can open no more files: the node crashes when it must");
+            return FaultPanel::tr("Node %1 is out of file descriptors: opening a file crashes it");
         case trace::DiskState::Short:
-            return FaultPanel::tr("The disk of %1 takes half of each write first");
+            return FaultPanel::tr("Disk of node %1 makes short writes (half at first)");
     }
-    return FaultPanel::tr("The disk of %1 is as it should be");
+    return FaultPanel::tr("Disk of node %1 is healthy");
 }
 
 QString holdWords(const trace::HoldChanged& h, const TraceIndex& index) {
-    QString what = h.anyKind ? FaultPanel::tr("Everything") : latin(toString(h.kind));
+    QString what = h.anyKind ? FaultPanel::tr("All traffic") : latin(toString(h.kind));
     if (h.zxid != Zxid{}) what += QLatin1Char(' ') + spelt(h.zxid);
     const std::string& path = index.tables().text(h.path);
     if (!path.empty()) what += QLatin1Char(' ') + QString::fromStdString(path);
@@ -100,11 +99,11 @@ QString duration(VirtualTime t) {
 QString delayWords(const trace::LinkDelayed& d) {
     switch (d.spread) {
         case trace::Spread::None:
-            return FaultPanel::tr("From %1 to %2 takes %3 longer");
+            return FaultPanel::tr("Messages from %1 to %2 are delayed by %3");
         case trace::Spread::Exponential:
-            return FaultPanel::tr("From %1 to %2 takes %3 longer on average, spread exponentially");
+            return FaultPanel::tr("Messages from %1 to %2 are delayed by %3 on average (exponential)");
         case trace::Spread::Pareto:
-            return FaultPanel::tr("From %1 to %2 takes %3 longer on average, with long tails");
+            return FaultPanel::tr("Messages from %1 to %2 are delayed by %3 on average (long tail)");
     }
     return {};
 }
@@ -118,14 +117,15 @@ ActiveFault splitFault(const std::vector<Island>& sides, const TraceIndex& index
         sizes << QString::number(side.nodes.size());
         members << listed(side.nodes);
     }
-    const QString brief = FaultPanel::tr("Split %1").arg(sizes.join(QStringLiteral(" | ")));
+    const QString brief = FaultPanel::tr("Partition %1").arg(sizes.join(QStringLiteral(" | ")));
     if (sides.size() == 2) {
         ActiveFault out = cutFault({sides[1].nodes, sides[0].nodes}, true, index);
         out.brief = brief;
         return out;
     }
-    return {FaultPanel::tr("%1: the sides do not hear each other (%2)").arg(brief, members.join(QStringLiteral(" | "))),
-            FaultPanel::tr("Heal"), command::Heal{all, all, true}, brief};
+    return {
+        FaultPanel::tr("%1: the sides cannot reach each other (%2)").arg(brief, members.join(QStringLiteral(" | "))),
+        FaultPanel::tr("Heal"), command::Heal{all, all, true}, brief};
 }
 
 void addCuts(const TraceIndex& index, QList<ActiveFault>& faults) {
@@ -156,40 +156,40 @@ void addLinkFaults(const TraceIndex& index, bool manual, QList<ActiveFault>& fau
     }
     for (const auto& [link, d] : index.delays()) {
         faults.append({delayWords(d).arg(nameOf(d.from, index.tables()), nameOf(d.to, index.tables()), duration(d.by)),
-                       FaultPanel::tr("End"),
+                       FaultPanel::tr("Clear"),
                        command::Delay{command::only(d.from), command::only(d.to), false, {}, command::Spread::None}});
     }
     for (const auto& [link, until] : index.clogs()) {
         if (until <= index.now()) continue;
-        faults.append({FaultPanel::tr("From %1 to %2 nothing arrives: %3 left")
+        faults.append({FaultPanel::tr("Link from %1 to %2 is clogged: %3 left")
                            .arg(nameOf(link.first, index.tables()), nameOf(link.second, index.tables()),
                                 spelt(until - index.now())),
-                       FaultPanel::tr("End"),
+                       FaultPanel::tr("Clear"),
                        command::Clog{command::only(link.first), command::only(link.second), false, {}}});
     }
 }
 
 void addClockFaults(const NodeView& node, const TraceIndex& index, bool manual, QList<ActiveFault>& faults) {
     if (node.timersHeld && !manual) {
-        faults.append({FaultPanel::tr("The timers of %1 wait to be fired").arg(nameOf(node.id, index.tables())),
+        faults.append({FaultPanel::tr("Timers of node %1 are held").arg(nameOf(node.id, index.tables())),
                        FaultPanel::tr("Release"), command::ReleaseTimers{command::only(node.id)}});
     }
     if (node.cost.us != 0) {
-        faults.append({FaultPanel::tr("Node %1 takes %2 for each event")
-                           .arg(nameOf(node.id, index.tables()), duration(node.cost)),
-                       FaultPanel::tr("End"), command::Slow{command::only(node.id), {}}});
+        faults.append(
+            {FaultPanel::tr("Node %1 takes %2 per event").arg(nameOf(node.id, index.tables()), duration(node.cost)),
+             FaultPanel::tr("Clear"), command::Slow{command::only(node.id), {}}});
     }
     if (node.ahead.us != 0) {
-        const QString text = node.ahead.us > 0 ? FaultPanel::tr("The wall clock of %1 is %2 ahead")
-                                               : FaultPanel::tr("The wall clock of %1 is %2 behind");
-        faults.append({text.arg(nameOf(node.id, index.tables()), duration(node.ahead)), FaultPanel::tr("Set right"),
+        const QString text = node.ahead.us > 0 ? FaultPanel::tr("Wall clock of node %1 is %2 ahead")
+                                               : FaultPanel::tr("Wall clock of node %1 is %2 behind");
+        faults.append({text.arg(nameOf(node.id, index.tables()), duration(node.ahead)), FaultPanel::tr("Reset"),
                        command::Skew{command::only(node.id), {}}});
     }
     if (node.clockPerMille != 1000) {
         const double percent = node.clockPerMille / 10.0;
-        faults.append({FaultPanel::tr("The clocks of %1 run at %2 % of the true speed")
+        faults.append({FaultPanel::tr("Clocks of node %1 run at %2% of normal speed")
                            .arg(nameOf(node.id, index.tables()), QString::number(percent, 'g', 4)),
-                       FaultPanel::tr("Set right"), command::Drift{command::only(node.id), 1000}});
+                       FaultPanel::tr("Reset"), command::Drift{command::only(node.id), 1000}});
     }
 }
 
@@ -202,8 +202,8 @@ void addClientFaults(const TraceIndex& index, QList<ActiveFault>& faults) {
         }
         if (fault.delay.us == 0) continue;
         faults.append(
-            {FaultPanel::tr("What client %1 sends and gets takes %2 longer").arg(spelt(name), duration(fault.delay)),
-             FaultPanel::tr("End"), command::DelayClient{name, {}}});
+            {FaultPanel::tr("Messages to and from client %1 are delayed by %2").arg(spelt(name), duration(fault.delay)),
+             FaultPanel::tr("Clear"), command::DelayClient{name, {}}});
     }
 }
 
@@ -217,7 +217,7 @@ QList<ActiveFault> activeFaults(const TraceIndex& index) {
     const bool mayBeToStart = !index.isLive() || index.shown().seq() == 0;
     for (const auto& [id, node] : index.nodes()) {
         if (node.alive || (mayBeToStart && !node.started)) continue;
-        faults.append({FaultPanel::tr("Node %1 has crashed").arg(nameOf(id, index.tables())), FaultPanel::tr("Restart"),
+        faults.append({FaultPanel::tr("Node %1 crashed").arg(nameOf(id, index.tables())), FaultPanel::tr("Restart"),
                        command::Restart{command::only(id)}});
     }
     for (const auto& [id, node] : index.nodes()) {
@@ -236,14 +236,14 @@ QList<ActiveFault> activeFaults(const TraceIndex& index) {
         for (const trace::DiskChanged& fault : node.disk.changes())
             disk << diskFault(fault).arg(nameOf(id, index.tables()));
         if (disk.isEmpty()) continue;
-        faults.append({disk.join(u'\n'), FaultPanel::tr("Mend"),
+        faults.append({disk.join(u'\n'), FaultPanel::tr("Repair"),
                        command::DiskFault{command::only(id), command::DiskFault::What::Ok, 0, {}}});
     }
     for (const auto& [id, node] : index.nodes())
         addClockFaults(node, index, manual, faults);
     if (manual) {
-        faults.append({FaultPanel::tr("Manual mode: every message and every timer waits for you"),
-                       FaultPanel::tr("Release"), command::ReleaseAll{}});
+        faults.append({FaultPanel::tr("Manual delivery: all messages and timers are held"), FaultPanel::tr("Release"),
+                       command::ReleaseAll{}});
     }
     addLinkFaults(index, manual, faults);
     return faults;

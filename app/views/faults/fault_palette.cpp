@@ -50,29 +50,27 @@ FaultPalette::FaultPalette(const TraceIndex& index, const ViewState& view, Comma
       m_from(makeNodes(u"faultFrom"_s, tr("From"), u"leader"_s)),
       m_to(makeNodes(u"faultTo"_s, tr("To"), u"followers"_s)),
       m_bothWays(named(new QCheckBox(tr("&Both ways"), this), u"faultBothWays"_s)),
-      m_end(makeChoice(u"faultEnd"_s, tr("How it ends"),
-                       {{tr("crash of the process"), "kill"}, {tr("power off: nobody is told"), "poweroff"}})),
-      m_slow(makeChoice(u"faultSlow"_s, tr("What takes longer"),
-                        {{tr("each message of a link"), "delay"},
-                         {tr("a link: nothing arrives for a time"), "clog"},
-                         {tr("each event of a node"), "slow"}})),
+      m_end(makeChoice(u"faultEnd"_s, tr("Crash type"),
+                       {{tr("process crash"), "kill"}, {tr("power loss (silent)"), "poweroff"}})),
+      m_slow(makeChoice(u"faultSlow"_s, tr("Slowdown type"),
+                        {{tr("delay messages on a link"), "delay"},
+                         {tr("clog a link temporarily"), "clog"},
+                         {tr("slow down a node"), "slow"}})),
       m_time(named(new QLineEdit(u"200ms"_s, this), u"faultTime"_s)),
-      m_spread(makeChoice(u"faultSpread"_s, tr("Spread"),
-                          {{tr("exactly so long"), ""},
-                           {tr("on average, exponential"), " exp"},
-                           {tr("on average, long tails (Pareto)"), " pareto"}})),
-      m_disk(makeChoice(u"faultDisk"_s, tr("What the disk does"),
-                        {{tr("is full"), "full"},
-                         {tr("fails at the next sync"), "failing"},
-                         {tr("syncs slowly"), "slow"},
-                         {tr("holds its syncs"), "hold"},
-                         {tr("ends the sync that it holds"), "sync"},
-                         {tr("takes half of each write first"), "short"},
-                         {tr("has no file left"), "nofiles"},
-                         {tr("is as it should be"), "ok"}})),
+      m_spread(makeChoice(u"faultSpread"_s, tr("Distribution"),
+                          {{tr("constant"), ""}, {tr("exponential"), " exp"}, {tr("long tail (Pareto)"), " pareto"}})),
+      m_disk(makeChoice(u"faultDisk"_s, tr("Disk fault"),
+                        {{tr("full"), "full"},
+                         {tr("next sync fails"), "failing"},
+                         {tr("slow syncs"), "slow"},
+                         {tr("hold syncs"), "hold"},
+                         {tr("complete the held sync"), "sync"},
+                         {tr("short writes"), "short"},
+                         {tr("out of descriptors"), "nofiles"},
+                         {tr("healthy"), "ok"}})),
       m_factor(named(new QSpinBox(this), u"faultFactor"_s)),
-      m_clock(makeChoice(u"faultClock"_s, tr("What the clock does"),
-                         {{tr("shows another time"), "skew"}, {tr("runs at another speed"), "drift"}})),
+      m_clock(makeChoice(u"faultClock"_s, tr("Clock fault"),
+                         {{tr("skew (wrong time)"), "skew"}, {tr("drift (wrong rate)"), "drift"}})),
       m_ahead(named(new QLineEdit(u"-3s"_s, this), u"faultAhead"_s)),
       m_perMille(named(new QSpinBox(this), u"faultPerMille"_s)),
       m_text(named(wrappingLabel(this), u"faultText"_s)),
@@ -98,12 +96,12 @@ QWidget* FaultPalette::makeTools() {
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setSpacing(8);
     const QList<QToolButton*> tools{
-        addTool(FaultTool::Scissors, Icon::Split, tr("Cut"), tr("Scissors: what is sent over a link waits")),
-        addTool(FaultTool::Hammer, Icon::Fault, tr("Crash"), tr("Hammer: a node crashes")),
-        addTool(FaultTool::Ice, Icon::Freeze, tr("Freeze"), tr("Ice: a node stands still, its connections stay open")),
-        addTool(FaultTool::Snail, Icon::Slow, tr("Slow"), tr("Snail: messages or nodes take longer")),
-        addTool(FaultTool::Disk, Icon::Disk, tr("Disk"), tr("What a node's disk does wrong")),
-        addTool(FaultTool::Clock, Icon::Clock, tr("Clock"), tr("What a node's clock shows")),
+        addTool(FaultTool::Scissors, Icon::Split, tr("Cut"), tr("Cut a link. Messages are queued until it heals.")),
+        addTool(FaultTool::Hammer, Icon::Fault, tr("Crash"), tr("Crash a node")),
+        addTool(FaultTool::Ice, Icon::Freeze, tr("Freeze"), tr("Freeze a node. Its connections stay open.")),
+        addTool(FaultTool::Snail, Icon::Slow, tr("Slow"), tr("Delay messages or slow down a node")),
+        addTool(FaultTool::Disk, Icon::Disk, tr("Disk"), tr("Inject a disk fault")),
+        addTool(FaultTool::Clock, Icon::Clock, tr("Clock"), tr("Inject clock skew or drift")),
     };
     for (int i = 0; i < tools.size(); ++i)
         grid->addWidget(tools[i], i / ToolsInARow, i % ToolsInARow);
@@ -138,7 +136,7 @@ QComboBox* FaultPalette::makeNodes(const QString& name, const QString& accessibl
     box->setEditable(true);
     box->setInsertPolicy(QComboBox::NoInsert);
     box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    box->setToolTip(tr("A number, several with commas, or an entry of the list"));
+    box->setToolTip(tr("Enter node IDs separated by commas, or select from the list"));
     const bool isPaxos = m_index.setting().protocol == Protocol::Paxos;
     if (isPaxos) {
         box->addItem(tr("proposers"), u"proposers"_s);
@@ -178,8 +176,8 @@ QComboBox* FaultPalette::makeChoice(const QString& name, const QString& accessib
 
 void FaultPalette::makeForm() {
     m_bothWays->setChecked(true);
-    m_time->setToolTip(tr("40us, 200ms or 3s"));
-    m_ahead->setToolTip(tr("3s: so much ahead; -3s: behind; 0ms: right again"));
+    m_time->setToolTip(tr("For example 40us, 200ms or 3s"));
+    m_ahead->setToolTip(tr("3s sets the clock ahead, -3s sets it back, 0ms resets it"));
     m_factor->setRange(2, 1000);
     m_factor->setValue(10);
     m_perMille->setRange(500, 2000);
@@ -188,19 +186,19 @@ void FaultPalette::makeForm() {
         if (field->accessibleName().isEmpty()) field->setAccessibleName(QString(label).remove(u'&'));
         m_form->addRow(label, field);
     };
-    row(tr("What"), m_slow);
+    row(tr("Type"), m_slow);
     row(tr("&Nodes"), m_nodes);
     row(tr("Fro&m"), m_from);
     row(tr("To"), m_to);
     m_form->addRow(QString(), m_bothWays);
-    row(tr("How"), m_end);
-    row(tr("&Longer by"), m_time);
-    row(tr("Spread"), m_spread);
-    row(tr("The disk"), m_disk);
-    row(tr("Times as long"), m_factor);
-    row(tr("The clock"), m_clock);
+    row(tr("Mode"), m_end);
+    row(tr("De&lay"), m_time);
+    row(tr("Distribution"), m_spread);
+    row(tr("Disk"), m_disk);
+    row(tr("Slowdown factor"), m_factor);
+    row(tr("Clock"), m_clock);
     row(tr("&Ahead by"), m_ahead);
-    row(tr("Thousandths of its speed"), m_perMille);
+    row(tr("Rate (per mille)"), m_perMille);
     connect(m_bothWays, &QCheckBox::toggled, this, &FaultPalette::refresh);
     for (QLineEdit* line : {m_time, m_ahead}) {
         connect(line, &QLineEdit::textChanged, this, &FaultPalette::refresh);

@@ -55,8 +55,8 @@ FaultPanel::FaultPanel(CommandSink& sink, QWidget* parent)
       m_trapWords(wrappingLabel(m_trap)),
       m_none(named(wrappingLabel(this), u"noFaults"_s)),
       m_healAll(named(new QPushButton(tr("Heal all links"), this), u"healAll"_s)),
-      m_restartAll(named(new QPushButton(tr("Restart all crashed"), this), u"restartAll"_s)) {
-    m_none->setText(tr("No fault is active. Choose one below, or right-click a node or a link in the picture."));
+      m_restartAll(named(new QPushButton(tr("Restart crashed nodes"), this), u"restartAll"_s)) {
+    m_none->setText(tr("No active faults. Select one below, or right-click a node or link in the topology view."));
     m_healAll->setToolTip(commandText(command::HealAll{}));
     const command::Command restartAll = command::Restart{{command::NodeSelector::all()}};
     m_restartAll->setToolTip(commandText(restartAll));

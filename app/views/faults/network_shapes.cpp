@@ -58,9 +58,9 @@ command::Selection selectionOf(const std::vector<NodeId>& nodes) {
 QString shapeName(NetworkShape shape) {
     switch (shape) {
         case NetworkShape::LeaderAlone:
-            return Shapes::tr("Cut off the leader");
+            return Shapes::tr("Isolate leader");
         case NetworkShape::Split:
-            return Shapes::tr("Split");
+            return Shapes::tr("Partition");
         case NetworkShape::Bridge:
             return Shapes::tr("Bridge");
         case NetworkShape::Ring:
@@ -74,16 +74,16 @@ QString shapeName(NetworkShape shape) {
 QString shapeWords(NetworkShape shape) {
     switch (shape) {
         case NetworkShape::LeaderAlone:
-            return Shapes::tr("The leader is cut off from all others.");
+            return Shapes::tr("The leader is isolated from all other nodes.");
         case NetworkShape::Split:
             return Shapes::tr(
-                "A minority is cut off from the majority. The leader, if there is one, is in the minority.");
+                "A minority is partitioned from the majority. The leader, if any, is on the minority side.");
         case NetworkShape::Bridge:
-            return Shapes::tr("Two halves hear each other only through one node in the middle, which hears all.");
+            return Shapes::tr("Two halves cannot reach each other, but one bridge node can reach both.");
         case NetworkShape::Ring:
-            return Shapes::tr("Each node hears only its two neighbours.");
+            return Shapes::tr("Each node can reach only its two neighbors.");
         case NetworkShape::Chain:
-            return Shapes::tr("Each node hears only its neighbours in a row, first and last only one.");
+            return Shapes::tr("The nodes form a line, and each can reach only the adjacent nodes.");
     }
     return {};
 }
@@ -94,8 +94,8 @@ ShapePlan planOf(NetworkShape shape, const TraceIndex& index, const CommandSink&
     const std::size_t least = shape == NetworkShape::Ring                                     ? 4
                               : shape == NetworkShape::Bridge || shape == NetworkShape::Chain ? 3
                                                                                               : 2;
-    if (n < least) return {{}, Shapes::tr("It takes %n node(s).", nullptr, static_cast<int>(least))};
-    if (shape == NetworkShape::LeaderAlone && !index.leader()) return {{}, Shapes::tr("Nobody leads now.")};
+    if (n < least) return {{}, Shapes::tr("Requires at least %n node(s).", nullptr, static_cast<int>(least))};
+    if (shape == NetworkShape::LeaderAlone && !index.leader()) return {{}, Shapes::tr("There is no leader.")};
     ShapePlan out;
     const command::Selection all{NodeSelector::all()};
     if (!index.cuts().empty()) out.commands.emplace_back(command::Heal{all, all, true});
@@ -107,7 +107,7 @@ ShapePlan planOf(NetworkShape shape, const TraceIndex& index, const CommandSink&
             add({apart({NodeSelector::leader()}, {NodeSelector::all()})});
             break;
         case NetworkShape::Split:
-            if (index.membership().voters.size() < 3) return {{}, Shapes::tr("Without both there is no majority.")};
+            if (index.membership().voters.size() < 3) return {{}, Shapes::tr("Requires at least three voters.")};
             add({apart({NodeSelector{NodeSelector::Kind::Minority, {}}},
                        {NodeSelector{NodeSelector::Kind::Majority, {}}})});
             break;

@@ -34,14 +34,14 @@ QString lampWord(LampState state) {
         case LampState::Holds:
             return LampRow::tr("holds");
         case LampState::Violated:
-            return LampRow::tr("broken");
+            return LampRow::tr("violated");
     }
     return {};
 }
 
 QString judged(const trace::CheckStatus& status) {
-    if (status.premiseTrue == 0) return LampRow::tr("Nothing to judge yet.");
-    return LampRow::tr("Times judged: %1.").arg(status.premiseTrue);
+    if (status.premiseTrue == 0) return LampRow::tr("Nothing to check yet.");
+    return LampRow::tr("Checks so far: %1.").arg(status.premiseTrue);
 }
 
 /// The translation of a name or promise of a check (trace::CheckStatus), which is a literal.
@@ -96,11 +96,11 @@ LampRow::LampRow(QWidget* parent)
     : QWidget(parent),
       m_glyph(new LampGlyph(this)),
       m_name(new WrappedLabel(this)),
-      m_word(named(new Label(this), u"lampWord"_s)),
-      m_sentence(named(new WrappedLabel(this), u"lampSentence"_s)),
-      m_jump(named(new QPushButton(tr("Show"), this), u"lampJump"_s)) {
+      m_word(named(new Label(this), u"invariantState"_s)),
+      m_sentence(named(new WrappedLabel(this), u"invariantMessage"_s)),
+      m_jump(named(new QPushButton(tr("Show"), this), u"invariantJump"_s)) {
     m_sentence->setForegroundRole(QPalette::PlaceholderText);
-    m_jump->setToolTip(tr("Select the record that broke it in the event list"));
+    m_jump->setToolTip(tr("Select the violating record in the Events panel"));
 
     auto* heading = hbox({{m_name, 1}, {m_word, 0, Qt::AlignTop}});
     heading->setSpacing(6);
@@ -148,7 +148,7 @@ void LampRow::refresh() {
     m_jump->setVisible(m_finding.has_value());
     setAccessibleName(tr("%1: %2").arg(m_name->text(), m_word->text()));
     setAccessibleDescription(sentence);
-    const QString counts = tr("%1. Times looked at: %2, judged: %3, broken: %4")
+    const QString counts = tr("%1. Evaluated: %2, applicable: %3, violated: %4")
                                .arg(QString::fromUtf8(m_status.id))
                                .arg(m_status.evaluated)
                                .arg(m_status.premiseTrue)

@@ -13,10 +13,10 @@ using namespace Qt::StringLiterals;
 
 LampsPanel::LampsPanel(QWidget* parent)
     : QWidget(parent),
-      m_summary(named(wrappingLabel(this), u"lampSummary"_s)),
+      m_summary(named(wrappingLabel(this), u"invariantSummary"_s)),
       m_scroll(new SteadyScrollArea(this)),
-      m_empty(wrappingLabel(tr("The checks report as soon as the ensemble runs."), nullptr)),
-      m_untested(toolButton(u"lampsUntested"_s, {}, {}, nullptr)),
+      m_empty(wrappingLabel(tr("Invariants appear here once the ensemble is running."), nullptr)),
+      m_untested(toolButton(u"invariantsUntested"_s, {}, {}, nullptr)),
       m_column(vbox(new QWidget, m_scroll->panelMargins(), {m_empty, m_untested, Spacer{}})) {
     m_summary->setContentsMargins(16, 0, 16, 8);
     m_summary->setTextFormat(Qt::RichText);
@@ -125,11 +125,11 @@ void LampsPanel::summarise() {
     }
     QStringList parts;
     if (broken > 0)
-        parts << u"<span style=\"color: %1\">%2</span>"_s.arg(m_theme.bad.name(), tr("%1 broken").arg(broken));
+        parts << u"<span style=\"color: %1\">%2</span>"_s.arg(m_theme.bad.name(), tr("%1 violated").arg(broken));
     parts << tr("%1 hold").arg(holds);
     if (waiting > 0) parts << tr("%1 not tested yet").arg(waiting);
     const QString counts = parts.join(u" · "_s);
-    m_summary->setText(m_past ? tr("In the whole run: %1").arg(counts) : counts);
+    m_summary->setText(m_past ? tr("Entire run: %1").arg(counts) : counts);
     QPalette coloured = palette();
     coloured.setColor(QPalette::WindowText, m_theme.muted);
     m_summary->setPalette(coloured);

@@ -90,11 +90,12 @@ command::MessageSelector thisFirst(const InboxItem& item, const TraceIndex& inde
 
 QString outsideWhy() {
     return Inbox::tr(
-        "Outside the model: a connection neither loses nor repeats single messages. Allow it above first.");
+        "Outside the fault model: a connection never drops or duplicates individual messages. Allow such faults above "
+        "first.");
 }
 
 QString noTimer() {
-    return Inbox::tr("Only a message can be lost or come twice.");
+    return Inbox::tr("Only messages can be dropped or duplicated.");
 }
 
 /// Sender, channel and connection. A datagram overtakes others, so it has a lane of its own, by its seq.
@@ -164,12 +165,12 @@ Offer deliverOffer(const InboxItem& item, const TraceIndex& index) {
         case OnItsWay:
             return {arrivalOf(item.from, item.message, item.sent)};
         case AtFrozen:
-            return {{}, Inbox::tr("It has arrived: the process is frozen and does not read it.")};
+            return {{}, Inbox::tr("The message has arrived, but the frozen process cannot read it.")};
         case After:
         case Behind:
-            return {{}, Inbox::tr("First in, first out: what was sent before it on this connection goes first.")};
+            return {{}, Inbox::tr("Connections are FIFO. Deliver the earlier messages on this connection first.")};
         case Cut:
-            return {{}, Inbox::tr("The link is cut: heal it first.")};
+            return {{}, Inbox::tr("The link is cut. Heal it first.")};
         case Running:
         case WaitsToBe:
             if (index.node(item.node).frozen) return {{}, Inbox::tr("The process is frozen.")};
@@ -181,9 +182,9 @@ Offer deliverOffer(const InboxItem& item, const TraceIndex& index) {
 Offer holdOffer(const InboxItem& item) {
     using enum InboxItem::State;
     if (item.state == Running) return {command::HoldTimers{command::only(item.node)}};
-    if (item.state == WaitsToBe) return {{}, Inbox::tr("The timers of this node are held already.")};
-    if (item.state == AtFrozen) return {{}, Inbox::tr("It has arrived: no hold reaches it.")};
-    if (item.state != OnItsWay && item.state != After) return {{}, Inbox::tr("It waits already.")};
+    if (item.state == WaitsToBe) return {{}, Inbox::tr("This node's timers are already held.")};
+    if (item.state == AtFrozen) return {{}, Inbox::tr("The message has already arrived and cannot be held.")};
+    if (item.state != OnItsWay && item.state != After) return {{}, Inbox::tr("The message is already blocked.")};
     return {command::Hold{byContent(item)}};
 }
 
@@ -192,8 +193,8 @@ Offer releaseOffer(const InboxItem& item, const TraceIndex& index) {
     if (item.state == WaitsToBe) return {command::ReleaseTimers{command::only(item.node)}};
     if (item.state == Cut) return {command::Heal{command::only(item.from), command::only(item.node), false}};
     const trace::HoldChanged* hold = item.isTimer() ? nullptr : holdOf(item, index);
-    if (!hold && item.state == Behind) return {{}, Inbox::tr("No hold is on this one: it waits behind another.")};
-    if (!hold) return {{}, Inbox::tr("Nothing holds it.")};
+    if (!hold && item.state == Behind) return {{}, Inbox::tr("This message is not held. It is queued behind another.")};
+    if (!hold) return {{}, Inbox::tr("This item is not held.")};
     return {command::Release{selectorOf(*hold, index.tables())}};
 }
 
@@ -203,20 +204,21 @@ bool isOutsideModel(const InboxItem& item) {
 
 Offer dropOffer(const InboxItem& item, const TraceIndex& index, bool outside) {
     if (item.isTimer()) return {{}, noTimer()};
-    if (item.state == InboxItem::State::AtFrozen) return {{}, Inbox::tr("It has arrived: it is lost no more.")};
+    if (item.state == InboxItem::State::AtFrozen)
+        return {{}, Inbox::tr("The message has already arrived and cannot be dropped.")};
     if (isOutsideModel(item) && !outside) return {{}, outsideWhy()};
     return {command::Drop{thisOne(item, index)}};
 }
 
 Offer duplicateOffer(const InboxItem& item, const TraceIndex& index, bool outside) {
     if (item.isTimer()) return {{}, noTimer()};
-    if (item.state == InboxItem::State::AtFrozen) return {{}, Inbox::tr("It has arrived.")};
+    if (item.state == InboxItem::State::AtFrozen) return {{}, Inbox::tr("The message has already arrived.")};
     if (isOutsideModel(item) && !outside) return {{}, outsideWhy()};
     return {command::Duplicate{thisOne(item, index)}};
 }
 
 Offer permitted(const Offer& offer, const TraceIndex& index, const CommandSink& sink) {
-    if (!index.isLive()) return {{}, Inbox::tr("This is the past: nothing can be changed in it.")};
+    if (!index.isLive()) return {{}, Inbox::tr("You are viewing history. Go to live to make changes.")};
     const QString whyNot = offer.command ? sink.whyNot(*offer.command) : QString();
     return whyNot.isEmpty() ? offer : Offer{{}, whyNot};
 }
@@ -229,8 +231,8 @@ QString ballotWords(MessageKind kind, const trace::SentBallot& content, const tr
     QString out = latin(toString(kind));
     if (content.ballot) out += u' ' + spelt(content.ballot);
     const QString value = spelt(tables.text(content.value));
-    if (content.isFaulty) return Inbox::tr("%1, cannot read its vote").arg(out);
-    if (content.asksBallot) return Inbox::tr("%1 for a ballot").arg(out);
+    if (content.isFaulty) return Inbox::tr("%1, vote unreadable").arg(out);
+    if (content.asksBallot) return Inbox::tr("%1 for a new ballot").arg(out);
     if (kind == MessageKind::Promise && content.other)
         return Inbox::tr("%1: %2 in %3, for %4", "an acceptor has accepted a value in a ballot")
             .arg(latin(toString(kind)), value, spelt(content.other), spelt(content.ballot));
@@ -243,12 +245,12 @@ QString ballotWords(MessageKind kind, const trace::SentBallot& content, const tr
 
 QString inboxWords(const InboxItem& item, const TraceIndex& index) {
     if (item.isTimer())
-        return item.timer == TimerKind::Repeat ? Inbox::tr("timer: send again")
+        return item.timer == TimerKind::Repeat ? Inbox::tr("timer: resend")
                                                : Inbox::tr("timer %1").arg(latin(toString(item.timer)));
     const trace::MessageSent& m = item.message;
     if (const auto* vote = m.vote()) {
         return vote->voteFor ? Inbox::tr("vote for %1, round %2").arg(spelt(vote->voteFor)).arg(vote->round)
-                             : Inbox::tr("question who leads");
+                             : Inbox::tr("leader query");
     }
     if (const auto* ballot = m.ballot()) return ballotWords(m.kind, *ballot, index.tables());
     QString out = latin(toString(m.kind));
@@ -270,15 +272,15 @@ QString inboxState(const InboxItem& item, VirtualTime now) {
         case After:
             return Inbox::tr("%1 left").arg(spelt(left));
         case AtFrozen:
-            return Inbox::tr("not read: frozen");
+            return Inbox::tr("unread: frozen");
         case Held:
-            return Inbox::tr("held, first");
+            return Inbox::tr("held, next");
         case Behind:
-            return Inbox::tr("waits in line");
+            return Inbox::tr("queued");
         case Cut:
             return Inbox::tr("link is cut");
         case Running:
-            return left.us > 0 ? Inbox::tr("%1 left").arg(spelt(left)) : Inbox::tr("set anew");
+            return left.us > 0 ? Inbox::tr("%1 left").arg(spelt(left)) : Inbox::tr("reset");
         case WaitsToBe:
             return left.us > 0 ? Inbox::tr("held, %1 left").arg(spelt(left)) : Inbox::tr("held");
     }

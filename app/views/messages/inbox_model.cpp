@@ -131,14 +131,14 @@ QVariant InboxModel::data(const QModelIndex& index, int role) const {
     if (index.column() == State) return inboxState(*item, m_index.now());
     const QString text = inboxWords(*item, m_index);
     if (m_grouping == Grouping::None)
-        return tr("%1, %2", "a message and its way").arg(text, inboxRoute(*item, m_index));
+        return tr("%1, %2", "a message and its route").arg(text, inboxRoute(*item, m_index));
     const int count = rowCount(index) + 1;
     return count == 1 ? text : tr("%1, %2 times", "a heartbeat").arg(text, QString::number(count));
 }
 
 QVariant InboxModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    return section == What ? tr("Waits at") : section == From ? tr("From") : tr("State");
+    return section == What ? tr("Recipient") : section == From ? tr("From") : tr("State");
 }
 
 }  // namespace qs::app

@@ -10,7 +10,7 @@ InboxPanel::InboxPanel(const TraceIndex& index, const ViewState& view, LiveFacts
                        QWidget* parent)
     : QWidget(parent),
       m_model(index, view, grouping),
-      m_byHand(named(new QCheckBox(tr("&By hand: each message waits for you"), this), QStringLiteral("inboxByHand"))),
+      m_byHand(named(new QCheckBox(tr("&Manual delivery: hold every message"), this), QStringLiteral("inboxByHand"))),
       m_column(vbox(this, {16, 0, 16, 16}, {m_byHand})) {
     constexpr int RefreshIntervalMs = 100;
     m_refreshTimer.setSingleShot(true);

@@ -116,7 +116,7 @@ constexpr int AgainMs = 1000;
 MessageList::MessageList(const Context& context, InboxModel& model, QWidget* parent)
     : QListView(parent), m_context(context), m_model(model) {
     setObjectName(u"inbox"_s);
-    setAccessibleName(tr("Messages and timers that wait"));
+    setAccessibleName(tr("Pending messages and timers"));
     setFrameShape(QFrame::NoFrame);
     viewport()->setBackgroundRole(QPalette::Window);  // no empty box where no message waits
     setModel(&model);
@@ -202,12 +202,12 @@ void MessageList::contextMenuEvent(QContextMenuEvent* event) {
         action->setToolTip(offer.why);
     };
     if (item.isTimer()) {
-        add(tr("Let it run out"), deliveryOf(item, m_context));
+        add(tr("Fire"), deliveryOf(item, m_context));
     } else {
-        add(tr("Deliver it"), deliveryOf(item, m_context));
-        add(tr("Lose it"), lossOf(item, m_context));
+        add(tr("Deliver"), deliveryOf(item, m_context));
+        add(tr("Drop"), lossOf(item, m_context));
         const TraceIndex& index = m_context.run.index;
-        add(tr("Let it come twice"), permitted(duplicateOffer(item, index, false), index, m_context.sink));
+        add(tr("Duplicate"), permitted(duplicateOffer(item, index, false), index, m_context.sink));
     }
     menu->popup(event->reason() == QContextMenuEvent::Mouse ? event->globalPos()
                                                             : viewport()->mapToGlobal(visualRect(row).center()));
@@ -236,9 +236,9 @@ bool MessageList::viewportEvent(QEvent* event) {
     const InboxItem& item = *m_model.itemAt(row);
     const bool isDrop = buttonsIn(visualRect(row)).drop.contains(help->pos());
     const Offer offer = isDrop ? lossOf(item, m_context) : deliveryOf(item, m_context);
-    const QString deed = isDrop           ? tr("It is lost, and never arrives.")
-                         : item.isTimer() ? tr("It runs out now.")
-                                          : tr("It arrives now. All others wait.");
+    const QString deed = isDrop           ? tr("Drop the message so that it never arrives.")
+                         : item.isTimer() ? tr("Fire the timer now.")
+                                          : tr("Deliver only this message now.");
     QToolTip::showText(help->globalPos(), m_model.data(row).toString() + u'\n' + (offer.command ? deed : offer.why),
                        this);
     return true;

@@ -20,12 +20,12 @@ NodeInbox::NodeInbox(const TraceIndex& index, ViewState& view, CommandSink& sink
       m_view(view),
       m_sink(sink),
       m_live(live),
-      m_outside(named(new QCheckBox(tr("Allow l&ost and repeated messages"), this), u"inboxOutside"_s)),
+      m_outside(named(new QCheckBox(tr("Allow dr&ops and duplicates"), this), u"inboxOutside"_s)),
       m_hint(named(wrappingLabel(this), u"inboxHint"_s)),
       m_tree(named(new QTreeView(this), u"inbox"_s)) {
     m_outside->setToolTip(
-        tr("ZAB trusts its connections to be first in, first out. Losing or repeating a single message in one breaks "
-           "what it builds on: what the lamps find after that says \"outside the model\"."));
+        tr("ZAB assumes reliable FIFO connections. Dropping or duplicating a single message breaks this assumption, so "
+           "later violations are marked as outside the fault model."));
     m_column->addWidget(m_outside);
     m_column->addWidget(m_hint);
     m_column->addWidget(m_tree, 1);
@@ -42,12 +42,12 @@ NodeInbox::NodeInbox(const TraceIndex& index, ViewState& view, CommandSink& sink
 }
 
 void NodeInbox::setUpTree() {
-    m_tree->setAccessibleName(tr("Messages and timers that wait, by node"));
+    m_tree->setAccessibleName(tr("Pending messages and timers by node"));
     m_tree->setModel(&m_model);
     m_tree->setUniformRowHeights(true);
     m_tree->setAllColumnsShowFocus(true);
     m_tree->setContextMenuPolicy(Qt::CustomContextMenu);
-    m_tree->setToolTip(tr("Enter delivers or fires what is chosen, Delete drops it."));
+    m_tree->setToolTip(tr("Press Enter to deliver or fire the selected item, or Delete to drop it."));
     m_tree->header()->setStretchLastSection(true);
     const int letter = fontMetrics().averageCharWidth();
     m_tree->header()->resizeSection(InboxModel::What, letter * 23);
@@ -97,20 +97,19 @@ void NodeInbox::refreshControls() {
     const bool byHand = m_live.pace().byHand;
     m_byHand->setChecked(byHand);
     m_byHand->setEnabled(m_live.capabilities().timeControl);
-    m_hint->setText(
-        byHand ? tr("Time stands: no timer runs out. Choose a message and deliver it: it arrives, and only it.")
-               : tr("Messages and timers take their course. Deliver one at once, or hold it."));
+    m_hint->setText(byHand ? tr("Time is paused and no timers fire. Select a message to deliver only that message.")
+                           : tr("Messages and timers run normally. You can deliver or hold any of them."));
     const InboxItem* item = m_model.itemAt(m_tree->currentIndex());
     m_buttons[Deliver]->setText(item && item->isTimer() ? tr("&Fire") : tr("&Deliver"));
     if (!item) {
         for (std::size_t action = 0; action < ActionCount; ++action)
-            setOffer(action, {{}, tr("Choose a message or a timer above.")});
+            setOffer(action, {{}, tr("Select a message or timer above.")});
         return;
     }
     const bool outside = m_outside->isChecked();
     const bool badge = outside && !item->isTimer() && isOutsideModel(*item);
-    m_buttons[Drop]->setText(badge ? tr("Dro&p: outside the model") : tr("Dro&p"));
-    m_buttons[Duplicate]->setText(badge ? tr("D&uplicate: outside the model") : tr("D&uplicate"));
+    m_buttons[Drop]->setText(badge ? tr("Dro&p (outside model)") : tr("Dro&p"));
+    m_buttons[Duplicate]->setText(badge ? tr("D&uplicate (outside model)") : tr("D&uplicate"));
     setOffer(Deliver, deliverOffer(*item, m_index));
     setOffer(Hold, holdOffer(*item));
     setOffer(Release, releaseOffer(*item, m_index));

@@ -34,7 +34,7 @@ void PaxosInbox::refreshControls() {
     // A challenge uses manual delivery, so it needs the switch only to turn manual delivery back on.
     m_byHand->setVisible(!m_isPlayed && !(m_hasPart && byHand));
     const int messages = m_model.messageCount();
-    m_count->setText(messages == 0 ? tr("No message is under way.") : tr("%n message(s) under way", nullptr, messages));
+    m_count->setText(messages == 0 ? tr("No messages in flight.") : tr("%n message(s) in flight", nullptr, messages));
 }
 
 void PaxosInbox::addBelow(QWidget* part) {

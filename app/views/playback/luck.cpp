@@ -32,16 +32,16 @@ Luck::Luck(Transport& transport, CommandSink& sink, const TraceIndex& index, Liv
 
 /// True: the ensemble runs in real time, and the user was told so. An arrangement needs time that can pause.
 bool Luck::refuses() {
-    if (!m_transport.controlsTime()) emit m_live.noticed(tr("Server processes run in real time: this takes a Lab."));
+    if (!m_transport.controlsTime())
+        emit m_live.noticed(tr("This requires the simulator. A local cluster runs in real time."));
     return !m_transport.controlsTime();
 }
 
 void Luck::killLeaderAtNextAck() {
     if (refuses()) return;
     const NodeId leader = m_index.live().leader();
-    if (!leader) return emit m_live.noticed(tr("Nobody leads: there is no leader to crash."));
-    const QString words =
-        tr("Node %1, the leader, crashes with the next acknowledgement it counts.").arg(spelt(leader));
+    if (!leader) return emit m_live.noticed(tr("There is no leader to crash."));
+    const QString words = tr("Node %1, the leader, will crash when it receives the next ACK.").arg(spelt(leader));
     emit m_live.noticed(words);
     arrange(next<trace::ProposalAcked>(leader), {command::Kill{{NodeSelector::of(leader)}}}, words, false);
 }
@@ -49,7 +49,7 @@ void Luck::killLeaderAtNextAck() {
 void Luck::withholdBestVote() {
     if (refuses()) return;
     const NodeId best = bestCandidate();
-    if (!best) return emit m_live.noticed(tr("There are no two voters alive that may lead."));
+    if (!best) return emit m_live.noticed(tr("This requires at least two running voters that can become leader."));
     command::MessageSelector votes;
     votes.from = {NodeSelector::of(best)};
     votes.to = {NodeSelector::all()};
@@ -59,12 +59,12 @@ void Luck::withholdBestVote() {
     if (leader) now.push_back(command::Reset{{NodeSelector::of(leader)}, {NodeSelector::all()}, true});
     m_sink.submitAll(now);
     emit m_live.noticed(
-        leader ? tr("Leader %1 loses its connections, and the votes of the best candidate, %2, wait until another "
-                    "has won.")
-                     .arg(spelt(leader), spelt(best))
-               : tr("The votes of the best candidate, %1, wait until another has won.").arg(spelt(best)));
+        leader
+            ? tr("Leader %1 is disconnected. Votes from the best candidate, node %2, are held until another node wins.")
+                  .arg(spelt(leader), spelt(best))
+            : tr("Votes from the best candidate, node %1, are held until another node wins.").arg(spelt(best)));
     arrange(next<trace::EpochProposed>(), {command::Release{votes}},
-            tr("The votes of %1 wait until another has won.").arg(spelt(best)), true);
+            tr("Votes from node %1 are held until another node wins.").arg(spelt(best)), true);
 }
 
 void Luck::arrange(const RunGoal& goal, std::vector<command::Command> then, const QString& trap, bool endsAtOnce) {

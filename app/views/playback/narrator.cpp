@@ -40,19 +40,17 @@ Narrator::Narrator(const Context& context, QObject* parent)
       m_requests(context.run.clients.requests),
       m_state(context.run.state),
       m_live(context.live),
-      m_back(
-          makeAction(tr("&Back to the sentence before"), tr("Back"), QKeySequence(u"Alt+Left"_s), &Narrator::goBack)),
-      m_forward(makeAction(tr("&Forward to the next sentence"), tr("Forward"), QKeySequence(u"Alt+Right"_s),
+      m_back(makeAction(tr("&Back to previous caption"), tr("Back"), QKeySequence(u"Alt+Left"_s), &Narrator::goBack)),
+      m_forward(makeAction(tr("&Forward to next caption"), tr("Forward"), QKeySequence(u"Alt+Right"_s),
                            &Narrator::goForward)),
-      m_why(makeAction(tr("&Why: to the cause"), tr("Why?"), QKeySequence(u"Ctrl+Left"_s), &Narrator::goToCause)),
-      m_present(
-          makeAction(tr("&Return to the present"), tr("Return"), QKeySequence(u"Ctrl+End"_s), &Narrator::goToPresent)),
+      m_why(makeAction(tr("&Why? Go to cause"), tr("Why?"), QKeySequence(u"Ctrl+Left"_s), &Narrator::goToCause)),
+      m_present(makeAction(tr("&Go to live"), tr("Go to live"), QKeySequence(u"Ctrl+End"_s), &Narrator::goToPresent)),
       m_wasPaused(context.live.pace().paused) {
     m_back->setIcon(lineIcon(Icon::Back));
     m_forward->setIcon(lineIcon(Icon::Forward));
     m_why->setIcon(lineIcon(Icon::Cause));
-    m_back->setToolTip(tr("Shows the moment of the sentence before (Alt+Left)"));
-    m_present->setToolTip(tr("Shows the newest moment again, and follows it (Ctrl+End)"));
+    m_back->setToolTip(tr("Go to the previous caption (Alt+Left)"));
+    m_present->setToolTip(tr("Return to the live state and follow it (Ctrl+End)"));
     m_timer.setSingleShot(true);
     m_leastNotice.setSingleShot(true);
     m_leastNotice.setTimerType(Qt::PreciseTimer);  // its remaining time tells how old the notice is
@@ -96,7 +94,7 @@ int Narrator::readingMs(const Words& words, const Words& before) {
 void Narrator::refreshInTime() {
     const quint64 seq = m_index.shown().seq();
     const Caption* caption = m_index.captions().at(seq);
-    const bool isUrgent = m_index.captions().saying(seq) || (caption && calm::isTakenOver(caption->record));
+    const bool isUrgent = m_index.captions().saying(seq) || (caption && slow_motion::isTakenOver(caption->record));
     const qint64 left = m_said.isValid() && !isUrgent && !m_live.pace().paused ? m_readingMs - m_said.elapsed() : 0;
     if (left > 0) return m_timer.start(static_cast<int>(std::min<qint64>(left, CaptionRefreshMs)));
     refreshNow();
@@ -113,8 +111,8 @@ void Narrator::refreshNow() {
     m_present->setEnabled(!m_index.isLive());
     const bool caused = causeShown() != 0;
     m_why->setEnabled(caused);
-    m_why->setToolTip(caused ? tr("Shows the moment of the event that caused this one (Ctrl+Left)")
-                             : tr("Nothing that happened before caused this."));
+    m_why->setToolTip(caused ? tr("Go to the event that caused this one (Ctrl+Left)")
+                             : tr("No earlier event caused this one."));
     const Words words = wordsNow();
     if (words == m_words) return;
     m_readingMs = readingMs(words, m_words);
@@ -131,15 +129,14 @@ void Narrator::refreshNow() {
 void Narrator::refreshForward() {
     const bool live = m_index.isLive();
     m_forward->setEnabled(!live || (m_live.capabilities().timeControl && m_live.failure().isEmpty()));
-    m_forward->setToolTip(
-        live ? tr("Lets the run go on until there is something new to say, and pauses it there (Alt+Right)")
-             : tr("Shows the moment of the next sentence; after the last one, the present (Alt+Right)"));
+    m_forward->setToolTip(live ? tr("Run until the next caption, then pause (Alt+Right)")
+                               : tr("Go to the next caption, or to live after the last one (Alt+Right)"));
 }
 
 Narrator::Words Narrator::wordsNow() const {
     const quint64 seq = m_index.shown().seq();
     if (m_index.isLive() && !m_live.failure().isEmpty())
-        return {tr("The ensemble has ended."), asSentence(m_live.failure()), {}};
+        return {tr("The ensemble has stopped."), asSentence(m_live.failure()), {}};
     Words event = eventWords(seq);
     const QString brief = (event.title + u' ' + event.what).trimmed();
     if (const trace::Saying* saying = m_index.captions().saying(seq))
@@ -168,7 +165,7 @@ QString Narrator::brokenPromise(quint64 seq) const {
     // In Paxos, a promise is a message of an acceptor.
     const bool isPaxos = m_index.setting().protocol == Protocol::Paxos;
     return asSentence(
-        (isPaxos ? tr("A rule is broken: %1") : tr("A promise is broken: %1")).arg(inWindowLanguage(newest->text)));
+        (isPaxos ? tr("Safety violated: %1") : tr("Invariant violated: %1")).arg(inWindowLanguage(newest->text)));
 }
 
 /// The words for a command, at which the causes of most events end.
@@ -176,21 +173,21 @@ Narrator::Words Narrator::commandWords(const trace::CommandIssued& command) cons
     const auto title = [&] {
         switch (command.source) {
             case trace::CommandSource::User:
-                return tr("You did this.");
+                return tr("Your command.");
             case trace::CommandSource::Scenario:
-                return tr("The scenario did this.");
+                return tr("Scenario command.");
             case trace::CommandSource::OutsideClient:
-                return tr("A program did this.");
+                return tr("External client request.");
             case trace::CommandSource::Campaign:
                 break;
         }
-        return tr("The campaign did this.");
+        return tr("Fuzzer command.");
     };
     const std::string& text = m_index.tables().text(command.text);
     const QString effect = effectOf(text);
     const QString brief = briefCommand(spelt(text));
-    if (effect.isEmpty()) return {title(), brief, tr("Nothing in the ensemble caused it.")};
-    return {title(), effect, tr("The command: %1").arg(brief)};
+    if (effect.isEmpty()) return {title(), brief, tr("It was not caused by any event in the ensemble.")};
+    return {title(), effect, tr("Command: %1").arg(brief)};
 }
 
 /// Caption of the effect of the command `text`: the request of a client, or the first event that the command caused.
@@ -198,7 +195,7 @@ Narrator::Words Narrator::commandWords(const trace::CommandIssued& command) cons
 QString Narrator::effectOf(const std::string& text) const {
     const Result<command::Command> parsed = command::parse(text);
     const auto* request = parsed ? std::get_if<command::ClientRequest>(&*parsed) : nullptr;
-    if (request) return tr("Client %1 asked for it.").arg(spelt(request->client));
+    if (request) return tr("Client %1 sent this request.").arg(spelt(request->client));
     constexpr int Most = 8;  // a command shows its effect soon
     const CaptionLog& log = m_index.captions();
     const quint64 seq = m_index.shown().seq();

@@ -40,14 +40,14 @@ void PastPlayer::stop() {
 quint64 PastPlayer::newsAfter(quint64 seq) const {
     const RecordStore& records = m_index.records();
     for (++seq; records.contains(seq); ++seq)
-        if (!calm::isRoutine(records.at(seq))) return seq;
+        if (!slow_motion::isRoutine(records.at(seq))) return seq;
     return 0;
 }
 
 double PastPlayer::speed(quint64 news, VirtualTime next) {
     const Pace& pace = m_live.pace();
     if (!pace.automatic) return pace.speed;
-    const double wanted = m_index.leader() ? calm::WriteUs : calm::ElectionUs;
+    const double wanted = m_index.leader() ? slow_motion::WriteUs : slow_motion::ElectionUs;
     double shortest = 0;
     for (const auto& [sent, flight] : m_index.flights()) {
         if (flight.held || flight.message.opensSession || trace::isHeartbeat(flight.message.kind)) continue;
@@ -88,11 +88,11 @@ void PastPlayer::goOn(qint64 wallUs) {
     const bool isZab = m_index.setting().protocol == Protocol::Zab;
     for (quint64 i = seq + 1; m_live.pace().automatic && i <= m_index.shown().seq(); ++i) {
         const trace::Record& r = m_index.records().at(i);
-        if (calm::isTakenOver(r)) m_standsUs = calm::TakenOverUs;
+        if (slow_motion::isTakenOver(r)) m_standsUs = slow_motion::TakenOverUs;
         const auto* committed = trace::as<trace::Committed>(r);
         if (isZab && committed && !opensSession(committed->txn, m_index.tables()) &&
-            calm::isEarlyCommit(r, m_index.membership().voters.size()))
-            m_standsUs = calm::CommitUs;
+            slow_motion::isEarlyCommit(r, m_index.membership().voters.size()))
+            m_standsUs = slow_motion::CommitUs;
     }
 }
 

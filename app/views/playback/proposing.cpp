@@ -33,7 +33,7 @@ std::string Proposing::nextValue() const {
 
 QString Proposing::whyNot() const {
     const NodeId node = nextProposer();
-    return node ? m_context.sink.whyNot(next()) : tr("No proposer runs now.");
+    return node ? m_context.sink.whyNot(next()) : tr("No proposer is running.");
 }
 
 QString Proposing::wordsFor(NodeId node, const std::string& value) const {
@@ -50,7 +50,8 @@ void Proposing::fillMenu(QMenu& menu, NodeId node) {
     const NodeView& view = index.live().node(node);
     for (std::size_t i = 0; i < Offered; ++i) {
         const command::Propose command = propose(node, Values[i]);
-        const QString why = view.alive && !view.frozen ? m_context.sink.whyNot(command) : tr("The node does not run.");
+        const QString why =
+            view.alive && !view.frozen ? m_context.sink.whyNot(command) : tr("The node is not running.");
         QAction* action = menu.addAction(lineIcon(Icon::Write), wordsFor(node, Values[i]), this,
                                          [this, command] { m_context.sink.submit(command); });
         action->setEnabled(why.isEmpty());

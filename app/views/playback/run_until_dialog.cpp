@@ -27,18 +27,18 @@ WaitedEvent waited(const QString& words) {
 QList<WaitedEvent> waitedEvents() {
     return {
         waited<trace::EpochEstablished>(RunUntilDialog::tr("a leader establishes its epoch")),
-        waited<trace::Proposed>(RunUntilDialog::tr("a proposal")),
-        waited<trace::ProposalAcked>(RunUntilDialog::tr("an acknowledgement reaches the leader")),
-        waited<trace::Committed>(RunUntilDialog::tr("a commit")),
+        waited<trace::Proposed>(RunUntilDialog::tr("a proposal is made")),
+        waited<trace::ProposalAcked>(RunUntilDialog::tr("an ACK reaches the leader")),
+        waited<trace::Committed>(RunUntilDialog::tr("a proposal is committed")),
         waited<trace::Applied>(RunUntilDialog::tr("a node applies a transaction")),
-        waited<trace::Persisted>(RunUntilDialog::tr("something becomes durable")),
+        waited<trace::Persisted>(RunUntilDialog::tr("data is persisted")),
         waited<trace::MessageReceived>(RunUntilDialog::tr("a message arrives")),
         waited<trace::VoteChanged>(RunUntilDialog::tr("a vote changes")),
         waited<trace::TimerFired>(RunUntilDialog::tr("a timer fires")),
         waited<trace::NodeKilled>(RunUntilDialog::tr("a node crashes")),
-        waited<trace::SyncChosen>(RunUntilDialog::tr("a learner is brought up to date")),
-        waited<trace::ClientCall>(RunUntilDialog::tr("a client asks")),
-        waited<trace::ClientReturn>(RunUntilDialog::tr("a client is answered")),
+        waited<trace::SyncChosen>(RunUntilDialog::tr("the leader syncs a learner")),
+        waited<trace::ClientCall>(RunUntilDialog::tr("a client sends a request")),
+        waited<trace::ClientReturn>(RunUntilDialog::tr("a client receives a response")),
         waited<trace::WatchFired>(RunUntilDialog::tr("a watch fires")),
         waited<trace::SessionExpired>(RunUntilDialog::tr("a session expires")),
     };
@@ -53,7 +53,7 @@ RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent)
       m_eventNode(makeNodes(nodes)),
       m_roleNode(makeNodes(nodes)),
       m_zxid(new QLineEdit(this)),
-      m_flatOut(new QCheckBox(tr("As &fast as this machine can"), this)),
+      m_flatOut(new QCheckBox(tr("As &fast as possible"), this)),
       m_problem(new Label(this)),
       m_run(nullptr),
       m_now(now) {
@@ -71,14 +71,14 @@ RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent)
         m_what->addItem(title);
         m_pages->addWidget(makePage(rows));
     };
-    page(tr("the next event of this kind"), {{tr("&Event"), m_event}, {tr("&Node"), m_eventNode}});
-    page(tr("a change of role"), {{tr("&Node"), m_roleNode}});
+    page(tr("an event occurs"), {{tr("&Event"), m_event}, {tr("&Node"), m_eventNode}});
+    page(tr("a role changes"), {{tr("&Node"), m_roleNode}});
     page(tr("a transaction is committed"), {{tr("&Zxid"), m_zxid}});
-    page(tr("a moment of virtual time"), {{tr("&Time"), m_moment}});
-    page(tr("a promise is broken"), {});
+    page(tr("a virtual time is reached"), {{tr("&Time"), m_moment}});
+    page(tr("an invariant is violated"), {});
     m_flatOut->setObjectName(u"untilFlatOut"_s);
     m_flatOut->setChecked(true);
-    m_flatOut->setToolTip(tr("Otherwise at the speed that is set"));
+    m_flatOut->setToolTip(tr("If unchecked, runs at the current speed"));
     m_problem->setObjectName(u"untilProblem"_s);
     m_problem->setWordWrap(true);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
@@ -168,9 +168,9 @@ void RunUntilDialog::refresh() {
     const bool good = read().has_value();
     m_run->setEnabled(good);
     m_problem->setVisible(!good);
-    if (m_what->currentIndex() == 2) m_problem->setText(tr("A zxid is an epoch and a counter, such as 1:5."));
+    if (m_what->currentIndex() == 2) m_problem->setText(tr("Enter a zxid as epoch:counter, such as 1:5."));
     if (m_what->currentIndex() == 3)
-        m_problem->setText(tr("A time such as 12s or 2500ms, after the present moment, %1.")
+        m_problem->setText(tr("Enter a time such as 12s or 2500ms that is later than the current time (%1).")
                                .arg(QString::fromStdString(toString(m_now))));
 }
 

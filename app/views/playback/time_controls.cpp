@@ -60,13 +60,12 @@ void TimeControls::refreshPace() {
     const Speed& speed = m_live.speed();
     const bool waits = m_live.outsideWaits();
     m_pace->setText(!m_live.capabilities().timeControl ? tr("real time")
-                    : waits                            ? tr("to real time")
+                    : waits                            ? tr("use real time")
                                                        : paceText(m_live.pace()));
     offerRealTime(waits);
     m_pace->setEnabled(m_live.capabilities().timeControl);
     QStringList tip;
-    if (waits)
-        tip << tr("A program outside waits for its answer. A click lets time run as fast as it does for the program.");
+    if (waits) tip << tr("An external client is waiting for a response. Click to switch to real time.");
     if (m_live.capabilities().timeControl) {
         const QString now = speedText(speed.inForce);
         tip << (speed.why.phrase == Phrase{} ? now : tr("%1, %2").arg(now, inWindowLanguage(speed.why)));
@@ -99,7 +98,7 @@ void TimeControls::refreshTime() {
     m_isOld = false;
     showTime(m_index.now().us, stands ? 3 : 1);
     clock().setToolTip(m_live.capabilities().timeControl ? tr("Virtual time of the ensemble")
-                                                         : tr("Since the servers were started"));
+                                                         : tr("Time since the servers started"));
 }
 
 }  // namespace qs::app

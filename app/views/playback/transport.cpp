@@ -42,8 +42,8 @@ QString speedText(double speed) {
 }
 
 QString paceText(const Pace& pace) {
-    if (pace.byHand) return Transport::tr("by hand");
-    if (pace.automatic) return Transport::tr("calm pace");
+    if (pace.byHand) return Transport::tr("manual");
+    if (pace.automatic) return Transport::tr("slow motion");
     return pace.speed == 1 ? Transport::tr("real time") : speedText(pace.speed);
 }
 
@@ -55,24 +55,24 @@ Transport::Transport(const TraceIndex& index, ViewState& state, LiveFacts& live,
       m_window(window),
       m_past(new PastPlayer(index, state, live, this)),
       m_pause(new PauseAction(this)),
-      m_stepEvent(new QAction(lineIcon(Icon::StepEvent), tr("Step &event"), this)),
+      m_stepEvent(new QAction(lineIcon(Icon::StepEvent), tr("Step e&vent"), this)),
       m_stepMessage(new QAction(lineIcon(Icon::StepMessage), tr("&Step"), this)),
       m_record(new QAction(lineIcon(Icon::Record), tr("Reco&rd"), this)),
       m_untilMenu(new QMenu(tr("Run &until"), &window)),
-      m_paceMenu(new QMenu(tr("Pa&ce"), &window)) {
+      m_paceMenu(new QMenu(tr("Sp&eed"), &window)) {
     m_pause->setObjectName(u"transportPause"_s);
     m_stepEvent->setObjectName(u"transportStepEvent"_s);
     m_stepEvent->setShortcut(Qt::Key_F10);
-    m_stepEvent->setToolTip(tr("Pauses; then handles the next event (F10)"));
+    m_stepEvent->setToolTip(tr("Pause, or process the next event if already paused (F10)"));
     m_stepMessage->setObjectName(u"transportStepMessage"_s);
     m_stepMessage->setIconText(tr("Step"));
     m_stepMessage->setShortcut(Qt::Key_F11);
-    m_stepMessage->setToolTip(tr("Pauses; then goes on to the next message that is no heartbeat (F11)"));
+    m_stepMessage->setToolTip(tr("Pause, or run to the next non-heartbeat message if already paused (F11)"));
     m_record->setObjectName(u"transportRecord"_s);
     m_record->setCheckable(true);
     m_record->setShortcut(Qt::Key_F9);
     m_record->setToolTip(
-        tr("Record what you do (F9). Pressed again, it is saved as a scenario file that plays the same run."));
+        tr("Record your actions (F9). Click again to save them as a scenario that reproduces this run."));
     m_newestSentence = newestSentence();
     makeUntilMenu();
     makePaceMenu();
@@ -111,8 +111,8 @@ void Transport::makeUntilMenu() {
     add(tr("The next &proposal"), next<trace::Proposed>());
     add(tr("The next &commit"), next<trace::Committed>());
     add(tr("A &role changes"), RunGoal{RunGoal::What::RoleChange});
-    add(tr("A client is &answered"), next<trace::ClientReturn>());
-    add(tr("A promise is &broken"), RunGoal{RunGoal::What::Finding});
+    add(tr("A client gets &a response"), next<trace::ClientReturn>());
+    add(tr("An invariant is &violated"), RunGoal{RunGoal::What::Finding});
     m_untilMenu->addSeparator();
     for (const int seconds : {1, 10, 60}) {
         m_untilMenu->addAction(tr("&%n virtual second(s) from now", nullptr, seconds), this, [this, seconds] {
@@ -122,7 +122,7 @@ void Transport::makeUntilMenu() {
         });
     }
     m_untilMenu->addSeparator();
-    m_untilMenu->addAction(tr("Run until &something else..."), Qt::Key_F7, this, &Transport::askForGoal);
+    m_untilMenu->addAction(tr("Cu&stom condition..."), Qt::Key_F7, this, &Transport::askForGoal);
 }
 
 QAction* Transport::addPace(QMenu& menu, const QString& title, const Pace& pace) {
@@ -158,13 +158,13 @@ QAction* Transport::addSwitch(const QString& title, bool Pace::*part, void (Tran
 
 void Transport::makePaceMenu() {
     m_paceMenu->setObjectName(u"transportPaceMenu"_s);
-    addPace(*m_paceMenu, tr("&Calm: slow while messages are under way"), {false, true, 1});
+    addPace(*m_paceMenu, tr("Slow &motion while messages are in flight"), {false, true, 1});
     m_realTime = addPace(*m_paceMenu, tr("&Real time"), {false, false, 1});
     addPace(*m_paceMenu, tr("&Fast (10x)"), {false, false, Fast});
-    addSwitch(tr("By &hand: each message waits for you"), &Pace::byHand, &Transport::setByHand);
+    addSwitch(tr("Manual delivery: &hold every message"), &Pace::byHand, &Transport::setByHand);
     chooseOne(*m_paceMenu);
     m_paceMenu->addSeparator();
-    m_stops = addSwitch(tr("&Stop at each sentence"), &Pace::stopsAtSentences, &Transport::setStops);
+    m_stops = addSwitch(tr("Pau&se at each caption"), &Pace::stopsAtSentences, &Transport::setStops);
     m_stops->setIcon(lineIcon(Icon::Sentence));
     m_stops->setIconVisibleInMenu(false);
     m_paceMenu->addSeparator();
@@ -278,7 +278,7 @@ void Transport::step() {
 void Transport::stepByHand() {
     const auto next = nextStep(m_index.live(), m_state.selectedRecord(), m_live);
     if (next) return emit stepByHandAsked(*next);
-    emit m_live.noticed(tr("No message is under way. Propose a value."));
+    emit m_live.noticed(tr("No messages are in flight. Propose a value."));
 }
 
 void Transport::showStopped() {
@@ -339,8 +339,8 @@ void Transport::changeSpeed(int direction) {
 void Transport::refreshPause() {
     const bool paused = pace().paused && !m_past->isPlaying();
     QString tip;
-    if (paused && !m_index.isLive()) tip = tr("Plays the run on from this moment, up to the present (Space)");
-    if (!controlsTime()) tip = tr("Server processes run in real time, which cannot stand still");
+    if (paused && !m_index.isLive()) tip = tr("Replay from here to the live state (Space)");
+    if (!controlsTime()) tip = tr("A local cluster runs in real time and cannot be paused");
     m_pause->showPaused(paused, tip);
 }
 

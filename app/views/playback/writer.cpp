@@ -164,11 +164,11 @@ void Writer::fillMenu(QMenu& menu, NodeId node) {
     const QString path = latin(UsualPath);
     QAction* next = add(Icon::Write, tr("Write here"), [this, node] { writeNextAt(node); });
     QAction* read = add(Icon::Watch, tr("Read here"), [this, node] { readAt(node); });
-    QAction* put = add(Icon::Client, tr("Put a client here"), [this, node] { putClientAt(node); });
-    add(Icon::Write, tr("Write something else here..."), [this, node] { ask(node); });
+    QAction* put = add(Icon::Client, tr("Add a client here"), [this, node] { putClientAt(node); });
+    add(Icon::Write, tr("Write custom data here..."), [this, node] { ask(node); });
     if (!why.isEmpty()) return;
-    next->setToolTip(tr("Writes the next value to %1").arg(path));
-    read->setToolTip(tr("Reads %1 as this node knows it").arg(path));
+    next->setToolTip(tr("Write the next value to %1").arg(path));
+    read->setToolTip(tr("Read %1 from this node's local copy").arg(path));
     put->setToolTip(commandText(startAt(node, newClientAt(node))));
 }
 
@@ -177,8 +177,9 @@ QString Writer::whyNoRequest(const std::string& client) const {
     const auto& clients = m_context.run.index.live().recipes().clients();
     const auto known = clients.find(client);
     if (known == clients.end()) return {};
-    if (known->second.session) return tr("It runs a recipe, and takes no requests. The tab Recipes has more for it.");
-    return known->second.state == trace::ClientState::Frozen ? tr("It is frozen.") : QString();
+    if (known->second.session)
+        return tr("This client is running a recipe and does not accept requests. Control it from the Recipes tab.");
+    return known->second.state == trace::ClientState::Frozen ? tr("This client is frozen.") : QString();
 }
 
 void Writer::fillClientMenu(QMenu& menu, const ChosenClient& client) {
@@ -197,7 +198,7 @@ void Writer::fillClientMenu(QMenu& menu, const ChosenClient& client) {
         command::ClientRequest read;
         read.client = client.name;
         read.path = UsualPath;
-        add(Icon::Write, tr("Write"), tr("Writes the next value to %1").arg(latin(UsualPath)), read,
+        add(Icon::Write, tr("Write"), tr("Write the next value to %1").arg(latin(UsualPath)), read,
             [this, name = client.name] {
                 writeValueAfter(Wanted{UsualPath, {}, {}, name});
             });
@@ -211,9 +212,9 @@ void Writer::fillClientMenu(QMenu& menu, const ChosenClient& client) {
     const auto known = clients.find(client.name);
     const bool isFrozen = known != clients.end() && known->second.state == trace::ClientState::Frozen;
     using enum command::ClientAct::What;
-    offer(Icon::Freeze, isFrozen ? tr("Thaw it") : tr("Freeze it"),
+    offer(Icon::Freeze, isFrozen ? tr("Thaw") : tr("Freeze"),
           command::ClientAct{isFrozen ? Thaw : Freeze, client.name});
-    offer(Icon::Close, tr("End its session"), closeRequest(client.name));
+    offer(Icon::Close, tr("Close session"), closeRequest(client.name));
 }
 
 void Writer::ask(NodeId at) {
@@ -233,7 +234,7 @@ void Writer::ask(NodeId at) {
     auto* form = new QFormLayout(dialog);
     form->addRow(tr("&Path"), path);
     form->addRow(tr("&Data"), data);
-    form->addRow(tr("&At"), node);
+    form->addRow(tr("&Node"), node);
     form->addRow(buttons);
     connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);

@@ -36,8 +36,7 @@ QString requestWords(const RequestAnswer& asked, bool outside) {
 QString refusalWords(trace::GivenUp reason, bool isOver) {
     switch (reason) {
         case trace::GivenUp::NoServer:
-            return isOver ? CardWords::tr("was refused: the node did not answer")
-                          : CardWords::tr("refused: the node does not answer");
+            return isOver ? CardWords::tr("was refused: node unreachable") : CardWords::tr("refused: node unreachable");
         case trace::GivenUp::NoQuorum:
             return isOver ? CardWords::tr("was refused: no quorum") : CardWords::tr("refused: no quorum");
         case trace::GivenUp::NoLeader:
@@ -45,7 +44,7 @@ QString refusalWords(trace::GivenUp reason, bool isOver) {
         case trace::GivenUp::Unknown:
             break;
     }
-    return CardWords::tr("no answer: unknown");
+    return CardWords::tr("outcome unknown");
 }
 
 /// A card has one line for the answer, so several lines of data, such as siblings, stand beside each other.
@@ -53,7 +52,7 @@ QString readWords(const ReadResult& read) {
     const QString text = QString::fromStdString(read.data.value_or("")).replace(u'\n', QStringLiteral(" | ")).left(40);
     const QString data = read.data ? QStringLiteral("\"%1\"").arg(text) : CardWords::tr("a value");
     if (read.behind == 0) return CardWords::tr("read %1").arg(data);
-    return CardWords::tr("read %1: %n write(s) old", nullptr, read.behind).arg(data);
+    return CardWords::tr("read %1: %n write(s) behind", nullptr, read.behind).arg(data);
 }
 
 bool isWrite(command::ClientVerb verb) {
@@ -77,31 +76,30 @@ QString answerWords(const PlacedClient& client, bool stands) {
     constexpr tree::ErrorCode NotReadOnly{-119};
     switch (signOf(last)) {
         case AnswerSign::Waits:
-            return stands ? CardWords::tr("waits: time stands still") : CardWords::tr("waits for an answer");
+            return stands ? CardWords::tr("pending: paused") : CardWords::tr("pending");
         case AnswerSign::Unknown:
-            return CardWords::tr("no answer: unknown");
+            return CardWords::tr("outcome unknown");
         case AnswerSign::Past:
         case AnswerSign::Bad:
             if (last.withdrawn) return refusalWords(*last.withdrawn, isOver(client));
-            return last.error == NotReadOnly ? CardWords::tr("refused: the node only reads")
-                                             : reasonInWords(last.error);
+            return last.error == NotReadOnly ? CardWords::tr("refused: node is read-only") : reasonInWords(last.error);
         case AnswerSign::Good:
             break;
     }
     if (last.read) return readWords(*last.read);
-    return isWrite(last.request.verb) ? CardWords::tr("written") : CardWords::tr("done");
+    return isWrite(last.request.verb) ? CardWords::tr("committed") : CardWords::tr("done");
 }
 
 QString whoAndWhere(const PlacedClient& client) {
     const QString name = client.outside                            ? spelt(client.name)
-                         : client.name == WindowClient::ClientName ? CardWords::tr("your client")
+                         : client.name == WindowClient::ClientName ? CardWords::tr("you")
                                                                    : CardWords::tr("client %1").arg(spelt(client.name));
     if (!client.connection && !client.stays) return CardWords::tr("%1, not connected").arg(name);
     if (client.link == ClientLink::Cut)
         return CardWords::tr("%1, cut off from node %2").arg(name, QString::number(client.node.value));
     if (client.link == ClientLink::Delayed)
-        return CardWords::tr("%1, delayed, at node %2").arg(name, QString::number(client.node.value));
-    return CardWords::tr("%1, at node %2").arg(name, QString::number(client.node.value));
+        return CardWords::tr("%1, on node %2, delayed").arg(name, QString::number(client.node.value));
+    return CardWords::tr("%1, on node %2").arg(name, QString::number(client.node.value));
 }
 
 ClientCard cardOf(const PlacedClient& client, const CardMoment& moment) {
@@ -114,23 +112,23 @@ ClientCard cardOf(const PlacedClient& client, const CardMoment& moment) {
     const bool isWritten =
         client.last && signOf(*client.last) == AnswerSign::Good && isWrite(client.last->request.verb);
     if (isWritten && moment.isGone && moment.isGone(client.last->zxid)) {
-        out.answer = CardWords::tr("was written, and is lost");
+        out.answer = CardWords::tr("acknowledged, then lost");
         out.sign = AnswerSign::Bad;
         return out;
     }
     if (client.lostAt) {
-        out.answer = isWritten && !client.last->request.ephemeral ? CardWords::tr("written; its session is lost")
+        out.answer = isWritten && !client.last->request.ephemeral ? CardWords::tr("committed; session lost")
                                                                   : CardWords::tr("session lost");
         out.sign = AnswerSign::Bad;
         return out;
     }
     if (client.isFrozen) {
-        out.answer = CardWords::tr("is frozen", "a client");
+        out.answer = CardWords::tr("frozen", "a client");
         return out;
     }
     if (!client.last) return out;
     if (isWritten && client.last->at < moment.cutAt) {  // on an island it would seem to be that island's answer
-        out.answer = CardWords::tr("written before the cut");
+        out.answer = CardWords::tr("committed before cut");
         out.sign = AnswerSign::Past;
         return out;
     }

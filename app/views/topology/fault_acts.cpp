@@ -31,9 +31,9 @@ std::vector<FaultAct> faultActsOf(const NodeView& node, const Picture& picture) 
     const command::Selection all{command::NodeSelector::all()};
     std::vector<FaultAct> out;
     if (isCutOff(node.id, picture)) {
-        out.push_back({Icon::Heal, FaultActs::tr("Connect again"), command::Heal{it, all, true}});
+        out.push_back({Icon::Heal, FaultActs::tr("Reconnect"), command::Heal{it, all, true}});
     } else {
-        out.push_back({Icon::Split, FaultActs::tr("Cut off"), command::Cut{it, all, true}});
+        out.push_back({Icon::Split, FaultActs::tr("Isolate"), command::Cut{it, all, true}});
     }
     if (node.alive) {
         out.push_back({Icon::Fault, FaultActs::tr("Crash"), command::Kill{it}});
@@ -46,7 +46,7 @@ std::vector<FaultAct> faultActsOf(const NodeView& node, const Picture& picture) 
         out.push_back({Icon::Freeze, FaultActs::tr("Freeze"), command::Freeze{it}, node.alive});
     }
     const bool slow = node.cost.us != 0;
-    out.push_back({Icon::Slow, slow ? FaultActs::tr("No longer slow") : FaultActs::tr("Slow down"),
+    out.push_back({Icon::Slow, slow ? FaultActs::tr("Restore speed") : FaultActs::tr("Slow down"),
                    command::Slow{it, VirtualTime::ofMs(slow ? 0 : 20)}});
     return out;
 }

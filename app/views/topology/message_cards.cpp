@@ -258,7 +258,7 @@ void MessageCards::paint(QPainter& p, const Theme& theme) const {
     const QFont font = typeFont(Type::Small);
     if (m_leftOut > 0) {
         ValueLine line(theme);
-        line.add(tr("%n more message(s): see the Inbox", nullptr, m_leftOut), font, theme.muted);
+        line.add(tr("%n more in the Messages panel", nullptr, m_leftOut), font, theme.muted);
         line.paint(p, m_corner - QPointF(line.width(), 0));
     }
     for (const Card& card : m_cards) {

@@ -178,7 +178,7 @@ private:
                                                        : QColor(Qt::transparent));
         m_p.drawRoundedRect(vote, 5, 5);
         if (facts.isFaulty || !facts.accepted) {
-            const QString none = facts.isFaulty ? tr("cannot be read") : tr("nothing accepted");
+            const QString none = facts.isFaulty ? tr("unreadable") : tr("nothing accepted");
             return ValueLine(m_theme)
                 .add(none, small(), facts.isFaulty ? m_theme.bad : pale)
                 .paintAround(m_p, vote.center());
@@ -214,19 +214,19 @@ private:
             } else if (!facts.ballot.isEmpty()) {
                 next(ValueLine(m_theme).add(tr("ballot %1").arg(facts.ballot), small(), m_theme.muted));
             } else if (!m_paxos.playsAll()) {
-                next(ValueLine(m_theme).add(tr("wants nothing yet"), small(), m_theme.muted));
+                next(ValueLine(m_theme).add(tr("no value yet"), small(), m_theme.muted));
             }
         }
         if (!node.alive || !m_paxos.rules.learners.contains(node.id)) return out;
         if (m_paxos.playsAll()) {
             if (facts.learned)
-                next(ValueLine(m_theme).add(tr("knows"), small(), m_theme.muted).add(facts.learned, small(true)));
+                next(ValueLine(m_theme).add(tr("learned"), small(), m_theme.muted).add(facts.learned, small(true)));
             return out;
         }
-        next(ValueLine(m_theme).add(tr("has learned"), usual(), m_theme.muted));
-        next(facts.learned
-                 ? ValueLine(m_theme).add(facts.learned, usual(true))
-                 : ValueLine(m_theme).add(tr("nothing", "a learner has learned it"), usual(true), m_theme.text));
+        next(ValueLine(m_theme).add(tr("learned"), usual(), m_theme.muted));
+        next(facts.learned ? ValueLine(m_theme).add(facts.learned, usual(true))
+                           : ValueLine(m_theme).add(tr("nothing", "a learner has not learned a value"), usual(true),
+                                                    m_theme.text));
         return out;
     }
 
@@ -237,7 +237,7 @@ private:
         m_p.setPen(QPen(m_theme.border, 1));
         m_p.drawLine(room.topLeft(), room.topRight());
         if (m_paxos.tallies.empty()) {
-            const QString words = tr("No ballot has begun. Each one gets a tally here.");
+            const QString words = tr("No ballots yet. Each ballot's tally will appear here.");
             return ValueLine(m_theme).add(words, usual(), m_theme.muted).paintAround(m_p, room.center());
         }
         constexpr qreal LeastWidth = 300;

@@ -39,31 +39,31 @@ public:
         QStringList out;
         const bool isAlive = m_picture.node(id).alive;
         if (m_rules.proposers.contains(id) && isAlive) {
-            out << (node.wants ? tr("Its client wants %1.").arg(node.wants.name)
-                               : tr("No client has given it a value."));
+            out << (node.wants ? tr("Its client requested %1.").arg(node.wants.name)
+                               : tr("No client has requested a value."));
             if (node.proposes) {
-                out << tr("It proposes %1 in ballot %2.").arg(node.proposes.name, node.ballot);
+                out << tr("Proposing %1 in ballot %2.").arg(node.proposes.name, node.ballot);
             } else if (!node.ballot.isEmpty()) {
-                out << tr("It asks for promises for ballot %1.").arg(node.ballot);
+                out << tr("Collecting promises for ballot %1.").arg(node.ballot);
             }
         }
         if (m_rules.acceptors.contains(id)) {
-            out << (node.promised.isEmpty() && !isAlive ? tr("Its disk holds no promise.")
-                    : node.promised.isEmpty()           ? tr("It has promised nothing yet.")
-                    : !isAlive ? tr("Its disk holds the promise to accept nothing below ballot %1.").arg(node.promised)
-                    : node.isWriting ? tr("It refuses ballots below %1, and writes that to its disk before it answers.")
+            out << (node.promised.isEmpty() && !isAlive ? tr("No promise is stored on disk.")
+                    : node.promised.isEmpty()           ? tr("No promise made yet.")
+                    : !isAlive ? tr("The promise to reject ballots below %1 is stored on disk.").arg(node.promised)
+                    : node.isWriting ? tr("Rejects ballots below %1. Writing this promise to disk before replying.")
                                            .arg(node.promised)
-                                     : tr("It accepts nothing below ballot %1.").arg(node.promised));
+                                     : tr("Promised to reject ballots below %1.").arg(node.promised));
             if (node.isFaulty) {
-                out << tr("It cannot read what it has accepted.");
+                out << tr("The accepted value is unreadable.");
             } else {
-                out << (node.accepted ? tr("It has accepted %1 in ballot %2.").arg(node.accepted.name, node.acceptedIn)
-                                      : tr("It has accepted nothing."));
+                out << (node.accepted ? tr("Accepted %1 in ballot %2.").arg(node.accepted.name, node.acceptedIn)
+                                      : tr("No value accepted."));
             }
         }
-        if (node.learned) out << tr("It knows that %1 is chosen.").arg(node.learned.name);
+        if (node.learned) out << tr("Learned that %1 was chosen.").arg(node.learned.name);
         if (!node.learned && isAlive && m_rules.learners.contains(id))
-            out << tr("It does not know yet what is chosen.");
+            out << tr("Has not learned the chosen value yet.");
         return out;
     }
 
@@ -124,13 +124,12 @@ private:
 
     QString ofPromises(Ballot ballot, const BallotView& view) const {
         if (view.promised.empty()) {
-            return m_paxos.canChoose(ballot) ? tr("nobody has promised it yet")
-                                             : tr("too late: a higher one is promised");
+            return m_paxos.canChoose(ballot) ? tr("no promises yet") : tr("preempted by a higher ballot");
         }
         const QString who = spokenNames(view.promised, m_tables);
-        if (!m_paxos.canChoose(ballot)) return tr("promised by %1; a higher one is ahead").arg(who);
+        if (!m_paxos.canChoose(ballot)) return tr("promised by %1; preempted").arg(who);
         const int missing = m_paxos.missingTo(view.promised);
-        return missing == 0 ? tr("promised by %1: a quorum").arg(who)
+        return missing == 0 ? tr("promised by %1 (quorum)").arg(who)
                             : tr("promised by %1; %n more needed", nullptr, missing).arg(who);
     }
 
@@ -138,17 +137,16 @@ private:
         const QString who = spokenNames(view.accepted, m_tables);
         const int missing = m_paxos.missingTo(view.accepted);
         if (isChosen && missing > 0)
-            return view.accepted.empty() ? tr("was chosen; no acceptor has it now")
-                                         : tr("was chosen; now only %1 has it").arg(who);
+            return view.accepted.empty() ? tr("chosen, but no acceptor has it now")
+                                         : tr("chosen, but now held only by %1").arg(who);
         if (isChosen)
-            return tr("chosen: accepted by %1, %2 of %3")
+            return tr("chosen: accepted by %1 (%2 of %3)")
                 .arg(who)
                 .arg(view.accepted.size())
                 .arg(m_rules.acceptors.size());
         const bool isOver = !m_paxos.canChoose(ballot);
-        if (view.accepted.empty())
-            return isOver ? tr("too late: a higher one is promised") : tr("nobody has accepted it yet");
-        return isOver ? tr("accepted by %1; a higher one is ahead").arg(who)
+        if (view.accepted.empty()) return isOver ? tr("preempted by a higher ballot") : tr("not accepted yet");
+        return isOver ? tr("accepted by %1; preempted").arg(who)
                       : tr("accepted by %1; %n more needed", nullptr, missing).arg(who);
     }
 

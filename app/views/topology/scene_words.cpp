@@ -26,7 +26,7 @@ QString milliseconds(VirtualTime span) {
 
 QString SceneWords::details(const NodeView& n) {
     if (!n.alive || n.zab.role == trace::Role::Down || n.zab.role == trace::Role::Looking) return {};
-    if (n.zab.phase == trace::Phase::Discovery) return tr("new epoch");
+    if (n.zab.phase == trace::Phase::Discovery) return tr("discovery");
     if (n.zab.phase == trace::Phase::Synchronization) return tr("syncing");
     return n.zab.epoch == Epoch{} ? QString() : tr("epoch %1").arg(n.zab.epoch.value);  // an AP store has none
 }
@@ -36,12 +36,12 @@ QString SceneWords::vote(const NodeView& n) {
 }
 
 QString SceneWords::title(const ProposalView& p) {
-    if (p.endsSession) return tr("session ends");
+    if (p.endsSession) return tr("close session");
     return (p.committed ? tr("%1 committed") : tr("%1 proposed")).arg(spelt(p.zxid));
 }
 
 QString SceneWords::share(const ProposalView& p, const Membership& membership) {
-    return tr("%1 of %2 acks").arg(p.confirmed().intersect(membership.voters).size()).arg(membership.voters.size());
+    return tr("%1 of %2 ACKs").arg(p.confirmed().intersect(membership.voters).size()).arg(membership.voters.size());
 }
 
 QString SceneWords::disk(trace::DiskState disk) {
@@ -53,13 +53,13 @@ QString SceneWords::disk(trace::DiskState disk) {
         case trace::DiskState::Failing:
             return tr("disk failing");
         case trace::DiskState::Lying:
-            return tr("disk lying");
+            return tr("syncs skipped");
         case trace::DiskState::Slow:
             return tr("disk slow");
         case trace::DiskState::Held:
-            return tr("disk held");
+            return tr("syncs held");
         case trace::DiskState::NoFiles:
-            return tr("no more files");
+            return tr("fd limit hit");
         case trace::DiskState::Short:
             return tr("short writes");
     }
@@ -70,9 +70,9 @@ QStringList SceneWords::faults(const NodeView& n) {
     QStringList out;
     for (const trace::DiskChanged& fault : n.disk.changes())
         out << disk(fault.state);
-    if (n.cost.us != 0) out << tr("slow: %1 ms an event").arg(milliseconds(n.cost));
+    if (n.cost.us != 0) out << tr("slow: %1 ms/event").arg(milliseconds(n.cost));
     if (n.ahead.us != 0) out << tr("wall clock %1").arg(offset(n.ahead));
-    if (n.clockPerMille != 1000) out << tr("clocks at %1 %").arg(n.clockPerMille / 10.0, 0, 'g', 4);
+    if (n.clockPerMille != 1000) out << tr("clock rate %1%").arg(n.clockPerMille / 10.0, 0, 'g', 4);
     return out;
 }
 
@@ -81,7 +81,7 @@ QString SceneWords::hold(const trace::HoldChanged& h, const trace::Tables& table
     if (h.zxid != Zxid{}) what += QLatin1Char(' ') + spelt(h.zxid);
     const std::string& path = tables.text(h.path);
     if (!path.empty()) what += QLatin1Char(' ') + QString::fromStdString(path);
-    return tr("%1→%2 holds %3").arg(nameOf(h.from, tables), nameOf(h.to, tables), what);
+    return tr("%1→%2 held: %3").arg(nameOf(h.from, tables), nameOf(h.to, tables), what);
 }
 
 QString SceneWords::delay(const trace::LinkDelayed& d) {
@@ -108,66 +108,66 @@ QString SceneWords::age(VirtualTime span) {
 QString SceneWords::timer(TimerKind kind) {
     switch (kind) {
         case TimerKind::Notification:
-            return tr("sends its vote again");
+            return tr("resends its vote");
         case TimerKind::FinalizeWait:
             return tr("stops waiting for a better vote");
         case TimerKind::Init:
-            return tr("gives up joining (initLimit)");
+            return tr("times out joining (initLimit)");
         case TimerKind::LeaderTick:
-            return tr("pings its followers and counts its quorum");
+            return tr("pings followers and checks for a quorum");
         case TimerKind::LearnerSilence:
-            return tr("gives up a silent leader (syncLimit)");
+            return tr("times out waiting for the leader (syncLimit)");
         case TimerKind::Redial:
-            return tr("tries the leader's port again");
+            return tr("retries connecting to the leader");
         case TimerKind::SessionTick:
-            return tr("looks for expired sessions");
+            return tr("checks for expired sessions");
         case TimerKind::ContainerTick:
-            return tr("looks for empty containers");
+            return tr("checks for empty containers");
         case TimerKind::ReadOnlyWait:
-            return tr("begins to serve reads only");
+            return tr("enters read-only mode");
         case TimerKind::Repeat:
-            return tr("repeats what nobody has answered");
+            return tr("resends unanswered messages");
         case TimerKind::Backoff:
-            return tr("begins its next ballot");
+            return tr("starts its next ballot");
         case TimerKind::Ask:
-            return tr("asks what is chosen");
+            return tr("asks for the chosen value");
         case TimerKind::Compare:
-            return tr("tells the others the digest of its znodes");
+            return tr("sends its digest to its peers (anti-entropy)");
     }
     return {};
 }
 
 QString SceneWords::nodes(NodeSet set) {
-    return set.empty() ? tr("nobody") : listed(set);
+    return set.empty() ? tr("none") : listed(set);
 }
 
 // --- Sentences -----------------------------------------------------------------------------------------------------
 
 QString SceneWords::sentence(const NodeView& n) {
-    if (!n.alive) return tr("Node %1 is down. Its disk keeps what was durable.").arg(n.id.value);
+    if (!n.alive) return tr("Node %1 is down. Data synced to its disk is preserved.").arg(n.id.value);
     if (n.frozen)
-        return tr("Node %1 is frozen: it neither reads nor writes, and nothing tells the others.").arg(n.id.value);
+        return tr("Node %1 is frozen. It processes nothing, and the other nodes are not notified.").arg(n.id.value);
     switch (n.zab.role) {
         case trace::Role::Leading:
-            return tr("Node %1 leads epoch %2; its log ends at %3.")
+            return tr("Node %1 is the leader in epoch %2. Its last zxid is %3.")
                 .arg(n.id.value)
                 .arg(n.zab.epoch.value)
                 .arg(spelt(n.logged));
         case trace::Role::Following:
         case trace::Role::Observing:
-            return tr("Node %1 follows node %2 in epoch %3; its log ends at %4.")
+            return tr("Node %1 is following node %2 in epoch %3. Its last zxid is %4.")
                 .arg(n.id.value)
                 .arg(n.zab.leader.value)
                 .arg(n.zab.epoch.value)
                 .arg(spelt(n.logged));
         case trace::Role::Looking:
             return n.zab.vote.leader
-                       ? tr("Node %1 looks for a leader in round %2 and votes for %3, whose log ends at %4.")
+                       ? tr("Node %1 is LOOKING in election round %2. It votes for node %3, whose last zxid is %4.")
                              .arg(n.id.value)
                              .arg(n.zab.vote.round)
                              .arg(n.zab.vote.leader.value)
                              .arg(spelt(n.zab.vote.zxid))
-                       : tr("Node %1 looks for a leader.").arg(n.id.value);
+                       : tr("Node %1 is looking for a leader.").arg(n.id.value);
         case trace::Role::Down:
             break;
     }
@@ -181,12 +181,12 @@ QString SceneWords::log(const NodeView& n, const trace::Tables& tables) {
     trace::TxnRef at = n.log;
     for (; at && last.size() < Longest; at = tables.previous(at))
         last.prepend(spelt(tables.zxid(at)));
-    if (last.isEmpty()) return tr("Its log is empty.");
+    if (last.isEmpty()) return tr("The log is empty.");
     if (at) last.prepend(u"..."_s);
     const QString words = last.join(u", "_s);
-    if (!n.alive) return tr("On its disk: %1").arg(words);
-    if (n.applied >= tables.zxid(n.log)) return tr("Its log: %1, all applied").arg(words);
-    return tr("Its log: %1, applied up to %2").arg(words, spelt(n.applied));
+    if (!n.alive) return tr("On disk: %1").arg(words);
+    if (n.applied >= tables.zxid(n.log)) return tr("Log: %1 (all applied)").arg(words);
+    return tr("Log: %1 (applied up to %2)").arg(words, spelt(n.applied));
 }
 
 /// The votes that the looking node has received for its own election round, and its own vote: a line for each
@@ -200,8 +200,8 @@ QStringList SceneWords::votes(const NodeView& n, const Membership& membership) {
             voters[{vote.leader, vote.zxid}].insert(peer);
     QStringList out;
     for (const auto& [candidate, who] : voters) {
-        const QString line = membership.isQuorum(who) ? tr("For node %1, whose log ends at %2: %3, a quorum")
-                                                      : tr("For node %1, whose log ends at %2: %3, no quorum");
+        const QString line = membership.isQuorum(who) ? tr("Votes for node %1 (last zxid %2): %3 (quorum)")
+                                                      : tr("Votes for node %1 (last zxid %2): %3 (no quorum)");
         out << line.arg(candidate.first.value).arg(spelt(candidate.second), listed(who));
     }
     return out;
@@ -211,15 +211,15 @@ QStringList SceneWords::state(const NodeView& n, const TraceIndex& index) {
     QStringList lines;
     if (index.setting().protocol == Protocol::Paxos) {
         const QString name = nameOf(n.id, index.tables());
-        if (!n.alive) lines << tr("Node %1 is down. Its disk keeps what was durable.").arg(name);
+        if (!n.alive) lines << tr("Node %1 is down. Data synced to its disk is preserved.").arg(name);
         if (n.frozen)
-            lines << tr("Node %1 is frozen: it neither reads nor writes, and nothing tells the others.").arg(name);
+            lines << tr("Node %1 is frozen. It processes nothing, and the other nodes are not notified.").arg(name);
         return lines << explainPaxosNode(n.id, index);
     }
     lines << sentence(n) << votes(n, index.membership()) << log(n, index.tables());
     if (n.alive) {
         const auto folded = static_cast<quint32>(n.tree.digest() ^ (n.tree.digest() >> 32));
-        lines << tr("Its tree has the digest %1").arg(folded, 8, 16, QLatin1Char('0'));
+        lines << tr("Data tree digest: %1").arg(folded, 8, 16, QLatin1Char('0'));
     }
     return lines;
 }
@@ -240,9 +240,9 @@ QString SceneWords::explain(const FlightView& f, const TraceIndex& index, Virtua
     QStringList lines{tr("%1 → %2: %3").arg(nameOf(f.from, index.tables()), receiver, content)};
     const VirtualTime sent = index.records().contains(f.sent) ? index.records().at(f.sent).at : f.startAt;
     lines << tr("Sent %1 ms ago.").arg(milliseconds(now - sent));
-    lines << (f.held   ? tr("It waits: a cut or a hold keeps it. It goes on when that ends.")
-              : byHand ? tr("It waits until you deliver it.")
-                       : tr("It arrives in %1 ms.")
+    lines << (f.held   ? tr("Blocked by a cut link or a hold. Delivery resumes when that is cleared.")
+              : byHand ? tr("Waiting for manual delivery.")
+                       : tr("Arrives in %1 ms.")
                              .arg(milliseconds(VirtualTime{std::max<std::int64_t>(0, (f.endAt - now).us)})));
     return lines.join(QLatin1Char('\n'));
 }
@@ -252,23 +252,23 @@ QString SceneWords::explain(const ProposalView& p, const TraceIndex& index) {
     const NodeSet acked = p.acked.intersect(voters);
     const NodeSet durable = p.durable.intersect(voters);
     QStringList lines{tr("Proposal %1: %2").arg(spelt(p.zxid), TxnWords::describe(index.tables().txn(p.txn)->body))};
-    lines << tr("Proposed by node %1 %2 ms ago.").arg(p.leader.value).arg(milliseconds(index.now() - p.proposedAt));
-    lines << tr("On the disks of: %1").arg(nodes(durable));
-    lines << tr("Its leader knows that of: %1").arg(nodes(acked));
+    lines << tr("Proposed by node %1, %2 ms ago.").arg(p.leader.value).arg(milliseconds(index.now() - p.proposedAt));
+    lines << tr("On disk at: %1").arg(nodes(durable));
+    lines << tr("Leader has ACKs from: %1").arg(nodes(acked));
     if (p.committed) {
-        lines << tr("Committed %1 after the proposal.").arg(offset(p.committedAt - p.proposedAt));
+        lines << tr("Commit latency: %1").arg(offset(p.committedAt - p.proposedAt));
     } else if (index.membership().isQuorum(acked)) {
-        lines << tr("A quorum has it; those before it are committed first.");
+        lines << tr("Acknowledged by a quorum. Waiting for earlier proposals to commit.");
     } else {
-        lines << tr("No quorum yet: it may still be lost.");
+        lines << tr("No quorum yet. The proposal can still be lost.");
     }
     return lines.join(QLatin1Char('\n'));
 }
 
 QString SceneWords::explain(const ClientView& c, const RequestLedger& requests) {
-    QStringList lines{tr("%1, at node %2").arg(shortSessionName(c.session, requests), QString::number(c.node.value))};
-    if (isWindowClient(requests.clientOf(c.session))) lines << tr("The button Write writes through it.");
-    if (c.outside) lines << tr("It is a program outside.");
+    QStringList lines{tr("%1, on node %2").arg(shortSessionName(c.session, requests), QString::number(c.node.value))};
+    if (isWindowClient(requests.clientOf(c.session))) lines << tr("The Write button uses this client.");
+    if (c.outside) lines << tr("This is an external client.");
     lines << tr("Session %1, timeout %2 ms.").arg(spelt(c.session)).arg(c.timeoutMs);
     return lines.join(QLatin1Char('\n'));
 }
@@ -276,29 +276,30 @@ QString SceneWords::explain(const ClientView& c, const RequestLedger& requests) 
 QString SceneWords::explain(IslandState state) {
     switch (state) {
         case IslandState::CanWrite:
-            return tr("A quorum is on this side, and its leader serves: writes are committed.");
+            return tr("This side has a quorum and an active leader, so writes are committed.");
         case IslandState::Electing:
-            return tr("A quorum is on this side, but no leader serves yet. Clients wait until there is one.");
+            return tr("This side has a quorum but no active leader yet. Clients wait until one is elected.");
         case IslandState::LostLeader:
-            return tr("A quorum is on this side, but its leader is not. Its nodes will notice, and elect another.");
+            return tr(
+                "This side has a quorum but cannot reach the leader. Its nodes will time out and elect a new one.");
         case IslandState::CannotCommit:
             return tr(
-                "Nodes on this side have not noticed yet that they lost their quorum. They still take writes, but "
-                "none is committed.");
+                "The nodes on this side have not yet detected the loss of quorum. They still accept writes but cannot "
+                "commit them.");
         case IslandState::ReadsOnly:
-            return tr("No quorum is on this side. It answers reads from what it has, which may be old.");
+            return tr("This side has no quorum. It serves reads from local data, which may be stale.");
         case IslandState::Unconfirmed:
             return tr(
-                "Too few nodes are on this side to answer. They keep what they are given all the same, and it can win "
-                "when the cut heals.");
+                "This side has too few nodes to acknowledge requests. It still stores writes, which may win when the "
+                "partition heals.");
         case IslandState::Refuses:
-            return tr("No quorum is on this side: its nodes serve no client.");
+            return tr("This side has no quorum, so its nodes do not serve clients.");
     }
     return {};
 }
 
 QString SceneWords::cut(const QString& age) {
-    return tr("Cut for %1: no message passes between the sides.").arg(age);
+    return tr("Partitioned for %1. No messages pass between the sides.").arg(age);
 }
 
 QStringList SceneWords::faults(DirectedLink link, const TraceIndex& index) {
@@ -314,10 +315,10 @@ QStringList SceneWords::faults(DirectedLink link, const TraceIndex& index) {
 QString SceneWords::explain(DirectedLink link, const TraceIndex& index) {
     const auto [from, to] = link;
     const bool isPaxos = index.setting().protocol == Protocol::Paxos;
-    const QString open = isPaxos ? tr("Link %1 → %2: messages may be lost, come twice and overtake each other.")
-                                 : tr("Link %1 → %2: a first-in, first-out channel.");
-    const QString cut =
-        isPaxos ? tr("Link %1 → %2 is cut: messages wait.") : tr("Link %1 → %2 is cut: bytes wait silently, in order.");
+    const QString open = isPaxos ? tr("Link %1 → %2: messages may be dropped, duplicated or reordered.")
+                                 : tr("Link %1 → %2: a FIFO channel.");
+    const QString cut = isPaxos ? tr("Link %1 → %2 is cut. Messages are queued.")
+                                : tr("Link %1 → %2 is cut. Data is queued in order, and neither end sees an error.");
     const QString words =
         (index.linkCut(from, to) ? cut : open).arg(nameOf(from, index.tables()), nameOf(to, index.tables()));
     return (QStringList{words} + faults(link, index)).join(u'\n');

@@ -78,7 +78,8 @@ TopologyCanvas::TopologyCanvas(const TraceIndex& index, ViewState& state, Comman
     setMouseTracking(true);
     setAttribute(Qt::WA_OpaquePaintEvent);
     setAccessibleName(tr("Topology"));
-    setAccessibleDescription(tr("Nodes and links. Left and Right choose a node, Up and Down one of its links."));
+    setAccessibleDescription(
+        tr("Nodes and links. Press Left or Right to select a node, and Up or Down to select one of its links."));
     m_glide.setStartValue(0.0);
     m_glide.setEndValue(1.0);
     m_glide.setDuration(GlideMs);
@@ -111,7 +112,7 @@ void TopologyCanvas::addViewActions() {
     };
     addZoom(tr("Zoom &in"), {Qt::Key_Plus, Qt::Key_Equal}, [this] { zoomBy(1, rect().center()); });
     addZoom(tr("Zoom &out"), {Qt::Key_Minus}, [this] { zoomBy(-1, rect().center()); });
-    addZoom(tr("&Whole picture"), {Qt::Key_0}, [this] { setCamera({m_fit, {}}); });
+    addZoom(tr("Fit to &window"), {Qt::Key_0}, [this] { setCamera({m_fit, {}}); });
     m_viewActions << new QAction(this);
     m_viewActions.last()->setSeparator(true);
     const auto addExport = [this](const QString& text, const QString& name, const QString& keys, auto slot) {
@@ -124,14 +125,14 @@ void TopologyCanvas::addViewActions() {
     addExport(tr("Copy as &text"), u"copyAsText"_s, u"Ctrl+Shift+C"_s, [this] {
         QApplication::clipboard()->setText(SceneWords::all(m_index, m_requests ? *m_requests : RequestLedger()));
     });
-    addExport(tr("Copy &picture"), u"copyPicture"_s, u"Ctrl+Alt+C"_s,
+    addExport(tr("Co&py image"), u"copyPicture"_s, u"Ctrl+Alt+C"_s,
               [this] { QApplication::clipboard()->setImage(imageOf(*this)); });
-    addExport(tr("Sa&ve picture..."), u"savePicture"_s, u"Ctrl+Alt+S"_s, [this] {
+    addExport(tr("Sa&ve image..."), u"savePicture"_s, u"Ctrl+Alt+S"_s, [this] {
         const QImage image = imageOf(*this);
-        const QString file = FileDialog(this, tr("Save picture"), tr("Pictures (*.png)"), u"quorumscope.png"_s).ask();
+        const QString file = FileDialog(this, tr("Save image"), tr("Images (*.png)"), u"quorumscope.png"_s).ask();
         if (file.isEmpty()) return;
         const QString problem = saveFile(file, [&image](QIODevice& out) { image.save(&out, "PNG"); });
-        if (!problem.isEmpty()) QMessageBox::warning(this, tr("Not saved"), problem);
+        if (!problem.isEmpty()) QMessageBox::warning(this, tr("Could not save image"), problem);
     });
 }
 

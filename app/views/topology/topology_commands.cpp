@@ -87,7 +87,7 @@ void TopologyCommands::fillMenu(QMenu& menu, DirectedLink item) const {
         offer(menu, act.text, act.command, act.isPossible)->setIcon(lineIcon(act.icon));
     menu.addSeparator();
     if (m_index.setting().protocol != Protocol::Paxos) {
-        menu.addAction(lineIcon(Icon::Logs), tr("Show its log"), &menu, [this, id = node.id] {
+        menu.addAction(lineIcon(Icon::Logs), tr("Show transaction log"), &menu, [this, id = node.id] {
             m_state.selectNode(id);
             emit m_state.panelAsked(QStringLiteral("logs"));
         });
@@ -101,21 +101,21 @@ void TopologyCommands::fillMessageMenu(QMenu& menu, const FlightView& message) c
                            .arg(labelOf(message), nameOf(message.from, m_index.tables()),
                                 nameOf(message.message.to, m_index.tables())));
     const command::Deliver arrival = arrivalOf(message.from, message.message, message.sent);
-    offer(menu, tr("Deliver it"), arrival, true);
-    offer(menu, tr("Lose it"), command::Drop{arrival.messages}, true);
-    offer(menu, tr("Let it come twice"), command::Duplicate{arrival.messages}, true);
+    offer(menu, tr("Deliver"), arrival, true);
+    offer(menu, tr("Drop"), command::Drop{arrival.messages}, true);
+    offer(menu, tr("Duplicate"), command::Duplicate{arrival.messages}, true);
 }
 
 void TopologyCommands::fillMoreFaults(QMenu& menu, const NodeView& node) const {
     menu.setToolTipsVisible(true);
     const command::Selection it = command::only(node.id);
-    offer(menu, tr("Cut its power"), command::PowerOff{it}, node.alive);
+    offer(menu, tr("Power off"), command::PowerOff{it}, node.alive);
     fillDiskMenu(*menu.addMenu(tr("Disk")), node);
     menu.addSeparator();
     const auto& cuts = m_index.cuts();
     const bool cut = std::any_of(cuts.begin(), cuts.end(),
                                  [&](const auto& link) { return link.first == node.id || link.second == node.id; });
-    offer(menu, tr("Heal all its links"), command::Heal{it, {NodeSelector::all()}, true}, cut);
+    offer(menu, tr("Heal this node's links"), command::Heal{it, {NodeSelector::all()}, true}, cut);
 }
 
 void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
@@ -140,18 +140,18 @@ void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
     const bool waits = std::any_of(m_index.flights().begin(), m_index.flights().end(), [&](const auto& f) {
         return f.second.held && f.second.from == a && f.second.message.to == b;
     });
-    offer(menu, tr("Hold what %1 sends to %2").arg(from, to), command::Hold{messages}, !held);
-    offer(menu, tr("Release it"), command::Release{messages}, held);
-    offer(menu, tr("Deliver the first that waits"), command::Deliver{messages}, waits && !m_index.linkCut(a, b));
+    offer(menu, tr("Hold messages from %1 to %2").arg(from, to), command::Hold{messages}, !held);
+    offer(menu, tr("Release messages"), command::Release{messages}, held);
+    offer(menu, tr("Deliver next held message"), command::Deliver{messages}, waits && !m_index.linkCut(a, b));
     menu.addSeparator();
     const bool delayed = m_index.delays().contains(link);
-    offer(menu, delayed ? tr("No longer delayed") : tr("Delay by 200 ms"),
+    offer(menu, delayed ? tr("Remove delay") : tr("Delay by 200 ms"),
           command::Delay{command::only(a), command::only(b), false, VirtualTime::ofMs(delayed ? 0 : 200),
                          command::Spread::None},
           true);
     offer(menu, tr("Clog for 2 s"), command::Clog{command::only(a), command::only(b), false, VirtualTime::ofMs(2000)},
           true);
-    offer(menu, tr("Break the connection"), command::Reset{command::only(a), command::only(b), true}, true);
+    offer(menu, tr("Break connection"), command::Reset{command::only(a), command::only(b), true}, true);
 }
 
 void TopologyCommands::fillDiskMenu(QMenu& menu, const NodeView& node) const {
@@ -160,15 +160,15 @@ void TopologyCommands::fillDiskMenu(QMenu& menu, const NodeView& node) const {
     const auto fault = [&](const QString& text, What what, bool possible, std::uint32_t number = 0) {
         offer(menu, text, command::DiskFault{command::only(node.id), what, number, {}}, possible);
     };
-    fault(tr("Power fails at the next write"), What::PowerOff, node.alive);
+    fault(tr("Power loss on next write"), What::PowerOff, node.alive);
     fault(tr("Full"), What::Full, !node.disk.has(trace::DiskState::Full));
     fault(tr("Next sync fails"), What::Failing, !node.disk.has(trace::DiskState::Failing));
-    fault(tr("Slow (syncs take 20 times as long)"), What::Slow, !node.disk.has(trace::DiskState::Slow), 20);
-    fault(tr("Mend"), What::Ok, node.disk.any());
-    menu.addSection(tr("Outside the model"));
-    fault(tr("Syncs lie"), What::Lying, !node.disk.has(trace::DiskState::Lying));
-    fault(tr("New, empty disk"), What::Wipe, !node.alive);
-    fault(tr("A bit of the log flips"), What::Rot, !node.alive);
+    fault(tr("Slow syncs (20× slower)"), What::Slow, !node.disk.has(trace::DiskState::Slow), 20);
+    fault(tr("Repair"), What::Ok, node.disk.any());
+    menu.addSection(tr("Outside the fault model"));
+    fault(tr("Silently skip syncs"), What::Lying, !node.disk.has(trace::DiskState::Lying));
+    fault(tr("Wipe disk"), What::Wipe, !node.alive);
+    fault(tr("Flip a bit in the log"), What::Rot, !node.alive);
 }
 
 }  // namespace qs::app

@@ -15,15 +15,15 @@ class CapWords {
 /// Empty: every request was answered.
 QString availabilityGivenUp(const CutCost& cost, int servers) {
     if (cost.asked.answered == cost.asked.due) return {};
-    if (cost.noWrite.empty()) return CapWords::tr("availability for a while");
-    if (cost.noWrite.size() == servers) return CapWords::tr("availability at all nodes");
-    return CapWords::tr("availability at %1").arg(atNodes(cost.noWrite));
+    if (cost.noWrite.empty()) return CapWords::tr("availability briefly");
+    if (cost.noWrite.size() == servers) return CapWords::tr("availability on all nodes");
+    return CapWords::tr("availability on %1").arg(atNodes(cost.noWrite));
 }
 
 /// Empty: no client can tell that anything was given up.
 QString consistencyGivenUp(const CutCost& cost) {
     const bool losesWrites = cost.lost + cost.atRisk > 0;
-    if (cost.oldReads == 0) return losesWrites ? CapWords::tr("confirmed writes") : QString();
+    if (cost.oldReads == 0) return losesWrites ? CapWords::tr("acknowledged writes") : QString();
     return losesWrites || cost.isForked ? CapWords::tr("consistency") : CapWords::tr("fresh reads");
 }
 
@@ -31,10 +31,10 @@ QString consistencyGivenUp(const CutCost& cost) {
 
 QString capMeaning() {
     return CapWords::tr(
-        "CAP is no choice of two out of three. Cuts (P) happen, and during one no system can both answer every request "
-        "at every node (availability, A) and act as one single copy (consistency, C). A system can also give up some "
-        "of both. \"Fresh reads\" are a part of C: a system that gives up only these keeps one order of writes, but "
-        "may show an old value.");
+        "CAP does not mean picking two out of three. Network partitions (P) happen. During a partition, no system can "
+        "both respond to every request on every node (availability, A) and behave like a single copy of the data "
+        "(consistency, C). A system may also give up some of each. \"Fresh reads\" are part of C: a system that gives "
+        "up only fresh reads still keeps writes in a single order, but may return stale values.");
 }
 
 QString conclusionOn(const ComparedMoment& moment, std::size_t cut) {
@@ -42,32 +42,32 @@ QString conclusionOn(const ComparedMoment& moment, std::size_t cut) {
     for (const ComparedSystem& system : moment.systems)
         stopped = stopped.unite(system.meters.cuts.at(cut).stopped);
     const QString sizes = sizesOf(moment.cuts[cut]);
-    const QString sentence =
-        stopped.empty() ? CapWords::tr("CAP, cut %1: %2.").arg(sizes)
-                        : CapWords::tr("CAP, cut %1 combined with the failure of %2: %3.").arg(sizes, atNodes(stopped));
+    const QString sentence = stopped.empty()
+                                 ? CapWords::tr("CAP, partition %1: %2.").arg(sizes)
+                                 : CapWords::tr("CAP, partition %1 with %2 down: %3.").arg(sizes, atNodes(stopped));
     QStringList parts;
     for (const ComparedSystem& system : moment.systems) {
         const auto servers = static_cast<int>(system.scene.nodes.size());
         const CutCost& cost = system.meters.cuts.at(cut);
-        if (!cost.isTelling) return sentence.arg(CapWords::tr("too few answers were due to tell what it costs"));
+        if (!cost.isTelling) return sentence.arg(CapWords::tr("too few requests so far to measure the impact"));
         const QString name = systemCalled(system.plan);
         const QString first = availabilityGivenUp(cost, servers);
         const QString second = consistencyGivenUp(cost);
         if (first.isEmpty() && second.isEmpty()) {
-            parts << CapWords::tr("no client of %1 noticed it").arg(name);
+            parts << CapWords::tr("clients of %1 were unaffected").arg(name);
         } else if (first.isEmpty() || second.isEmpty()) {
             parts << CapWords::tr("%1 gave up %2").arg(name, first + second);
         } else {
-            parts << CapWords::tr("%1 gave up %2, and %3").arg(name, first, second);
+            parts << CapWords::tr("%1 gave up %2 as well as %3").arg(name, first, second);
         }
     }
-    return sentence.arg(parts.join(CapWords::tr("; ", "between the parts of a sentence")));
+    return sentence.arg(parts.join(CapWords::tr("; ", "clause separator")));
 }
 
 QString conclusionOf(const ComparedMoment& moment) {
     const compare::Cut* cut = moment.lastCut();
     return cut ? conclusionOn(moment, static_cast<std::size_t>(cut - moment.cuts.data()))
-               : CapWords::tr("CAP asks what a system gives up during a cut. So far no cut has divided the nodes.");
+               : CapWords::tr("CAP is about what a system gives up during a network partition. None has occurred yet.");
 }
 
 }  // namespace qs::app

@@ -24,7 +24,7 @@ constexpr VirtualTime LeastSpan = VirtualTime::ofMs(30'000);  ///< time for whic
 
 CompareBand::CompareBand(QWidget* parent) : TimeStrip(parent) {
     setObjectName(QStringLiteral("compareBand"));
-    setAccessibleName(tr("The story of the comparison"));
+    setAccessibleName(tr("Comparison timeline"));
 }
 
 void CompareBand::showMoment(const ComparedMomentPtr& moment) {
@@ -56,8 +56,7 @@ std::vector<CompareBand::Bar> CompareBand::barsOf(int line, const Theme& theme) 
     if (line == 0) {
         for (const ComparedFault& fault : m_moment->story) {
             const VirtualTime until = std::min(fault.until, m_moment->newest);
-            const QString words =
-                tr("%1, %2", "a fault, how long it lasts").arg(fault.words, SceneWords::age(until - fault.from));
+            const QString words = tr("%1, %2", "fault, duration").arg(fault.words, SceneWords::age(until - fault.from));
             out.push_back({fault.from, until, words, fault.words, {theme.bad, theme.badSoft, true}});
         }
         return out;
@@ -77,7 +76,7 @@ std::vector<CompareBand::Bar> CompareBand::barsOf(int line, const Theme& theme) 
     }
     if (!out.empty() && out.back().until < m_moment->now)
         out.push_back(
-            {out.back().until, m_moment->now, tr("answers are still due"), {}, {theme.border, theme.surface, true}});
+            {out.back().until, m_moment->now, tr("responses pending"), {}, {theme.border, theme.surface, true}});
     return out;
 }
 

@@ -71,7 +71,7 @@ ComparePage::ComparePage(ComparedRun& run, LiveFacts& live, QWidget* parent)
       m_run(run),
       m_pause(new PauseAction(this)),
       m_why(named(new QAction(lineIcon(Icon::Cause), tr("Why?"), this), u"compareWhy"_s)),
-      m_present(named(new QAction(lineIcon(Icon::Forward), tr("Return"), this), u"comparePresent"_s)),
+      m_present(named(new QAction(lineIcon(Icon::Forward), tr("Go to live"), this), u"comparePresent"_s)),
       m_panes(panesOf(run.thread.plan(), this)),  // before the buttons, as the Tab key goes to them from the pictures
       m_conclusion(named(new ElidedLabel(this), u"compareConclusion"_s)),
       m_sentence(new SentenceBar({nullptr, nullptr, m_why, m_present}, this)),
@@ -131,7 +131,7 @@ void ComparePage::offerSystems(std::size_t pane) {
         action->setActionGroup(marks);
         action->setChecked(isSame(shown[pane]));
         action->setEnabled(action->isChecked() || std::ranges::none_of(shown, isSame));
-        action->setToolTip(action->isEnabled() ? systemMeaning(each) : tr("It stands beside this one."));
+        action->setToolTip(action->isEnabled() ? systemMeaning(each) : tr("Already shown in the other pane."));
     }
     menu.addSeparator();
     menu.addAction(ComparePane::tr("Open in Explore"), m_panes[pane], &ComparePane::exploreAsked);
@@ -147,8 +147,8 @@ void ComparePage::choose(std::size_t pane, const compare::SystemPlan& system) {
 }
 
 void ComparePage::makeActions() {
-    m_why->setToolTip(tr("The reads and writes behind the figures: what proves a verdict, and which writes were lost"));
-    m_present->setToolTip(tr("Returns to the present"));
+    m_why->setToolTip(tr("Show the reads and writes behind the metrics, including anomalies and lost writes"));
+    m_present->setToolTip(tr("Return to the live state"));
     connect(m_pause, &QAction::triggered, this, [this] { setPaused(!m_run.isPaused); });
     connect(m_why, &QAction::triggered, this, &ComparePage::showWhy);
     connect(m_present, &QAction::triggered, this, &ComparePage::showPresent);
@@ -167,7 +167,7 @@ QWidget* ComparePage::makeTime() {
     out->setBackgroundRole(QPalette::Base);
     out->setAutoFillBackground(true);
     addAction(m_pause);
-    m_playback->clock().setToolTip(tr("Virtual time, the same for both systems"));
+    m_playback->clock().setToolTip(tr("Virtual time, shared by both systems"));
     auto* row = hbox(out, {TimeMargin, 3, 0, 3}, {m_playback, {m_band, 1}});
     row->setSpacing(BandGap);
     return out;
@@ -193,18 +193,18 @@ void ComparePage::setOnStage(bool on) {
 }
 
 std::vector<ComparePage::StageKey> ComparePage::stageKeys() {
-    return {{Qt::Key_S, tr("start, or start again"), [](ComparePage& page) { page.start(); }},
-            {Qt::Key_Period, tr("pause and continue; Space too"), [](ComparePage& page) { page.m_pause->trigger(); }},
-            {Qt::Key_C, tr("cut 3 | 2"), [](ComparePage& page) { page.bring(Preset::LeaderWithThree); }},
-            {Qt::Key_M, tr("cut 2 | 2 | 1: nobody has a majority"),
-             [](ComparePage& page) { page.bring(Preset::NoMajority); }},
-            {Qt::Key_K, tr("crash the leader's node in both systems"),
-             [](ComparePage& page) { page.bring(u"kill"_s, true); }},
-            {Qt::Key_F, tr("freeze the leader's node in both systems"),
-             [](ComparePage& page) { page.bring(u"freeze"_s, true); }},
-            {Qt::Key_T, tr("thaw everybody"), [](ComparePage& page) { page.bring(u"thaw"_s, false); }},
-            {Qt::Key_R, tr("restart all crashed nodes"), [](ComparePage& page) { page.bring(u"restart"_s, false); }},
-            {Qt::Key_H, tr("heal all faults"), [](ComparePage& page) { page.heal(); }}};
+    return {
+        {Qt::Key_S, tr("start or start over"), [](ComparePage& page) { page.start(); }},
+        {Qt::Key_Period, tr("pause or resume (also Space)"), [](ComparePage& page) { page.m_pause->trigger(); }},
+        {Qt::Key_C, tr("partition 3 | 2"), [](ComparePage& page) { page.bring(Preset::LeaderWithThree); }},
+        {Qt::Key_M, tr("partition 2 | 2 | 1 (no majority)"), [](ComparePage& page) { page.bring(Preset::NoMajority); }},
+        {Qt::Key_K, tr("crash the leader's node in both systems"),
+         [](ComparePage& page) { page.bring(u"kill"_s, true); }},
+        {Qt::Key_F, tr("freeze the leader's node in both systems"),
+         [](ComparePage& page) { page.bring(u"freeze"_s, true); }},
+        {Qt::Key_T, tr("thaw all nodes"), [](ComparePage& page) { page.bring(u"thaw"_s, false); }},
+        {Qt::Key_R, tr("Restart all crashed nodes"), [](ComparePage& page) { page.bring(u"restart"_s, false); }},
+        {Qt::Key_H, tr("heal all faults"), [](ComparePage& page) { page.heal(); }}};
 }
 
 void ComparePage::heal() {
@@ -264,8 +264,7 @@ void ComparePage::showWhy() {
             const VirtualTime seen = op.outcome == compare::Outcome::Ok ? op.ended : op.asked;
             add(operationWords(op), {seen, op.key});
         }
-        if (!system.lost.empty())
-            addMenuTitle(*menu, tr("%1: the last writes that it lost").arg(systemName(system.plan)));
+        if (!system.lost.empty()) addMenuTitle(*menu, tr("%1: most recent lost writes").arg(systemName(system.plan)));
         const std::span last = std::span(system.lost).last(std::min(system.lost.size(), MostLost));
         const compare::LostWrite* example = exampleIn(system, *m_latest);
         const auto addLost = [&add](const compare::LostWrite& lost) {
@@ -289,12 +288,12 @@ bool ComparePage::refuseWhileBusy() {
 void ComparePage::saveReport() {
     if (refuseWhileBusy()) return;
     const QString filter = tr("Web page (*.html);;PDF (*.pdf)");
-    const QString file =
-        FileDialog(this, tr("Save report"), filter, tr("comparison", "name of a file") + u".html"_s).ask();
+    const QString file = FileDialog(this, tr("Save report"), filter, tr("comparison", "file name") + u".html"_s).ask();
     if (file.isEmpty()) return;
     const QString problem = writeReport(file, *m_run.thread.present());
     if (problem.isEmpty()) m_row->setSavedReport(file);
-    emit m_live.noticed(problem.isEmpty() ? tr("Saved: %1").arg(file) : tr("Not saved: %1").arg(problem));
+    emit m_live.noticed(problem.isEmpty() ? tr("Saved: %1").arg(file)
+                                          : tr("Could not save the report: %1").arg(problem));
 }
 
 void ComparePage::setTime() {
@@ -326,7 +325,7 @@ bool ComparePage::isAwaited(std::size_t pane, const ComparedMoment* moment) cons
 void ComparePage::refresh() {
     const bool isPaused = m_run.isPaused;
     m_row->refresh(m_shown.get(), m_run.hasBegun);
-    if (m_time->isHidden() && isPaused && m_run.hasBegun) m_row->setWords(tr("Time stands. Space lets it run."));
+    if (m_time->isHidden() && isPaused && m_run.hasBegun) m_row->setWords(tr("Paused. Press Space to resume."));
     m_pause->showPaused(isPaused);
     m_pause->setEnabled(isVisible() && m_run.hasBegun && m_shown && !m_shown->isOver);
     m_why->setEnabled(m_latest && std::ranges::any_of(m_latest->systems, [](const ComparedSystem& system) {
@@ -338,11 +337,10 @@ void ComparePage::refresh() {
     m_conclusion->setToolTip(m_conclusion->text() + u"\n\n"_s + capMeaning());
     for (std::size_t i = 0; i < m_panes.size() && m_run.hasBegun; ++i)
         if (isAwaited(i, m_shown.get()))
-            return m_sentence->say(
-                {tr("One moment."),
-                 asSentence(
-                     tr("%1 goes through the same run", "a system").arg(systemCalled(m_run.thread.plan().systems[i]))),
-                 {}});
+            return m_sentence->say({tr("Please wait."),
+                                    asSentence(tr("%1 is replaying the same run", "a system name")
+                                                   .arg(systemCalled(m_run.thread.plan().systems[i]))),
+                                    {}});
     m_sentence->say(sentenceOf(*m_shown, m_run.hasBegun, m_shown->now == m_eventAt ? m_event : QString()));
     m_playback->showTime(m_shown->now.us, 1);
 }

@@ -29,9 +29,9 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
       m_name(named(new QToolButton(this), u"comparedSystem"_s)),
       m_words(new ElidedLabel(this)),
       m_plotsButton(makeButton(u"comparePlots"_s, tr("Distance"),
-                               tr("Shows what the distance between the nodes costs, in place of the nodes"))),
-      m_explore(makeButton(u"compareExplore"_s, tr("Open in Explore"),
-                           tr("Goes on with this system alone, from this very moment"))),
+                               tr("Plot the effect of distance between nodes instead of showing the topology"))),
+      m_explore(
+          makeButton(u"compareExplore"_s, tr("Open in Explore"), tr("Continue from this point with only this system"))),
       m_picture(new ComparedPicture(system.lab.membership(), this)),
       m_plots(new DistancePlots(this)),
       m_meters(new MeterTable(this)) {
@@ -74,7 +74,7 @@ void ComparePane::setSystem(const compare::SystemPlan& system) {
     m_name->setText(systemName(system));
     m_words->setText(systemWords(system));
     m_words->setToolTip(systemMeaning(system));
-    m_name->setToolTip(m_words->toolTip() + u"\n\n"_s + tr("A click offers other systems, for the same run."));
+    m_name->setToolTip(m_words->toolTip() + u"\n\n"_s + tr("Click to replay the same run on a different system."));
 }
 
 QMenu& ComparePane::systems() const {

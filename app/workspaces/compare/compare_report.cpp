@@ -60,12 +60,12 @@ public:
     QString body() const {
         const QString systems = perSystem([](const ComparedSystem& system) { return systemMeaning(system.plan); });
         return u"<h1>%1</h1>\n"_s.arg(title().toHtmlEscaped()) + question() +
-               section(tr("What the run says about CAP"), conclusions()) +
-               section(tr("The systems"), systems + setting()) + section(tr("Cut by cut"), cuts()) +
-               section(tr("Who answered"), story() + legend()) + section(tr("The whole run"), perSystem(verdictOf)) +
-               section(tr("In numbers"), figures()) + section(tr("What proves it"), proofs()) +
-               section(tr("What distance costs"), plots()) + section(tr("Do it again"), recipe()) +
-               section(tr("What the figures mean"), meanings());
+               section(tr("CAP trade-offs in this run"), conclusions()) +
+               section(tr("Systems compared"), systems + setting()) + section(tr("Results by partition"), cuts()) +
+               section(tr("Availability over time"), story() + legend()) +
+               section(tr("Summary of the run"), perSystem(verdictOf)) + section(tr("Metrics"), figures()) +
+               section(tr("Evidence"), proofs()) + section(tr("Effect of distance"), plots()) +
+               section(tr("Reproducing this run"), recipe()) + section(tr("Metric definitions"), meanings());
     }
 
 private:
@@ -88,9 +88,11 @@ private:
     QString setting() const {
         const compare::Workload& load = m_moment->plan.load;
         const QString fault = faultWords(*m_moment);
-        const QString end = fault.isEmpty() ? QString() : tr("It stops while a fault lasts: %1.").arg(fault);
-        return paragraph(tr("Each system has %1 nodes. At each node, a reader and a writer that know no other node ask "
-                            "%2 times a second; %3 % of that are reads. The run took %4 s of virtual time.")
+        const QString end =
+            fault.isEmpty() ? QString() : tr("A fault was still active when the run ended: %1.").arg(fault);
+        return paragraph(tr("Each system has %1 nodes. Every node has one reader and one writer that connect only to "
+                            "that node. Together they send %2 requests per second, of which %3% are reads. The run "
+                            "lasted %4 s of virtual time.")
                              .arg(m_moment->systems.front().scene.nodes.size())
                              .arg(load.rate)
                              .arg(load.reads)
@@ -140,11 +142,11 @@ private:
 
     static QString cellOf(const CutCost& cost) {
         QStringList details;
-        if (!cost.noWrite.empty()) details << tr("no write confirmed at %1").arg(atNodes(cost.noWrite));
-        if (!cost.stopped.empty()) details << tr("not counted while crashed or frozen: %1").arg(atNodes(cost.stopped));
-        details << tr("old reads: %1").arg(cost.oldReads)
+        if (!cost.noWrite.empty()) details << tr("no writes acknowledged on %1").arg(atNodes(cost.noWrite));
+        if (!cost.stopped.empty()) details << tr("excluded while crashed or frozen: %1").arg(atNodes(cost.stopped));
+        details << tr("stale reads: %1").arg(cost.oldReads)
                 << (cost.atRisk > 0 ? tr("writes at risk: %1").arg(cost.atRisk) : tr("lost writes: %1").arg(cost.lost));
-        return cell(cost.asked.due == 0 ? tr("no answer was due") : tr("%1 % answered").arg(cost.asked.percent()),
+        return cell(cost.asked.due == 0 ? tr("no requests to measure") : tr("%1% available").arg(cost.asked.percent()),
                     details, cost.asked.answered < cost.asked.due);
     }
 
@@ -158,19 +160,20 @@ private:
             const QString time = tr("%1 to %2 s")
                                      .arg(inSeconds(cut.since), 0, 'f', 1)
                                      .arg(inSeconds(std::min(cut.until, m_moment->now)), 0, 'f', 1);
-            rows += u"<tr>"_s + cell(tr("Cut %1").arg(sizesOf(cut)), {tr("nodes %1").arg(sides.join(u" | "_s)), time});
+            rows += u"<tr>"_s +
+                    cell(tr("Partition %1").arg(sizesOf(cut)), {tr("nodes %1").arg(sides.join(u" | "_s)), time});
             for (const ComparedSystem& system : m_moment->systems)
                 rows += cellOf(system.meters.cuts.at(i));
             rows += u"</tr>\n"_s;
         }
         if (rows.isEmpty()) return {};
         return tableHead() + rows + u"</table>\n"_s +
-               paragraph(
-                   tr("A row counts the requests that were sent and due during its cut. A node that is cut off "
-                      "may still answer reads until it notices.") +
-                       u' ' +
-                       tr("Lost writes here are those that were overwritten from the other side of the partition."),
-                   "muted");
+               paragraph(tr("Each row counts the requests that were sent and reached their deadline during that "
+                            "partition. An isolated node may keep serving reads until it detects the partition.") +
+                             u' ' +
+                             tr("In this table, lost writes are writes that were overwritten by the other side of the "
+                                "partition."),
+                         "muted");
     }
 
     QString legend() const {
@@ -180,10 +183,10 @@ private:
                 ink.name(), ground.name(), words.toHtmlEscaped());
         };
         return u"<p>%1</p>\n"_s.arg(
-            entry(light.good, light.goodSoft, tr("Green: all running nodes answer.")) +
-            entry(light.looking, light.lookingSoft, tr("Yellow: some answer reads, but no writes.")) +
-            entry(light.bad, light.badSoft, tr("Red: a running node does not answer, or no node is running.")) +
-            tr("Time runs to the right, up to the blue line.").toHtmlEscaped());
+            entry(light.good, light.goodSoft, tr("Green: all running nodes respond.")) +
+            entry(light.looking, light.lookingSoft, tr("Yellow: some nodes serve only reads.")) +
+            entry(light.bad, light.badSoft, tr("Red: a running node does not respond, or no node is running.")) +
+            tr("Time runs from left to right and ends at the blue line.").toHtmlEscaped());
     }
 
     QString story() const {
@@ -221,7 +224,7 @@ private:
             for (const compare::LostWrite& each : system.lost)
                 lost << lostWords(each);
             out += proof(asSentence(breachWords(system)), operations) +
-                   proof(tr("%1: the last writes that it lost").arg(systemName(system.plan)),
+                   proof(tr("%1: most recent lost writes").arg(systemName(system.plan)),
                          lost.mid(std::max<qsizetype>(0, lost.size() - LostLines)));
         }
         return out;
@@ -236,7 +239,7 @@ private:
             out += u"<p><b>%1</b><br>%2</p>\n"_s.arg(systemName(m_moment->systems[i].plan).toHtmlEscaped(),
                                                      picture(plots, PlotHeight));
         }
-        return out.isEmpty() ? out : out + paragraph(tr("Each mark is a node at one distance."), "muted");
+        return out.isEmpty() ? out : out + paragraph(tr("Each point represents one node at one distance."), "muted");
     }
 
     QString recipe() const {
@@ -247,8 +250,7 @@ private:
         plan.question = {inWindowLanguage(plan.question).toStdString()};
         std::erase_if(plan.script, [&plan](const compare::Order& order) { return order.at > plan.end; });
         const QString command = u"quorumscope-sim compare FILE"_s;
-        return paragraph(
-                   tr("Save these lines as a file, and run %1 with it. Every figure will be the same.").arg(command)) +
+        return paragraph(tr("To get exactly the same results, save these lines to a file and run %1.").arg(command)) +
                u"<pre class=\"recipe\">%1</pre>\n"_s.arg(QString::fromStdString(compare::format(plan)).toHtmlEscaped());
     }
 
@@ -256,11 +258,10 @@ private:
         QString out;
         std::vector<MeterLine> lines = meterLinesOf(m_moment->systems.front(), *m_moment);
         lines.front().tip =
-            tr("The share of all requests that succeeded within their deadline. Requests to crashed or frozen nodes "
-               "are not counted.");
+            tr("The percentage of all requests that succeeded before their deadline. Requests to crashed or frozen "
+               "nodes are not counted.");
         lines.back().tip =
-            tr("Time from a request to its answer, in the whole run. Half of the writes took no longer "
-               "than the first figure.");
+            tr("Time from request to response over the whole run. The first value is the median write latency.");
         for (const MeterLine& line : lines)
             out += definition(line.name, line.tip);
         return out;

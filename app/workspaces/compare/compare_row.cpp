@@ -15,9 +15,9 @@ using namespace Qt::StringLiterals;
 
 CompareRow::CompareRow(const compare::Workload& load, QWidget* parent)
     : ButtonRow(parent),
-      m_load(tr("%1 requests a second at each node, %2 % of them reads").arg(load.rate).arg(load.reads)),
+      m_load(tr("%1 requests per second per node, %2% reads").arg(load.rate).arg(load.reads)),
       m_start(add(Icon::Continue, u"compareStart"_s, tr("Start"))),
-      m_cut(add(Icon::Split, u"compareCut"_s, tr("Cut 3 | 2"))),
+      m_cut(add(Icon::Split, u"compareCut"_s, tr("Partition 3 | 2"))),
       m_heal(add(Icon::Heal, u"compareHeal"_s, tr("Heal"))),
       m_report(add(Icon::File, u"compareReport"_s, tr("Save report..."))),
       m_open(named(new QPushButton(tr("Open report"), this), u"compareOpenReport"_s)) {
@@ -27,7 +27,7 @@ CompareRow::CompareRow(const compare::Workload& load, QWidget* parent)
     m_open->setFocusPolicy(Qt::TabFocus);
     m_open->hide();
     connect(m_open, &QPushButton::clicked, this, [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(m_saved)); });
-    m_start->keepRoomFor(tr("Start again"));
+    m_start->keepRoomFor(tr("Start over"));
     auto* menu = named(new QMenu(this), u"compareFaults"_s);
     for (const auto& [preset, text] : presetMenu()) {
         if (preset == Preset::FlappingLink) menu->addSeparator();
@@ -62,18 +62,18 @@ void CompareRow::refresh(const ComparedMoment* moment, bool hasBegun) {
     const bool isPast = moment && moment->isPast();
     const bool isBroken = moment && (!moment->faults.isEmpty() || !moment->nextCommand().isNever());
     const QString wait = !moment     ? tr("The systems are starting.")
-                         : !hasBegun ? tr("Press Start first.")
-                         : isPast    ? tr("This is the past. Return first.")
-                         : isOver    ? tr("The comparison is over. Start again begins a new one.")
+                         : !hasBegun ? tr("Click Start first.")
+                         : isPast    ? tr("You are viewing history. Click Go to live first.")
+                         : isOver    ? tr("The comparison has finished. Click Start over to run a new one.")
                                      : QString();
-    setWords(moment && moment->cut() ? tr("Cuts happen. You choose only what to give up in one.") : m_load);
-    m_start->setText(hasBegun ? tr("Start again") : tr("Start"));
-    setPossible(*m_start, moment ? QString() : wait, tr("Both systems begin anew, and get the same requests"));
-    setPossible(*m_cut, wait, tr("Cuts the same links in both systems. The arrow has other faults."));
-    setPossible(*m_heal, !wait.isEmpty() || isBroken ? wait : tr("Nothing is broken."),
-                tr("Ends all faults in both systems"));
+    setWords(moment && moment->cut() ? tr("Partitions happen. You only choose the trade-off.") : m_load);
+    m_start->setText(hasBegun ? tr("Start over") : tr("Start"));
+    setPossible(*m_start, moment ? QString() : wait, tr("Start both systems from scratch with the same workload"));
+    setPossible(*m_cut, wait, tr("Partition both systems in the same way. Click the arrow for other faults."));
+    setPossible(*m_heal, !wait.isEmpty() || isBroken ? wait : tr("There are no active faults."),
+                tr("Clear all faults in both systems"));
     setPossible(*m_report, hasBegun ? QString() : wait,
-                tr("Saves what happened so far as a web page or as PDF: verdicts, figures, and how to repeat it"));
+                tr("Save the results so far as HTML or PDF, with conclusions, metrics and steps to reproduce"));
     m_start->setPrimary(!hasBegun || isOver);
     m_cut->setPrimary(hasBegun && !isOver && !isBroken);
     m_heal->setPrimary(hasBegun && !isOver && isBroken);

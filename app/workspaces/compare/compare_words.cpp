@@ -79,28 +79,28 @@ compare::Share shareOf(const compare::Availability& asked, const NodeSet& nodes)
 MeterLine answeredLine(const ComparedMeters& meters) {
     const compare::Share& lately = meters.lately.together;
     const compare::Share& whole = meters.whole.together;
-    MeterLine out{CompareWords::tr("Answered"), {}, {}, {}, {}};
+    MeterLine out{CompareWords::tr("Availability"), {}, {}, {}, {}};
     out.tip = CompareWords::tr(
-                  "Requests that were done within their deadline, of those of the last two seconds. Since "
-                  "the start: %1 of %2.")
+                  "The percentage of requests in the last two seconds that succeeded before their deadline. Since the "
+                  "start, %1 of %2 have succeeded.")
                   .arg(whole.answered)
                   .arg(whole.due) +
               u' ' + CompareWords::tr("Requests to crashed or frozen nodes are not counted.");
     const NodeSet& stopped = meters.lately.stopped;
     if (lately.due == 0 && !stopped.empty()) {
-        out.value = CompareWords::tr("%1 %").arg(0);
+        out.value = CompareWords::tr("%1%").arg(0);
         out.details = CompareWords::tr("no node is running");
         out.gauge = MeterLine::Gauge{0, 100};
         out.isBad = true;
         return out;
     }
     if (lately.due == 0) {
-        out.value = CompareWords::tr("...", "not known yet");
-        out.details = CompareWords::tr("the next answers are not due yet");
+        out.value = CompareWords::tr("...", "unknown");
+        out.details = CompareWords::tr("waiting for responses");
         return out;
     }
     out.gauge = MeterLine::Gauge{lately.percent(), 100};
-    out.value = CompareWords::tr("%1 %").arg(lately.percent());
+    out.value = CompareWords::tr("%1%").arg(lately.percent());
     out.isBad = lately.answered < lately.due;
     const Gaps gaps = gapsIn(meters.lately);
     const auto at = [&meters](const NodeSet& nodes, const QString& all, const QString& some) {
@@ -108,52 +108,50 @@ MeterLine answeredLine(const ComparedMeters& meters) {
     };
     if (gaps.some.empty()) {
         out.details =
-            stopped.empty() ? CompareWords::tr("every node answers") : CompareWords::tr("every running node answers");
+            stopped.empty() ? CompareWords::tr("all nodes respond") : CompareWords::tr("all running nodes respond");
     } else if (gaps.noWrite != gaps.silent) {
         out.details =
-            at(gaps.noWrite, CompareWords::tr("no node takes a write"), CompareWords::tr("no write is answered at %1"));
+            at(gaps.noWrite, CompareWords::tr("no node accepts writes"), CompareWords::tr("writes fail on %1"));
     } else if (!gaps.silent.empty()) {
-        out.details = at(gaps.silent, CompareWords::tr("no node answers"), CompareWords::tr("no answer at %1"));
+        out.details = at(gaps.silent, CompareWords::tr("no node responds"), CompareWords::tr("no response from %1"));
     } else if (!gaps.noRead.empty()) {
-        out.details = CompareWords::tr("no read is answered at %1").arg(atNodes(gaps.noRead));
+        out.details = CompareWords::tr("reads fail on %1").arg(atNodes(gaps.noRead));
     } else {
-        out.details = at(gaps.some, CompareWords::tr("answers are missing at every node"),
-                         CompareWords::tr("answers are missing at %1"));
+        out.details = at(gaps.some, CompareWords::tr("some requests fail on all nodes"),
+                         CompareWords::tr("some requests fail on %1"));
     }
     return out;
 }
 
 MeterLine consistencyLine(const ComparedMeters& meters) {
-    const QString tip = CompareWords::tr(
-        "The strongest promise about the order of reads and writes that everything the clients "
-        "have seen since the start agrees with.");
+    const QString tip =
+        CompareWords::tr("The strongest consistency model that is satisfied by all reads and writes since the start.");
     const auto line = [&tip](int strength, const QString& value, const QString& details) {
         return MeterLine{CompareWords::tr("Consistency"), value, details, tip, MeterLine::Gauge{strength, 3}};
     };
     switch (meters.consistency) {
         case compare::Consistency::Linearizable:
-            return line(3, CompareWords::tr("linearizable"), CompareWords::tr("so far every read was up to date"));
+            return line(3, CompareWords::tr("linearizable"), CompareWords::tr("every read so far was up to date"));
         case compare::Consistency::Sequential:
-            return line(2, CompareWords::tr("sequential"),
-                        CompareWords::tr("reads lag, but one order explains them all"));
+            return line(2, CompareWords::tr("sequential"), CompareWords::tr("reads lag but follow a single order"));
         case compare::Consistency::Undecided:
-            return line(1, CompareWords::tr("per session"), CompareWords::tr("monotonic reads; perhaps sequential"));
+            return line(1, CompareWords::tr("per session"), CompareWords::tr("monotonic reads; possibly sequential"));
         case compare::Consistency::PerSession:
             return line(1, CompareWords::tr("per session"), CompareWords::tr("no single order explains all reads"));
         case compare::Consistency::None:
             break;
     }
-    return line(0, CompareWords::tr("none"), CompareWords::tr("a client saw a value go back"));
+    return line(0, CompareWords::tr("none"), CompareWords::tr("a client's reads went back in time"));
 }
 
 MeterLine oldReadsLine(const ComparedMeters& meters) {
-    MeterLine out{CompareWords::tr("Old reads"), QString::number(meters.oldReads.count), {}, {}, {}};
+    MeterLine out{CompareWords::tr("Stale reads"), QString::number(meters.oldReads.count), {}, {}, {}};
     out.tip = CompareWords::tr(
-        "Reads since the start that showed a value although a newer write had been confirmed "
-        "before the read began.");
+        "The number of reads since the start that returned an old value even though a newer write had been "
+        "acknowledged before the read began.");
     out.details = meters.oldReads.count == 0
-                      ? CompareWords::tr("no read missed a confirmed write")
-                      : CompareWords::tr("since the start, the oldest by %1").arg(ageOf(meters.oldReads.oldest));
+                      ? CompareWords::tr("no read missed an acknowledged write")
+                      : CompareWords::tr("since the start; up to %1 stale").arg(ageOf(meters.oldReads.oldest));
     return out;
 }
 
@@ -169,28 +167,25 @@ MeterLine lostLine(const ComparedSystem& system, const ComparedMoment& moment) {
     const std::size_t gone = lost.withoutCrossed();
     MeterLine out{CompareWords::tr("Lost writes"), QString::number(gone), {}, {}, {}};
     out.tip = CompareWords::tr(
-        "Acknowledged writes that are gone. A write is lost if it is overwritten from the other side of a partition, "
-        "if "
-        "it is overwritten by a write that was acknowledged before it began, or if disks lose it. A write is at risk "
-        "if "
-        "healing the partition now would lose it. Writes that are overwritten by a concurrent write without a "
-        "partition "
-        "are counted separately, because clients cannot tell that from an ordinary overwrite.");
+        "Acknowledged writes that no longer exist. A write is lost if it is overwritten by the other side of a "
+        "partition, overwritten by a write that was acknowledged before it began, or lost from disk. A write is at "
+        "risk if healing the partition now would lose it. Writes overwritten by a concurrent write without a partition "
+        "are counted separately, because clients cannot distinguish that from an ordinary overwrite.");
     out.isBad = gone > 0;
     if (isExchanging(moment) && system.plan.lab.protocol == Protocol::Eventual) {
-        out.value = CompareWords::tr("...", "not known yet");
-        out.details = CompareWords::tr("the sides exchange their writes");
+        out.value = CompareWords::tr("...", "unknown");
+        out.details = CompareWords::tr("the sides are exchanging writes");
     } else if (meters.atRisk > 0) {
         out.isBad = true;
         out.value = gone == 0
                         ? CompareWords::tr("%1 at risk").arg(meters.atRisk)
                         : CompareWords::tr("%1 lost, %2 at risk", "numbers of writes").arg(gone).arg(meters.atRisk);
-        out.details = CompareWords::tr("gone once the cut heals");
+        out.details = CompareWords::tr("will be lost when the partition heals");
     } else if (const compare::LostWrite* last = exampleIn(system, moment)) {
-        const QString words = last->to.empty() ? CompareWords::tr("key %1 = %2 of node %3 is gone")
+        const QString words = last->to.empty() ? CompareWords::tr("key %1 = %2 on node %3 was lost")
                               : last->toUnconfirmed
-                                  ? CompareWords::tr("key %1 = %2 of node %3 gave way to %4, never confirmed")
-                                  : CompareWords::tr("key %1 = %2 of node %3 gave way to %4");
+                                  ? CompareWords::tr("key %1 = %2 on node %3 overwritten by unacked %4")
+                                  : CompareWords::tr("key %1 = %2 on node %3 overwritten by %4");
         out.details = words.arg(last->write.key).arg(spelt(last->write.value)).arg(last->write.node.value);
         if (!last->to.empty()) out.details = out.details.arg(spelt(last->to));
     } else if (meters.settled > 0 && !meters.siblings.empty()) {
@@ -198,27 +193,26 @@ MeterLine lostLine(const ComparedSystem& system, const ComparedMoment& moment) {
         for (const std::string& value : meters.siblings)
             values << spelt(value);
         out.details =
-            CompareWords::tr("%n time(s) clients found several, as %1", nullptr, static_cast<int>(meters.settled))
+            CompareWords::tr("clients read siblings %n time(s), e.g. %1", nullptr, static_cast<int>(meters.settled))
                 .arg(values.join(u" | "_s));
     } else if (lost.toOwnSide > 0) {
         out.details = CompareWords::tr("overwritten by concurrent writes: %1").arg(lost.toOwnSide);
     } else {
-        out.details = CompareWords::tr("no confirmed write is gone");
+        out.details = CompareWords::tr("no acknowledged write was lost");
     }
     return out;
 }
 
 MeterLine latencyLine(const ComparedMeters& meters) {
-    MeterLine out{CompareWords::tr("Latency"), CompareWords::tr("...", "not known yet"), {}, {}, {}};
+    MeterLine out{CompareWords::tr("Latency"), CompareWords::tr("...", "unknown"), {}, {}, {}};
     out.tip = CompareWords::tr(
-        "Time from a request to its answer, since the last fault or healing. Half of the writes took no longer than "
-        "the "
-        "first figure.");
+        "Time from request to response since the last fault was injected or cleared. The first value is the median "
+        "write latency.");
     if (meters.writes.count == 0) return out;
-    out.value = CompareWords::tr("%1 a write").arg(millisOf(meters.writes.median));
+    out.value = CompareWords::tr("%1 per write").arg(millisOf(meters.writes.median));
     out.details = meters.reads.count == 0
-                      ? CompareWords::tr("p99 %1; no read was answered").arg(millisOf(meters.writes.most99))
-                      : CompareWords::tr("99 of 100 within %1; a read takes %2")
+                      ? CompareWords::tr("p99 %1; no successful reads").arg(millisOf(meters.writes.most99))
+                      : CompareWords::tr("p99 %1; %2 per read")
                             .arg(millisOf(meters.writes.most99), millisOf(meters.reads.median));
     return out;
 }
@@ -227,31 +221,31 @@ MeterLine latencyLine(const ComparedMeters& meters) {
 QString whereItAnswers(const ComparedSystem& system, const compare::Availability& asked) {
     const QString name = systemCalled(system.plan);
     if (asked.together.due == 0)
-        return asked.stopped.empty() ? QString() : CompareWords::tr("%1 had no running node").arg(name);
+        return asked.stopped.empty() ? QString() : CompareWords::tr("%1 had no running nodes").arg(name);
     const Gaps gaps = gapsIn(asked);
     const auto isAll = [&asked](const NodeSet& nodes) { return nodes.size() == std::ssize(asked.byServer); };
-    if (isAll(gaps.silent)) return CompareWords::tr("%1 answered nobody").arg(name);
-    if (isAll(gaps.noWrite)) return CompareWords::tr("%1 took no write").arg(name);
-    if (gaps.noWrite != gaps.silent) return CompareWords::tr("%1 took no write at %2").arg(name, atNodes(gaps.noWrite));
-    if (!gaps.silent.empty()) return CompareWords::tr("%1 answered nobody at %2").arg(name, atNodes(gaps.silent));
-    if (!gaps.noRead.empty()) return CompareWords::tr("%1 answered no read at %2").arg(name, atNodes(gaps.noRead));
+    if (isAll(gaps.silent)) return CompareWords::tr("%1 was unavailable").arg(name);
+    if (isAll(gaps.noWrite)) return CompareWords::tr("%1 accepted no writes").arg(name);
+    if (gaps.noWrite != gaps.silent)
+        return CompareWords::tr("%1 accepted no writes on %2").arg(name, atNodes(gaps.noWrite));
+    if (!gaps.silent.empty()) return CompareWords::tr("%1 was unavailable on %2").arg(name, atNodes(gaps.silent));
+    if (!gaps.noRead.empty()) return CompareWords::tr("%1 served no reads on %2").arg(name, atNodes(gaps.noRead));
     const NodeSet behind = leftBehind(asked);
     if (!behind.empty() && behind != gaps.some) {
         NodeSet others;
         for (const auto& [node, all] : asked.byServer)
             if (!behind.contains(node)) others.insert(node);
         return (asked.stopped.empty()
-                    ? CompareWords::tr("%1 answered %2 % of the requests at %3, and %4 % elsewhere")
-                    : CompareWords::tr("%1 answered %2 % of the requests at %3, and %4 % at the other running nodes"))
+                    ? CompareWords::tr("%1 served %2% of requests on %3 and %4% elsewhere")
+                    : CompareWords::tr("%1 served %2% of requests on %3 and %4% on the other running nodes"))
             .arg(name)
             .arg(shareOf(asked, behind).percent())
             .arg(atNodes(behind))
             .arg(shareOf(asked, others).percent());
     }
-    if (!gaps.some.empty())
-        return CompareWords::tr("%1 left requests at %2 without an answer").arg(name, atNodes(gaps.some));
-    if (!asked.stopped.empty()) return CompareWords::tr("%1 answered at every running node").arg(name);
-    return CompareWords::tr("%1 answered everywhere").arg(name);
+    if (!gaps.some.empty()) return CompareWords::tr("%1 failed some requests on %2").arg(name, atNodes(gaps.some));
+    if (!asked.stopped.empty()) return CompareWords::tr("%1 was available on all running nodes").arg(name);
+    return CompareWords::tr("%1 was fully available").arg(name);
 }
 
 QString writeTime(const ComparedSystem& system) {
@@ -260,32 +254,32 @@ QString writeTime(const ComparedSystem& system) {
     QString usual =
         CompareWords::tr("a write to %1 takes %2").arg(systemCalled(system.plan), millisOf(meters.writes.median));
     if (meters.slow.empty()) return usual;
-    return CompareWords::tr("%1, and %2 at %3", "a write takes so long, and longer at these nodes")
+    return CompareWords::tr("%1 (%2 on %3)", "median write latency, latency on the slow nodes, those nodes")
         .arg(usual, millisOf(meters.slowest), atNodes(meters.slow));
 }
 
 QString risk(const ComparedSystem& system) {
     if (system.meters.atRisk == 0)
-        return CompareWords::tr("%1 has no confirmed write at risk").arg(systemCalled(system.plan));
-    return CompareWords::tr("%1 has %n confirmed write(s) at risk", nullptr, static_cast<int>(system.meters.atRisk))
+        return CompareWords::tr("%1 has no acknowledged writes at risk").arg(systemCalled(system.plan));
+    return CompareWords::tr("%1 has %n acknowledged write(s) at risk", nullptr, static_cast<int>(system.meters.atRisk))
         .arg(systemCalled(system.plan));
 }
 
 QString totalLoss(const ComparedSystem& system) {
     const int count = static_cast<int>(system.meters.lost.withoutCrossed());
-    return CompareWords::tr("%1 has lost %n confirmed write(s)", nullptr, count).arg(systemCalled(system.plan));
+    return CompareWords::tr("%1 lost %n acknowledged write(s)", nullptr, count).arg(systemCalled(system.plan));
 }
 
 QString loss(const ComparedSystem& system) {
     const compare::Lost& lost = system.meters.lost;
     const int count = static_cast<int>(lost.withoutCrossed());
-    if (count == 0) return CompareWords::tr("%1 has lost no confirmed write").arg(systemCalled(system.plan));
+    if (count == 0) return CompareWords::tr("%1 lost no acknowledged writes").arg(systemCalled(system.plan));
     if (lost.toOtherSide == lost.withoutCrossed())
-        return CompareWords::tr("%1 has lost %n confirmed write(s) to the other side", nullptr, count)
+        return CompareWords::tr("%1 lost %n acknowledged write(s) to the partition", nullptr, count)
             .arg(systemCalled(system.plan));
     QString all = totalLoss(system);
     if (lost.toOtherSide == 0) return all;
-    return CompareWords::tr("%1, %2 of them to the other side of a cut").arg(all).arg(lost.toOtherSide);
+    return CompareWords::tr("%1, %2 of them due to a partition").arg(all).arg(lost.toOtherSide);
 }
 
 /// Like loss(), but separates the last partition, which the CAP conclusion describes, from the rest of the run.
@@ -310,7 +304,7 @@ QString joined(const ComparedMoment& moment, QString (*part)(const ComparedSyste
         out << part(system);
         if (out.back().isEmpty()) return {};
     }
-    return out.join(CompareWords::tr("; ", "between the parts of a sentence"));
+    return out.join(CompareWords::tr("; ", "clause separator"));
 }
 
 QString together(const ComparedMoment& moment, QString (*part)(const ComparedSystem&)) {
@@ -331,13 +325,14 @@ QString answersLately(const ComparedMoment& moment) {
         return lately.due > 0 && lately.answered == lately.due && lately.excluded == 0;
     });
     const auto answersNow = [](const ComparedSystem& system) { return whereItAnswers(system, system.meters.lately); };
-    const QString answers = isWhole ? CompareWords::tr("both systems answered everywhere") : joined(moment, answersNow);
-    if (answers.isEmpty()) return CompareWords::tr("The next answers are not due yet.");
+    const QString answers =
+        isWhole ? CompareWords::tr("both systems were fully available") : joined(moment, answersNow);
+    if (answers.isEmpty()) return CompareWords::tr("Waiting for responses.");
     const bool isOld = moment.isPast() || moment.isOver;
     const bool isSinceChange = moment.systems.front().meters.isSinceChange;
-    const QString when = isOld                     ? CompareWords::tr("shortly before that, %1")
+    const QString when = isOld                     ? CompareWords::tr("just before that, %1")
                          : !isSinceChange          ? CompareWords::tr("in the last two seconds, %1")
-                         : moment.faults.isEmpty() ? CompareWords::tr("since the healing, %1")
+                         : moment.faults.isEmpty() ? CompareWords::tr("since recovery, %1")
                                                    : CompareWords::tr("since then, %1");
     return asSentence(when.arg(answers));
 }
@@ -347,7 +342,7 @@ QString exampleOfLoss(const ComparedMoment& moment) {
     for (const ComparedSystem& system : moment.systems)
         if (const compare::LostWrite* last = exampleIn(system, moment))
             return asSentence(CompareWords::tr("for example, %1", "a lost write").arg(lostWords(*last))) + u' ' +
-                   CompareWords::tr("Why? leads to that moment.");
+                   CompareWords::tr("Click Why? to jump there.");
     return {};
 }
 
@@ -376,11 +371,12 @@ const compare::LostWrite* exampleIn(const ComparedSystem& system, const Compared
 
 QString lostWords(const compare::LostWrite& lost) {
     const QString what =
-        lost.to.empty()      ? CompareWords::tr("key %1 = %2, confirmed at node %3, is gone")
-        : lost.toUnconfirmed ? CompareWords::tr("key %1 = %2, confirmed at node %3, gave way to %4, which was not")
+        lost.to.empty() ? CompareWords::tr("key %1 = %2, acknowledged by node %3, was lost")
+        : lost.toUnconfirmed
+            ? CompareWords::tr("key %1 = %2, acknowledged by node %3, was overwritten by the unacknowledged write %4")
         : lost.toEarlier
-            ? CompareWords::tr("key %1 = %2, acknowledged at node %3, was overwritten by the earlier write %4")
-            : CompareWords::tr("key %1 = %2, confirmed at node %3, gave way to %4");
+            ? CompareWords::tr("key %1 = %2, acknowledged by node %3, was overwritten by the earlier write %4")
+            : CompareWords::tr("key %1 = %2, acknowledged by node %3, was overwritten by %4");
     const QString words = what.arg(lost.write.key).arg(spelt(lost.write.value)).arg(lost.write.node.value);
     return lost.to.empty() ? words : words.arg(spelt(lost.to));
 }
@@ -402,17 +398,18 @@ std::vector<MeterLine> meterLinesOf(const ComparedSystem& system, const Compared
                                lostLine(system, moment), latencyLine(meters)};
     if (meters.writes.count + meters.reads.count + meters.whole.together.due > 0) return out;
     for (MeterLine& line : out)  // nobody has been answered yet, so there is nothing to judge
-        line = {line.name, CompareWords::tr("...", "not known yet"), {}, line.tip, {}};
+        line = {line.name, CompareWords::tr("...", "unknown"), {}, line.tip, {}};
     return out;
 }
 
 QString briefAnswerWords(const AnswerSpan& span, int servers) {
     const int answering = servers - span.silent.size() - span.stopped.size();
     if (!span.silent.empty() || span.readsOnly.empty())
-        return answering == servers ? QString()
-                                    : CompareWords::tr("%1 of %2", "servers that answer").arg(answering).arg(servers);
-    if (span.readsOnly.size() == answering) return CompareWords::tr("reads only");
-    return CompareWords::tr("%1 of %2 write", "servers that take writes")
+        return answering == servers
+                   ? QString()
+                   : CompareWords::tr("%1 of %2", "number of available servers").arg(answering).arg(servers);
+    if (span.readsOnly.size() == answering) return CompareWords::tr("read-only");
+    return CompareWords::tr("%1/%2 writable", "number of servers that accept writes")
         .arg(answering - span.readsOnly.size())
         .arg(servers);
 }
@@ -420,16 +417,16 @@ QString briefAnswerWords(const AnswerSpan& span, int servers) {
 QString answerWords(const AnswerSpan& span, int servers) {
     const int answering = servers - span.silent.size() - span.stopped.size();
     if (span.stopped.size() == servers) return CompareWords::tr("no node is running");
-    if (answering == 0) return CompareWords::tr("no node answers");
-    if (!span.silent.empty()) return CompareWords::tr("%1 of %2 nodes answer").arg(answering).arg(servers);
-    if (!span.readsOnly.empty()) return CompareWords::tr("reads only at %1").arg(atNodes(span.readsOnly));
-    return span.stopped.empty() ? CompareWords::tr("all nodes answer") : CompareWords::tr("every running node answers");
+    if (answering == 0) return CompareWords::tr("no node responds");
+    if (!span.silent.empty()) return CompareWords::tr("%1 of %2 nodes available").arg(answering).arg(servers);
+    if (!span.readsOnly.empty()) return CompareWords::tr("%1 read-only").arg(atNodes(span.readsOnly));
+    return span.stopped.empty() ? CompareWords::tr("all nodes respond") : CompareWords::tr("all running nodes respond");
 }
 
 QString verdictOf(const ComparedSystem& system) {
     QStringList out{
         asSentence(whereItAnswers(system, system.meters.whole)),
-        asSentence(CompareWords::tr("its consistency is %1: %2", "the consistency, why no other")
+        asSentence(CompareWords::tr("observed consistency: %1 (%2)", "consistency model, explanation")
                        .arg(consistencyLine(system.meters).value, consistencyLine(system.meters).details)),
         system.meters.lost.withoutCrossed() == 0 && system.meters.atRisk > 0 ? QString() : asSentence(loss(system)),
         system.meters.atRisk > 0 ? asSentence(risk(system)) : QString(), asSentence(writeTime(system))};
@@ -440,7 +437,7 @@ QString verdictOf(const ComparedSystem& system) {
 QString faultWords(const ComparedMoment& moment) {
     if (moment.faults.isEmpty()) return {};
     if (const compare::Cut* cut = moment.cut())
-        return CompareWords::tr("Cut %1", "sizes of the sides").arg(sizesOf(*cut));
+        return CompareWords::tr("Partition %1", "sizes of the sides").arg(sizesOf(*cut));
     if (isOnlyFar(moment)) {
         const std::map<NodeId, VirtualTime>& all = moment.distance().toQuorum;
         VirtualTime farthest;
@@ -450,8 +447,8 @@ QString faultWords(const ComparedMoment& moment) {
         for (const auto& [node, distance] : all)
             if (distance == farthest) far.insert(node);
         return far.size() == std::ssize(all)
-                   ? CompareWords::tr("%1 to a quorum and back", "a time").arg(millisOf(farthest))
-                   : CompareWords::tr("Far away: %1", "the nodes").arg(atNodes(far));
+                   ? CompareWords::tr("%1 quorum round trip", "a time").arg(millisOf(farthest))
+                   : CompareWords::tr("Distant: %1", "the nodes").arg(atNodes(far));
     }
     const ActiveFault& first = moment.faults.first();
     if (moment.faults.size() == 1) return first.brief.isEmpty() ? first.words : first.brief;
@@ -462,10 +459,12 @@ QString breachWords(const ComparedSystem& system) {
     if (system.breach.empty()) return {};
     const QString words =
         system.meters.consistency == compare::Consistency::None
-            ? CompareWords::tr("%1 lets a client go back: it had seen a newer value before", "within a sentence")
+            ? CompareWords::tr("%1 violated monotonic reads: a client had already seen a newer value",
+                               "within a sentence")
         : compare::oldReadsIn(system.breach).count > 0
-            ? CompareWords::tr("%1 is not linearizable: the last line shows a value that had been replaced before")
-            : CompareWords::tr("%1 is not linearizable: no order of these lines agrees with their times");
+            ? CompareWords::tr(
+                  "%1 is not linearizable: the last read returned a value that had already been overwritten")
+            : CompareWords::tr("%1 is not linearizable: no order of these operations is consistent with real time");
     const QString name = systemName(system.plan);
     const bool isZab = system.plan.lab.protocol == Protocol::Zab;
     return words.arg(isZab ? CompareWords::tr("%1 (CP for writes only)").arg(name) : name);
@@ -475,7 +474,7 @@ QString operationWords(const compare::Operation& op) {
     const auto second = [](VirtualTime moment) {
         return QString::number(static_cast<double>(moment.us) / 1e6, 'f', 3);
     };
-    const QString value = op.value.empty() ? CompareWords::tr("nothing") : spelt(op.value);
+    const QString value = op.value.empty() ? CompareWords::tr("(no value)") : spelt(op.value);
     const QString what =
         op.isWrite ? CompareWords::tr("node %1 writes key %2 = %3") : CompareWords::tr("node %1 reads key %2 = %3");
     const QString words = what.arg(op.node.value).arg(op.key).arg(value);
@@ -485,17 +484,16 @@ QString operationWords(const compare::Operation& op) {
 
 Sentence sentenceOf(const ComparedMoment& moment, bool hasBegun, const QString& event) {
     if (!hasBegun)
-        return {CompareWords::tr("Ready."),
-                CompareWords::tr("The same clients will ask both systems, and the same cut will hit both."),
-                CompareWords::tr("Press Start. Each node then gets %1 requests a second, from a reader and a writer "
-                                 "that know no other node.")
+        return {CompareWords::tr("Ready."), CompareWords::tr("Both systems get the same workload and the same faults."),
+                CompareWords::tr(
+                    "Click Start. Each node then receives %1 requests per second from its own reader and writer.")
                     .arg(moment.plan.load.rate)};
     const QString what = answersLately(moment);
     if (moment.isPast())
-        return {CompareWords::tr("This was at %1.", "a time").arg(secondsOf(moment.now)),
-                event.isEmpty() ? what : asSentence(event), CompareWords::tr("Time waits until you return.")};
+        return {CompareWords::tr("Viewing history at %1.", "a time").arg(secondsOf(moment.now)),
+                event.isEmpty() ? what : asSentence(event), CompareWords::tr("Paused until you click Go to live.")};
     if (moment.isOver)
-        return {CompareWords::tr("The comparison is over."), what, CompareWords::tr("Start again begins a new one.")};
+        return {CompareWords::tr("Comparison finished."), what, CompareWords::tr("Click Start over to run a new one.")};
     const QString fault = asSentence(faultWords(moment));
     if (moment.cut()) return {fault, what, together(moment, risk)};
     if (isOnlyFar(moment)) {
@@ -505,16 +503,16 @@ Sentence sentenceOf(const ComparedMoment& moment, bool hasBegun, const QString& 
     }
     if (!fault.isEmpty()) return {fault, what, price(moment)};
     if (!moment.nextCommand().isNever())
-        return {CompareWords::tr("No fault for the moment."), what,
-                CompareWords::tr("The next one comes at %1. Heal prevents it.", "a time")
+        return {CompareWords::tr("No faults for now."), what,
+                CompareWords::tr("The next fault is at %1. Click Heal to cancel it.", "a time")
                     .arg(secondsOf(moment.nextCommand()))};
     if (isExchanging(moment))
-        return {CompareWords::tr("Healed."), CompareWords::tr("The sides exchange their writes."), what};
+        return {CompareWords::tr("Healed."), CompareWords::tr("The sides are exchanging writes."), what};
     if (moment.lastCut()) {
         const QString example = exampleOfLoss(moment);
         return {CompareWords::tr("Healed."), together(moment, lossAfterHealing), example.isEmpty() ? what : example};
     }
-    return {CompareWords::tr("No fault."), what, price(moment)};
+    return {CompareWords::tr("No faults."), what, price(moment)};
 }
 
 }  // namespace qs::app

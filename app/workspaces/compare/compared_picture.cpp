@@ -104,10 +104,10 @@ bool ComparedPicture::event(QEvent* event) {
     for (std::size_t side = 0; side < m_values.size(); ++side)
         if (m_values[side] && (valueAt(side) - help->pos()).manhattanLength() < scaled(2 * ValueHeight))
             tip = valueWords(side) + u"\n\n"_s +
-                  tr("What the clients on this side read last, from one of the keys that they write. The writes "
-                     "are numbered, so a greater number is a later write.");
+                  tr("The value that clients on this side last read from one of their keys. Writes are numbered, so a "
+                     "higher number means a later write.");
     if (nodeAt(m_layout, help->pos()) || linkAt(m_layout, help->pos()))
-        tip = tr("A right click offers faults. They hit both systems.");
+        tip = tr("Right-click to inject a fault into both systems.");
     QToolTip::showText(help->globalPos(), tip, this);
     return true;
 }
@@ -116,7 +116,7 @@ QString ComparedPicture::valueWords(std::size_t side) const {
     const std::optional<QStringList>& values = m_values[side];
     if (values && !values->isEmpty()) return tr("key %1 = %2").arg(m_key).arg(values->join(u" | "_s));
     const bool isRefused = !m_scene.islands.empty() && m_scene.islands[side].state == IslandState::Refuses;
-    return isRefused ? tr("refused") : tr("no answer");
+    return isRefused ? tr("rejected") : tr("no response");
 }
 
 /// Equal values have the same mark, so that one sees at once whether the sides agree.
@@ -188,7 +188,7 @@ void ComparedPicture::fillMenu(QMenu& menu, DirectedLink link) {
     const bool isLong = item != m_scene.links.end() && item->isFaulty();
     offer(menu, isCut ? FaultAct{Icon::Heal, tr("Heal"), command::Heal{one, other, true}}
                       : FaultAct{Icon::Split, tr("Cut"), command::Cut{one, other, true}});
-    offer(menu, {Icon::Slow, isLong ? tr("No longer delayed") : tr("Delay by 100 ms each way"),
+    offer(menu, {Icon::Slow, isLong ? tr("Remove delay") : tr("Delay by 100 ms each way"),
                  command::Delay{one, other, true, isLong ? VirtualTime() : Farther, command::Spread::None}});
 }
 
@@ -205,10 +205,10 @@ void ComparedPicture::contextMenuEvent(QContextMenuEvent* event) {
         for (const NodeItem& each : m_scene.nodes)
             fillMenu(*menu->addMenu(tr("Node &%1").arg(each.name)), each.id);
     } else if (node) {
-        addMenuTitle(*menu, tr("Node %1, in both systems").arg(spelt(*node)));
+        addMenuTitle(*menu, tr("Node %1 (both systems)").arg(spelt(*node)));
         fillMenu(*menu, *node);
     } else {
-        addMenuTitle(*menu, tr("Link %1 ↔ %2, in both systems").arg(spelt(link->first), spelt(link->second)));
+        addMenuTitle(*menu, tr("Link %1 ↔ %2 (both systems)").arg(spelt(link->first), spelt(link->second)));
         fillMenu(*menu, *link);
     }
     menu->popup(byKey ? mapToGlobal(rect().center()) : event->globalPos());

@@ -28,23 +28,21 @@ double millis(VirtualTime t) {
 
 DistancePlots::DistancePlots(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("distancePlots"));
-    setAccessibleName(tr("What distance costs"));
+    setAccessibleName(tr("Effect of distance"));
     setFocusPolicy(Qt::TabFocus);
 }
 
 std::array<DistancePlots::Plot, 2> DistancePlots::plotsOf(const std::vector<compare::Served>& served) {
-    std::array<Plot, 2> out{Plot{tr("a write takes, ms"), tr("round trip to a quorum, ms"), {}, {}},
-                            Plot{tr("the oldest read without a cut, ms"), tr("a write takes, ms"), {}, {}}};
+    std::array<Plot, 2> out{Plot{tr("write latency (ms)"), tr("quorum round trip (ms)"), {}, {}},
+                            Plot{tr("max staleness, no partition (ms)"), tr("write latency (ms)"), {}, {}}};
     for (const compare::Served& each : served) {
         const double write = millis(each.writes.median);
         const double age = millis(each.oldReads.oldest);
-        const QString words =
-            tr("Node %1, %2 ms from a quorum: a write takes %3 ms, and the oldest read showed a value "
-               "that was out of date for %4 ms")
-                .arg(each.node.value)
-                .arg(millis(each.distance), 0, 'f', 0)
-                .arg(write, 0, 'f', 0)
-                .arg(age, 0, 'f', 0);
+        const QString words = tr("Node %1: quorum round trip %2 ms, write latency %3 ms, reads up to %4 ms stale")
+                                  .arg(each.node.value)
+                                  .arg(millis(each.distance), 0, 'f', 0)
+                                  .arg(write, 0, 'f', 0)
+                                  .arg(age, 0, 'f', 0);
         out[0].marks.push_back({each.node, {millis(each.distance), write}, words});
         out[1].marks.push_back({each.node, {write, age}, words});
     }
@@ -145,7 +143,8 @@ void DistancePlots::paintEvent(QPaintEvent*) {
         p.setFont(typeFont(Type::Text));
         p.setPen(themeOf(palette()).muted);
         p.drawText(rect(), Qt::AlignCenter | Qt::TextWordWrap,
-                   tr("The nodes have not moved yet.\nThe last two entries in the menu of Cut move them."));
+                   tr("The distances have not changed yet.\n"
+                      "Select one of the last two items in the Partition menu."));
         return;
     }
     for (std::size_t i = 0; i < m_plots.size(); ++i) {

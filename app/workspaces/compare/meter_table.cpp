@@ -46,8 +46,8 @@ void paintGauge(QPainter& p, const MeterLine::Gauge& gauge, QPoint left, const T
 }  // namespace
 
 MeterTable::MeterTable(QWidget* parent) : QWidget(parent) {
-    setObjectName(QStringLiteral("meters"));
-    setAccessibleName(tr("Meters"));
+    setObjectName(QStringLiteral("metrics"));
+    setAccessibleName(tr("Metrics"));
 }
 
 void MeterTable::setLines(std::vector<MeterLine> lines) {
@@ -55,7 +55,7 @@ void MeterTable::setLines(std::vector<MeterLine> lines) {
     m_lines = std::move(lines);
     QStringList words;
     for (const MeterLine& line : m_lines)
-        words << tr("%1: %2, %3", "a meter, its value, details").arg(line.name, line.value, line.details);
+        words << tr("%1: %2, %3", "metric name, value, details").arg(line.name, line.value, line.details);
     setAccessibleDescription(words.join(u'\n'));
     update();
     renewTip(*this);

@@ -105,13 +105,13 @@ NodeId leaderIn(const ComparedMoment& moment) {
 }
 
 std::vector<std::pair<Preset, QString>> presetMenu() {
-    return {{Preset::LeaderWithThree, PresetWords::tr("3 | 2, the leader with &three")},
-            {Preset::LeaderWithTwo, PresetWords::tr("3 | 2, the leader with t&wo")},
-            {Preset::LeaderAlone, PresetWords::tr("4 | 1, the leader &alone")},
-            {Preset::NoMajority, PresetWords::tr("2 | 2 | 1, &nobody has a majority")},
-            {Preset::FlappingLink, PresetWords::tr("One link &flaps")},
-            {Preset::TwoFar, PresetWords::tr("No cut: two nodes are far a&way")},
-            {Preset::Apart, PresetWords::tr("No cut: the nodes &move apart")}};
+    return {{Preset::LeaderWithThree, PresetWords::tr("3 | 2, leader on the majori&ty side")},
+            {Preset::LeaderWithTwo, PresetWords::tr("3 | 2, leader on the m&inority side")},
+            {Preset::LeaderAlone, PresetWords::tr("4 | 1, leader isol&ated")},
+            {Preset::NoMajority, PresetWords::tr("2 | 2 | 1, &no majority")},
+            {Preset::FlappingLink, PresetWords::tr("&Flapping link")},
+            {Preset::TwoFar, PresetWords::tr("No partition: t&wo distant nodes")},
+            {Preset::Apart, PresetWords::tr("No partition: nodes &move apart")}};
 }
 
 std::vector<compare::Order> ordersOf(Preset preset, const ComparedMoment& moment) {

@@ -22,7 +22,7 @@ constexpr int AddressBarHeight = 44;
 
 AddressBar::AddressBar(const Context& context, const QString& host, QWidget* parent)
     : QWidget(parent), m_context(context), m_host(host), m_address(new CodeText(this)), m_count(new Label(this)) {
-    auto* words = new Label(tr("Your program connects to"), this);
+    auto* words = new Label(tr("Connect your program to"), this);
     words->setForegroundRole(QPalette::PlaceholderText);
     m_address->setObjectName(u"debugAddress"_s);
     m_address->setAccessibleName(words->text());
@@ -47,7 +47,7 @@ void AddressBar::refresh() {
     for (const auto& [connection, client] : m_context.run.index.clients())
         if (client.outside && client.session) sessions.insert(client.session);
     const auto programs = static_cast<int>(sessions.size());
-    m_count->setText(programs == 0 ? tr("No program is connected") : tr("%n program(s) connected", nullptr, programs));
+    m_count->setText(programs == 0 ? tr("No programs connected") : tr("%n program(s) connected", nullptr, programs));
 }
 
 void AddressBar::paintEvent(QPaintEvent*) {

@@ -43,9 +43,9 @@ QString errorInWords(tree::ErrorCode error) {
         case tree::ErrorCode::NoNode:
             return CallTexts::tr("no such znode");
         case tree::ErrorCode::NodeExists:
-            return CallTexts::tr("exists already");
+            return CallTexts::tr("already exists");
         case tree::ErrorCode::BadVersion:
-            return CallTexts::tr("another version");
+            return CallTexts::tr("version mismatch");
         case tree::ErrorCode::SessionExpired:
             return CallTexts::tr("session expired");
         default:
@@ -112,7 +112,7 @@ QString CallReader::writtenAs(const tree::Txn& txn, const std::string& path) con
                           [](const tree::SetDataTxn& set) { return CallTexts::tr("version %1").arg(set.version); },
                           [](const tree::DeleteTxn&) { return CallTexts::tr("deleted"); },
                           [](const tree::MultiTxn& multi) {
-                              return CallTexts::tr("%n part(s)", nullptr, static_cast<int>(multi.parts.size()));
+                              return CallTexts::tr("%n operation(s)", nullptr, static_cast<int>(multi.parts.size()));
                           },
                           [](const auto&) { return CallTexts::tr("done"); },
                       },
@@ -130,7 +130,7 @@ QString CallReader::goodAnswer(const Call& call, const trace::ClientCall& asked,
     if (verb != Get && verb != Exists && verb != List) return CallTexts::tr("done");
     const tree::Znode* znode = treeAfter(call.seen).find(path);
     if (!znode) return CallTexts::tr("done");
-    return verb == List ? CallTexts::tr("%n name(s)", nullptr, znode->childCount)
+    return verb == List ? CallTexts::tr("%n child(ren)", nullptr, znode->childCount)
                         : CallTexts::tr("version %1").arg(znode->version);
 }
 
@@ -143,7 +143,7 @@ void CallReader::readRequest(const Call& call, const trace::ClientCall& asked, C
     const bool isOver = call.end != 0 && call.end <= m_run.index.shown().seq();
     const VirtualTime had = isOver ? records.at(call.end).at + VirtualTime::ofMs(call.backMs) : VirtualTime::never();
     if (had > now) {
-        out.answer = isOver ? CallTexts::tr("on its way, delayed") : CallTexts::tr("no answer yet");
+        out.answer = isOver ? CallTexts::tr("in flight, delayed") : CallTexts::tr("pending");
         out.took = spanInWords(now - sent);
         return;
     }
@@ -151,7 +151,7 @@ void CallReader::readRequest(const Call& call, const trace::ClientCall& asked, C
     const auto* answer = trace::as<trace::ClientReturn>(records.at(call.end));
     if (!answer) {
         out.sign = AnswerSign::Unknown;
-        out.answer = CallTexts::tr("connection lost: unknown");
+        out.answer = CallTexts::tr("connection loss: unknown");
         return;
     }
     tree::ErrorCode error = answer->error;
@@ -171,12 +171,12 @@ void CallReader::readExpiry(const Call& call, const trace::SessionExpired& expir
     const std::uint64_t cause = records.at(call.begin).cause;
     const bool isOrdered = records.contains(cause) && trace::as<trace::CommandIssued>(records.at(cause));
     const tree::SessionInfo* session = treeAfter(call.seen).sessions().find(expired.session);
-    out.object = CallTexts::tr("leader ends its session");
+    out.object = CallTexts::tr("leader expires the session");
     out.sign = AnswerSign::Bad;
-    out.answer = isOrdered ? CallTexts::tr("by a command")
+    out.answer = isOrdered ? CallTexts::tr("forced by a command")
                  : session
                      ? CallTexts::tr("last ping over %1 ago").arg(spanInWords(VirtualTime::ofMs(session->timeoutMs)))
-                     : CallTexts::tr("silent for too long");
+                     : CallTexts::tr("heartbeat timeout");
 }
 
 /// A connection that never got its session was an attempt to connect.
@@ -189,16 +189,16 @@ void CallReader::readEnd(const Call& call, const trace::ClientDisconnected& gone
     if (!sessionOf(call)) out.client = CallTexts::tr("a program");
     if (const auto* broken =
             call.end != 0 ? trace::as<trace::CommandIssued>(m_run.index.records().at(call.end)) : nullptr) {
-        out.answer = broken->source == trace::CommandSource::User ? CallTexts::tr("you broke it")
-                                                                  : CallTexts::tr("the scenario broke it");
+        out.answer = broken->source == trace::CommandSource::User ? CallTexts::tr("dropped by you")
+                                                                  : CallTexts::tr("dropped by the scenario");
     } else if (!gone.session) {
         out.answer = why.phrase == Phrase::SessionExpired
-                         ? CallTexts::tr("told: session expired")
-                         : CallTexts::tr("refused, start it anew: %1").arg(inWindowLanguage(why));
+                         ? CallTexts::tr("rejected: session expired")
+                         : CallTexts::tr("rejected, restart the client: %1").arg(inWindowLanguage(why));
     } else if (isAttempt && (why.phrase == Phrase::SessionCameBack || why.phrase == Phrase::ClientClosed)) {
-        out.answer = CallTexts::tr("earlier try, given up");
+        out.answer = CallTexts::tr("earlier attempt, abandoned");
     } else if (why.phrase == Phrase::ClientClosed) {
-        out.answer = CallTexts::tr("hung up; session lives on");
+        out.answer = CallTexts::tr("closed; session still alive");
     } else {
         out.answer = inWindowLanguage(why);
     }
@@ -207,13 +207,13 @@ void CallReader::readEnd(const Call& call, const trace::ClientDisconnected& gone
 void CallReader::readFault(const trace::ClientLinkChanged& fault, CallWords& out) const {
     const NodeSet cut{fault.cutFrom};
     const bool isOver = cut.empty() && fault.delay.us == 0;
-    out.object = isOver ? CallTexts::tr("its network is healed") : CallTexts::tr("a fault in its network");
+    out.object = isOver ? CallTexts::tr("network restored") : CallTexts::tr("network fault");
     out.sign = isOver ? AnswerSign::Good : AnswerSign::Bad;
     const bool isAlone = m_run.index.membership().all().without(cut).empty();
-    out.answer = isOver        ? CallTexts::tr("it reaches all servers")
-                 : isAlone     ? CallTexts::tr("cut off from all servers")
+    out.answer = isOver        ? CallTexts::tr("can reach all servers")
+                 : isAlone     ? CallTexts::tr("isolated from all servers")
                  : cut.empty() ? CallTexts::tr("delayed by %1").arg(spanInWords(fault.delay))
-                               : CallTexts::tr("cut off from %1").arg(listed(cut));
+                               : CallTexts::tr("cannot reach %1").arg(listed(cut));
 }
 
 CallWords CallReader::read(const Call& call) {
@@ -234,7 +234,7 @@ CallWords CallReader::read(const Call& call) {
     } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
         out.verb = QStringLiteral("connect");
         out.object = node;
-        out.answer = opened->resumed ? CallTexts::tr("same session") : CallTexts::tr("new session");
+        out.answer = opened->resumed ? CallTexts::tr("session resumed") : CallTexts::tr("new session");
     } else if (const auto* expired = trace::as<trace::SessionExpired>(record)) {
         readExpiry(call, *expired, out);
     } else if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) {

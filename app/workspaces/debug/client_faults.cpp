@@ -88,14 +88,13 @@ void ClientFaults::showClient(const PlacedClient* client) {
     const std::string name = command::isClientName(selected) ? selected : std::string("client");
     const ConnectionId outside = client && client->outside ? client->connection : ConnectionId();
     const bool isAny = !selected.empty();
-    const QString gone =
-        isAny ? tr("This client has no session now.") : tr("Choose a client among the sessions first.");
+    const QString gone = isAny ? tr("This client has no session.") : tr("Select a client in the Sessions list first.");
     const QString nobody = client ? QString() : gone;
     const QString ended = client && !client->lostAt ? QString() : gone;
     const QString away = client && !client->connection ? tr("This client is not connected.") : nobody;
-    const QString nameless =
-        isNameless ? tr("Commands cannot name this client yet: give it a name, with a double click among the sessions.")
-                   : QString();
+    const QString nameless = isNameless ? tr("This client needs a name before commands can refer to it. Double-click "
+                                             "it in the Sessions list to name it.")
+                                        : QString();
     const auto whyNot = [&](const command::Command& command, const QString& other) {
         const QString never = m_context.sink.whyNot(command);
         return never.isEmpty() ? other : never;
@@ -117,7 +116,7 @@ void ClientFaults::showClient(const PlacedClient* client) {
     const NodeId node = client ? client->node : now.nodes().begin()->first;
     const ClientDeed cut = cutFromNode(name, node, now);
     const bool isCut = std::holds_alternative<command::HealClient>(cut.command);
-    const QString alone = isCutFromAll(name, now) ? tr("This client is cut off from all servers.") : away;
+    const QString alone = isCutFromAll(name, now) ? tr("This client is isolated from all servers.") : away;
     offer(Cut, cut, whyNot(cut.command, isNameless ? nameless : isCut ? nobody : alone));
     const ClientDeed all = cutFromAll(name, now);
     const bool heals = std::holds_alternative<command::HealClient>(all.command);
@@ -129,14 +128,13 @@ void ClientFaults::showEnsemble() {
     const command::Command crash = command::Kill{{command::NodeSelector::leader()}};
     const NodeId leader = index.leader();
     QString why = m_context.sink.whyNot(crash);
-    if (why.isEmpty() && !leader) why = tr("Nobody leads now.");
-    offer(
-        Crash,
-        {Icon::Fault, tr("Crash the leader"), crash, leader ? tr("node %1").arg(leader.value) : tr("none", "a leader")},
-        why);
+    if (why.isEmpty() && !leader) why = tr("There is no leader.");
+    offer(Crash,
+          {Icon::Fault, tr("Crash leader"), crash, leader ? tr("node %1").arg(leader.value) : tr("none", "a leader")},
+          why);
     const auto faults = static_cast<int>(activeFaults(index).size()) + (m_context.live.trap().isEmpty() ? 0 : 1);
     why = m_context.sink.whyNot(command::HealAll{});
-    if (why.isEmpty() && faults == 0) why = tr("Nothing is broken.");
+    if (why.isEmpty() && faults == 0) why = tr("There are no active faults.");
     offer(Heal, {Icon::Heal, tr("Heal all"), command::HealAll{}, tr("%n fault(s)", nullptr, faults)}, why);
 }
 
@@ -145,7 +143,7 @@ void ClientFaults::refresh() {
     const std::optional<PlacedClient> client = clientNamed(name, m_context.run);
     m_title->setText(name.empty() ? tr("Test a program") : tr("Test %1").arg(listedName(name)));
     m_place->setText(!client              ? QString()
-                     : client->connection ? tr("at node %1").arg(client->node.value)
+                     : client->connection ? tr("on node %1").arg(client->node.value)
                                           : tr("not connected"));
     showClient(client ? &*client : nullptr);
     showEnsemble();

@@ -19,11 +19,10 @@ struct Debug {
 }  // namespace
 
 Workspace noDebugWorkspace(const std::function<void()>& begin) {
-    const Reason reason{
-        Debug::tr("This ensemble has no sessions and no tree of znodes"),
-        Debug::tr("Here you look at what your own program does with ZooKeeper, and break things between "
-                  "the two. That needs nodes with ZooKeeper's protocol."),
-        Debug::tr("Begin with 3 nodes of ZooKeeper's protocol"), u"debugBegin"_s};
+    const Reason reason{Debug::tr("This ensemble has no sessions or znodes"),
+                        Debug::tr("The Debug tab shows how your program uses ZooKeeper and lets you inject faults "
+                                  "between the two. It requires a ZAB ensemble."),
+                        Debug::tr("Start a 3-node ZAB ensemble"), u"debugBegin"_s};
     const auto make = [reason, begin] { return makeReasonPage(reason, begin); };
     return {u"debug"_s, Debug::tr("Debug"), NumberOfDebug, make, {}, false, false};
 }

@@ -96,8 +96,8 @@ QWidget* DebugPage::makeSessions() {
     m_title->setContentsMargins(16, 0, 16, 0);
     dress();
     m_sessions->showWide(
-        tr("No program has a session: start yours with the address above. Each session then stands here, with the "
-           "znodes that it owns and watches."));
+        tr("No sessions yet. Connect your program to the address above. Each session appears here with its ephemeral "
+           "znodes and watches."));
     return makeSurface({m_title, {m_sessions, 1}, m_lock});
 }
 

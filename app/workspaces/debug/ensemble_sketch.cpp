@@ -28,7 +28,7 @@ constexpr qreal LabelPart = 0.55;
 
 EnsembleSketch::EnsembleSketch(const Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
     setObjectName(QStringLiteral("ensembleSketch"));
-    setAccessibleName(tr("The ensemble"));
+    setAccessibleName(tr("Ensemble"));
     connect(&context.run.state, &ViewState::changed, this, &EnsembleSketch::refresh);
     connect(&context.run.state, &ViewState::changed, this, qOverload<>(&QWidget::update));  // the mark of the client
     refresh();

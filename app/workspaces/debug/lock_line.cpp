@@ -20,7 +20,7 @@ LockLine::LockLine(const Context& context, const std::function<void(const std::s
     : QWidget(parent), m_context(context), m_words(new WrappedLabel(this)) {
     m_words->setObjectName(u"lockWords"_s);
     m_words->setAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    QToolButton* button = toolButton(u"showLock"_s, tr("Show the lock"), {}, this);
+    QToolButton* button = toolButton(u"showLock"_s, tr("Show lock"), {}, this);
     connect(button, &QToolButton::clicked, this, [this, show] { show(m_path); });
     hbox(this, {16, 4, 8, 4}, {{m_words, 1}, button});
     hide();
@@ -41,12 +41,14 @@ void LockLine::refresh() {
         m_path = newest->path;
         const QString who = abbreviated(holderOf(*newest, run.clients.requests));
         const QString text = dataInWords(newest->written, who);
-        QString words = newest->until <= now ? tr("Nobody holds the lock %1.").arg(abbreviated(spelt(m_path)))
-                        : text.isEmpty()     ? tr("%1 holds the lock %2.").arg(who, abbreviated(spelt(m_path)))
-                                             : tr("%1 holds the lock %2. Its znode has the %3.", "data and their text")
+        QString words = newest->until <= now ? tr("Lock %1 is not held.").arg(abbreviated(spelt(m_path)))
+                        : text.isEmpty()     ? tr("%1 holds lock %2.").arg(who, abbreviated(spelt(m_path)))
+                                             : tr("%1 holds lock %2. Its znode contains %3.",
+                                                  "client, lock path, description of the data")
                                                .arg(who, abbreviated(spelt(m_path)), text);
         if (isLost)
-            words += u'\n' + tr("Before, %1 lost it. %2", "a client, the lock").arg(lost->who, lossInWords(*lost));
+            words +=
+                u'\n' + tr("%1 lost it earlier. %2", "client name, explanation").arg(lost->who, lossInWords(*lost));
         m_words->setWords(words);
     }
     setVisible(newest != tenures.rend());

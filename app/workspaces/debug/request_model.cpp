@@ -159,7 +159,7 @@ QVariant RequestModel::headerData(int section, Qt::Orientation orientation, int 
     const bool isNumber = section == Time || section == Took;
     if (role == Qt::TextAlignmentRole) return int((isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     if (role != Qt::DisplayRole) return {};
-    return QStringList{tr("Time"), tr("Client"), tr("Request"), tr("Answer"), tr("Took")}.value(section);
+    return QStringList{tr("Time"), tr("Client"), tr("Request"), tr("Result"), tr("Latency")}.value(section);
 }
 
 }  // namespace qs::app

@@ -116,7 +116,7 @@ RequestView::RequestView(const Context& context, QWidget* parent)
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
     makeTable();
-    m_omitted->setText(tr("Server processes do not record reads that set no watch. A Lab does."));
+    m_omitted->setText(tr("A local cluster records only reads that set a watch. The simulator records all reads."));
     m_omitted->setForegroundRole(QPalette::PlaceholderText);
     m_omitted->setContentsMargins(16, 2, 8, 4);
     m_omitted->hide();
@@ -145,9 +145,9 @@ void RequestView::changeEvent(QEvent* event) {
 
 QWidget* RequestView::makeHead() {
     auto* head = new QWidget(this);
-    m_search->setPlaceholderText(tr("Client, path or answer"));
-    m_search->setAccessibleName(tr("Search the requests"));
-    m_search->setToolTip(tr("Search the requests (Ctrl+F)"));
+    m_search->setPlaceholderText(tr("Client, path or result"));
+    m_search->setAccessibleName(tr("Search requests"));
+    m_search->setToolTip(tr("Search requests (Ctrl+F)"));
     m_search->setClearButtonEnabled(true);
     m_search->addAction(lineIcon(Icon::Search), QLineEdit::LeadingPosition);
     hbox(head, {16, 0, 8, 0}, {{m_title, 1}, m_search});
@@ -242,9 +242,9 @@ void RequestView::search() {
 void RequestView::showWhyEmpty() {
     m_empty->setVisible(m_model->rowCount() == 0);
     m_empty->setText(m_search->text().trimmed().isEmpty()
-                         ? tr("As soon as a program asks the ensemble something, it stands here with its answer.")
-                     : m_context.run.index.isLive() ? tr("No request has this text.")
-                                                    : tr("No request up to this moment has this text."));
+                         ? tr("Requests and their results appear here when a program sends them.")
+                     : m_context.run.index.isLive() ? tr("No matching requests.")
+                                                    : tr("No matching requests up to this point."));
 }
 
 }  // namespace qs::app

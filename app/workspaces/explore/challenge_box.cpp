@@ -38,23 +38,23 @@ ChallengeBox::ChallengeBox(const Context& context, const Challenge& challenge, i
       m_best(best),
       m_judge(context.run.index, challenge.kind),
       m_title(new Label(ChallengeWords::title(challenge.kind), this)),
-      m_try(new Label(tr("Try %1").arg(challenge.number), this)),
+      m_try(new Label(tr("Attempt %1").arg(challenge.number), this)),
       m_goal(new WrappedLabel(this)),
       m_state(named(new WrappedLabel(this), u"challengeState"_s)),
       m_hint(named(new WrappedLabel(this), u"challengeHint"_s)),
       m_schedule(named(new WrappedLabel(this), u"challengeSchedule"_s)),
       m_rules(makeRules()),
-      m_back(named(new QPushButton(tr("Back &one move"), this), u"challengeBack"_s)),
-      m_again(named(new QPushButton(tr("Start &again"), this), u"challengeAgain"_s)),
+      m_back(named(new QPushButton(tr("Und&o move"), this), u"challengeBack"_s)),
+      m_again(named(new QPushButton(tr("St&art over"), this), u"challengeAgain"_s)),
       m_help(named(new QPushButton(tr("H&int"), this), u"challengeHelp"_s)),
-      m_play(named(new QPushButton(tr("&Watch it"), this), u"challengePlay"_s)) {
+      m_play(named(new QPushButton(tr("Sho&w solution"), this), u"challengePlay"_s)) {
     setObjectName(u"challenge"_s);
     m_goal->setWords(ChallengeWords::goal(challenge.kind));
     m_title->setToolTip(ChallengeWords::goal(challenge.kind));
     m_try->setForegroundRole(QPalette::PlaceholderText);
-    m_back->setToolTip(tr("Takes back what you did last (%1). At the start, it brings back the try before.")
+    m_back->setToolTip(tr("Undo your last move (%1). At the start of an attempt, this restores the previous attempt.")
                            .arg(QKeySequence(QKeySequence::Undo).toString(QKeySequence::NativeText)));
-    m_play->setToolTip(tr("Begins again, and plays the shortest known way"));
+    m_play->setToolTip(tr("Start over and play the shortest known solution"));
     m_play->hide();
     placeAll();
     dress();
@@ -79,7 +79,7 @@ ChallengeBox::ChallengeBox(const Context& context, const Challenge& challenge, i
 QComboBox* ChallengeBox::makeRules() {
     auto* box = named(new QComboBox(this), u"challengeRules"_s);
     box->setAccessibleName(tr("Rules"));
-    box->setToolTip(tr("The rules by which the nodes play. Another choice begins the next try."));
+    box->setToolTip(tr("The protocol variant that the nodes run. Changing it starts a new attempt."));
     for (const ProtocolVariant rules : RulesOffered)
         box->addItem(ChallengeWords::rules(rules, m_challenge), QVariant::fromValue(static_cast<int>(rules)));
     box->setCurrentIndex(box->findData(static_cast<int>(m_challenge.variant)));
@@ -156,21 +156,21 @@ void ChallengeBox::refreshBreaking() {
         case Verdict::Open:
         case Verdict::Doubtful:
             return m_state->setWords(m_challenge.isShown && !m_context.run.index.isLive()
-                                         ? tr("This is the past. The program plays on when you return.")
-                                     : m_challenge.isShown ? tr("The program plays. Watch the messages.")
+                                         ? tr("Viewing history. The demo continues when you go to live.")
+                                     : m_challenge.isShown ? tr("Playing the solution. Watch the messages.")
                                      : !m_challenge.before.value.empty()
                                          ? ChallengeWords::defeatBefore(m_challenge.before, tables)
-                                     : m_judge.moves() > 0 ? tr("This try is still open.")
+                                     : m_judge.moves() > 0 ? tr("Attempt in progress.")
                                                            : tr("Propose a value, then deliver messages."));
         case Verdict::Lost:
             return m_state->setWords(
-                tr("This try cannot succeed any more. %1").arg(ChallengeWords::defeat(m_judge.defeat(), tables)));
+                tr("This attempt can no longer succeed. %1").arg(ChallengeWords::defeat(m_judge.defeat(), tables)));
         case Verdict::Void:
-            return m_state->setWords(
-                tr("A disk has lost votes. That breaks any protocol, so this try does not count."));
+            return m_state->setWords(tr(
+                "An acceptor lost votes from its disk. No protocol tolerates that, so this attempt does not count."));
         case Verdict::Won:
             m_moves.stop();
-            return m_state->setWords(tr("Broken: two values are chosen."));
+            return m_state->setWords(tr("Safety violated: two values were chosen."));
     }
 }
 
@@ -181,17 +181,17 @@ void ChallengeBox::refreshStalling() {
         m_best = messages;
         emit bestBeaten(messages);
     }
-    const QString best = isMore && m_wasHelped ? tr("With hints it is not your best.")
+    const QString best = isMore && m_wasHelped ? tr("Attempts with hints set no record.")
                          : m_best > 0          ? tr("Your best: %1.").arg(m_best)
                                                : QString();
     m_help->setEnabled(m_judge.verdict() == Verdict::Open);
     if (m_judge.verdict() == Verdict::Void && m_judge.hasLostMessage())
-        return m_state->setWords(tr("A message was lost, so this try does not count."));
+        return m_state->setWords(tr("A message was dropped, so this attempt does not count."));
     if (m_judge.verdict() == Verdict::Void)
-        return m_state->setWords(tr("Two nodes were down at the same time, so this try does not count."));
+        return m_state->setWords(tr("Two nodes were down at the same time, so this attempt does not count."));
     const QString words = m_judge.verdict() == Verdict::Lost
-                              ? tr("A value is chosen. You have delivered %n message(s).", nullptr, messages)
-                              : tr("%n message(s) delivered, and nothing is chosen.", nullptr, messages);
+                              ? tr("A value was chosen after you delivered %n message(s).", nullptr, messages)
+                              : tr("%n message(s) delivered, no value chosen yet.", nullptr, messages);
     m_state->setWords(words + u' ' + best);
 }
 
@@ -308,18 +308,18 @@ std::optional<explorer::PaxosMove> ChallengeBox::stallingMove() const {
 QString ChallengeBox::hintWords() const {
     if (m_challenge.kind == Challenge::Kind::StallIt && m_judge.verdict() == Verdict::Lost)
         return tr(
-            "What it means: two proposers can overtake each other for ever. Then nothing wrong is decided, but nothing "
-            "at all is. Real systems end it: they let one leader propose, or each waits for a random time.");
+            "Two proposers can preempt each other forever. This is a livelock (dueling proposers): Paxos stays safe, "
+            "but never chooses a value. Real systems avoid it with a single leader or randomized backoff.");
     const bool isSlow = m_look.isActive() && m_since.elapsed() > SlowSearchMs;
-    QString thinks = isSlow ? tr("Looking for the shortest way...") : QString();
+    QString thinks = isSlow ? tr("Searching for the shortest solution...") : QString();
     const bool isWanted = m_wantsHint || m_moves.isActive();
     if (!isWanted || m_judge.verdict() == Verdict::Won) return thinks;
     if (m_challenge.kind == Challenge::Kind::StallIt) {
         const QString next = m_way ? ChallengeWords::move(m_way->front(), m_context.run.index.tables()) : QString();
-        QString now = next.isEmpty() ? QString() : tr("Now: %1.").arg(next);
+        QString now = next.isEmpty() ? QString() : tr("Next: %1.").arg(next);
         if (m_hints > 1 && !now.isEmpty()) return now;  // the plan was told with the first hint
-        return tr("Let one proposer gather its promises. Before its ACCEPT arrives, deliver PREPARE of the other: the "
-                  "acceptors then refuse the value. Then change sides.") +
+        return tr("Let one proposer collect its promises. Before its ACCEPT arrives, deliver the other proposer's "
+                  "PREPARE, so that the acceptors reject the value. Then swap roles and repeat.") +
                (now.isEmpty() ? now : u'\n' + now);
     }
     if (m_challenge.variant == ProtocolVariant::None && m_judge.moves() == 0)
@@ -327,19 +327,19 @@ QString ChallengeBox::hintWords() const {
             "Try this: let A1 and A2 accept tea. Then let P2 propose coffee, and deliver its messages to A2 and A3.");
     if (m_challenge.variant == ProtocolVariant::None)
         return tr(
-            "It cannot be done. Any two quorums have an acceptor in common, and its promise tells the later proposer "
-            "what it has accepted. Choose other rules above: each of them has one mistake.");
+            "This is impossible in correct Paxos. Any two quorums share an acceptor, whose promise reports the "
+            "accepted value to the later proposer. Select a different variant above. Each one has a single bug.");
     if (!m_way) return thinks;
-    if (m_way->empty()) return tr("No way is known from here. Start again.");
+    if (m_way->empty()) return tr("There is no known solution from here. Start over.");
     const QString move = ChallengeWords::move(m_way->front(), m_context.run.index.tables());
-    if (m_way->size() == 1) return tr("%1. That is the last move.").arg(move);
-    return tr("%1. After that, %n more move(s).", nullptr, static_cast<int>(m_way->size()) - 1).arg(move);
+    if (m_way->size() == 1) return tr("%1. This is the last move.").arg(move);
+    return tr("%1. Then %n more move(s).", nullptr, static_cast<int>(m_way->size()) - 1).arg(move);
 }
 
 /// All moves of the shortest way from the start; empty: the try is not won, or the way is not known yet.
 QString ChallengeBox::scheduleWords() const {
     if (m_judge.verdict() != Verdict::Won || !m_way) return {};
-    return tr("The shortest known way takes %n move(s):", nullptr, static_cast<int>(m_way->size())) + u'\n' +
+    return tr("The shortest known solution takes %n move(s):", nullptr, static_cast<int>(m_way->size())) + u'\n' +
            ChallengeWords::schedule(*m_way, m_context.run.index.tables()).join(u'\n');
 }
 

@@ -11,44 +11,44 @@ QString ChallengeWords::title(Challenge::Kind kind) {
 
 QString ChallengeWords::goal(Challenge::Kind kind) {
     return kind == Challenge::Kind::BreakIt
-               ? tr("Make two values chosen. You are the network: messages may be late, be lost or come twice.")
-               : tr("Keep any value from being chosen, as long as you can. Every message must arrive in the end, and "
-                    "at "
-                    "most one node may be down at a time.");
+               ? tr("Get two different values chosen. You control the network and can delay, drop or duplicate "
+                    "messages.")
+               : tr("Prevent a value from being chosen for as long as you can. Every message must eventually be "
+                    "delivered, and at most one node may be down at a time.");
 }
 
 QString ChallengeWords::rules(ProtocolVariant variant, const Challenge& challenge) {
     switch (variant) {
         case ProtocolVariant::Notes:
-            return tr("Promises tell nothing");
+            return tr("Accepted values are ignored");
         case ProtocolVariant::Forgetful:
-            return tr("Promises are forgotten in a crash");
+            return tr("Promises are lost in a crash");
         case ProtocolVariant::Half: {
             const int acceptors = challenge.acceptorsUnder(variant);
-            return tr("Half is a quorum: %1 of %2 acceptors").arg(acceptors / 2).arg(acceptors);
+            return tr("Quorum is only %1 of %2 acceptors").arg(acceptors / 2).arg(acceptors);
         }
         case ProtocolVariant::None:
         case ProtocolVariant::EarlyAck:
             break;
     }
-    return tr("Paxos as it should be");
+    return tr("Correct Paxos");
 }
 
 QString ChallengeWords::defeat(const Challenge::Defeat& defeat, const trace::Tables& tables) {
     const QString value = spelt(defeat.value);
     if (defeat.told)
-        return tr("%1 told %2 of %3, so %2 proposes %3.")
+        return tr("%1 reported %3 to %2, so %2 proposes %3.")
             .arg(spokenName(defeat.teller, tables), spokenName(defeat.told, tables), value);
-    if (defeat.holders.empty()) return tr("Only %1 can still win.").arg(value);
-    return tr("Every quorum has %1 in it, and they tell of %2.").arg(eitherName(defeat.holders, tables), value);
+    if (defeat.holders.empty()) return tr("Only %1 can still be chosen.").arg(value);
+    return tr("Every quorum includes %1, which will report %2.").arg(eitherName(defeat.holders, tables), value);
 }
 
 QString ChallengeWords::defeatBefore(const Challenge::Defeat& defeat, const trace::Tables& tables) {
     const QString value = spelt(defeat.value);
     if (defeat.told)
-        return tr("Last time %1 told %2 of %3, so %2 had to propose %3.")
+        return tr("Last time, %1 reported %3 to %2, so %2 had to propose %3.")
             .arg(spokenName(defeat.teller, tables), spokenName(defeat.told, tables), value);
-    return tr("Last time only %1 could win in the end.").arg(value);
+    return tr("Last time, only %1 could still be chosen.").arg(value);
 }
 
 QString ChallengeWords::deliver(const explorer::PaxosMove& move, NodeSet acceptors, const trace::Tables& tables) {
@@ -61,13 +61,13 @@ QString ChallengeWords::move(const explorer::PaxosMove& move, const trace::Table
     const QString node = spokenName(move.node, tables);
     switch (move.kind) {
         case explorer::PaxosMove::Kind::Propose:
-            return tr("Propose %1 at %2").arg(spelt(move.value), node);
+            return tr("Have %2 propose %1").arg(spelt(move.value), node);
         case explorer::PaxosMove::Kind::Repeat:
-            return tr("Fire the timer of %1, so that it sends again").arg(node);
+            return tr("Fire the timer on %1 so that it resends").arg(node);
         case explorer::PaxosMove::Kind::Crash:
-            return tr("Crash %1, and heal it").arg(node);
+            return tr("Crash and restart %1").arg(node);
         case explorer::PaxosMove::Kind::Start:
-            return tr("Heal %1").arg(node);
+            return tr("Restart %1").arg(node);
         case explorer::PaxosMove::Kind::Deliver:
             break;
     }

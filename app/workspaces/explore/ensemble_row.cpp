@@ -23,7 +23,9 @@ QString textOf(const std::vector<command::Command>& commands) {
 }
 
 EnsembleRow::EnsembleRow(const Context& context, QWidget* parent)
-    : ButtonRow(parent), m_context(context), m_wordsByHand(tr("By hand: nothing moves until you deliver it")) {}
+    : ButtonRow(parent),
+      m_context(context),
+      m_wordsByHand(tr("Manual delivery: messages wait until you deliver them")) {}
 
 void EnsembleRow::finish() {
     m_heal = add(Icon::Heal, u"largeHeal"_s, tr("Heal"));
@@ -44,9 +46,9 @@ void EnsembleRow::finish() {
 }
 
 QString EnsembleRow::pastWords() const {
-    if (!m_context.live.capabilities().timeControl) return tr("This is the past. The servers run on.");
-    return m_context.live.pace().paused ? tr("This is the past. The present waits for you.")
-                                        : tr("This is the past. The present runs on.");
+    if (!m_context.live.capabilities().timeControl) return tr("Viewing history. The servers are still running.");
+    return m_context.live.pace().paused ? tr("Viewing history. The simulation is paused.")
+                                        : tr("Viewing history. The simulation is still running.");
 }
 
 void EnsembleRow::refresh() {
@@ -55,16 +57,16 @@ void EnsembleRow::refresh() {
     refreshButtons(past);
     const QList<ActiveFault> faults = activeFaults(index);
     const bool any = !faults.isEmpty() || !m_context.live.trap().isEmpty();
-    const QString why = !past.isEmpty() ? past : any ? QString() : tr("Nothing is broken.");
+    const QString why = !past.isEmpty() ? past : any ? QString() : tr("There are no active faults.");
     setPossible(*m_heal, why, textOf(remediesOf(faults)));
 
     const QString& trap = m_context.live.trap();
     if (!past.isEmpty()) return setWords(pastWords());
     if (!trap.isEmpty()) return setWords(tr("Armed: %1").arg(trap));
     if (faults.isEmpty()) return setWords(m_context.live.pace().byHand ? m_wordsByHand : QString());
-    if (faults.size() > 1) return setWords(tr("%n fault(s) are active", nullptr, static_cast<int>(faults.size())));
+    if (faults.size() > 1) return setWords(tr("%n active fault(s)", nullptr, static_cast<int>(faults.size())));
     const ActiveFault& only = faults.first();
-    setWords(only.brief.isEmpty() ? only.words : tr("%1 is active").arg(only.brief));
+    setWords(only.brief.isEmpty() ? only.words : tr("Active: %1").arg(only.brief));
 }
 
 }  // namespace qs::app

@@ -20,7 +20,7 @@ std::map<NodeId, QString> notesOf(const QList<ReplicaUsage>& usage) {
     constexpr double Mebi = 1 << 20;
     std::map<NodeId, QString> notes;
     for (const auto& [node, takes] : usage) {
-        notes[node] = Explore::tr("%1 % CPU · %2 MiB")
+        notes[node] = Explore::tr("%1% CPU · %2 MiB")
                           .arg(takes.cores * 100, 0, 'f', 1)
                           .arg(static_cast<double>(takes.bytes) / Mebi, 0, 'f', 1);
     }

@@ -21,8 +21,8 @@ ExploreRow::ExploreRow(const Context& context, Writer& writer, QWidget* parent)
       m_writer(writer),
       m_write(add(Icon::Write, u"largeWrite"_s, tr("Write"))),
       m_crash(add(Icon::Fault, u"largeCrash"_s,
-                  context.run.index.live().isLeaderless() ? tr("Crash a node") : tr("Crash the leader"))),
-      m_split(add(Icon::Split, u"largeSplit"_s, tr("Split"))) {
+                  context.run.index.live().isLeaderless() ? tr("Crash a node") : tr("Crash leader"))),
+      m_split(add(Icon::Split, u"largeSplit"_s, tr("Partition"))) {
     m_write->setPrimary(true);
     m_write->setMenu(makeWriteMenu());
     m_split->setMenu(makeSplitMenu());
@@ -35,7 +35,7 @@ ExploreRow::ExploreRow(const Context& context, Writer& writer, QWidget* parent)
 QMenu* ExploreRow::makeWriteMenu() {
     auto* menu = new QMenu(this);
     for (const auto& [id, node] : m_context.run.index.nodes())
-        menu->addAction(tr("At node &%1").arg(id.value), this, [this, node = id] { m_writer.writeNextAt(node); });
+        menu->addAction(tr("Via node &%1").arg(id.value), this, [this, node = id] { m_writer.writeNextAt(node); });
     menu->addSeparator();
     menu->addAction(tr("&Choose path and value..."), this, [this] { m_writer.ask(); });
     return menu;
@@ -59,15 +59,15 @@ QString ExploreRow::writeTip() const {
     const QString path = QLatin1String(Writer::UsualPath);
     const NodeId node = m_writer.nextNode();
     return (node
-                ? tr("Writes the next value to %1, at node %2. The arrow lets you choose another node.")
+                ? tr("Write the next value to %1 via node %2. Click the arrow to select a different node.")
                       .arg(path, QString::number(node.value))
-                : tr("Writes the next value to %1, at any node that serves. The arrow lets you choose one.").arg(path));
+                : tr("Write the next value to %1 via any available node. Click the arrow to select a node.").arg(path));
 }
 
 void ExploreRow::refreshButtons(const QString& past) {
     const TraceIndex& index = m_context.run.index;
     const bool isLeaderless = index.live().isLeaderless();
-    const QString nobody = index.leader() || isLeaderless ? QString() : tr("Nobody leads now.");
+    const QString nobody = index.leader() || isLeaderless ? QString() : tr("There is no leader.");
     setPossible(*m_write, m_writer.whyNot(), writeTip());
     setPossible(*m_crash, past.isEmpty() ? nobody : past, commandText(CrashLeader));
     const ShapePlan plan = planOf(NetworkShape::Split, index, m_context.sink);

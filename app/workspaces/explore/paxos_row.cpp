@@ -23,7 +23,7 @@ PaxosRow::PaxosRow(const Context& context, Proposing& proposing, const Challenge
       m_crash(add(Icon::Fault, u"largeCrash"_s, tr("Crash"))) {
     (m_deliver ? m_deliver : m_propose)->setPrimary(!challenge.isShown);
     if (challenge.isShown) m_wordsByHand.clear();  // the program delivers
-    if (m_deliver) m_deliver->keepRoomFor(tr("Do the hint"));
+    if (m_deliver) m_deliver->keepRoomFor(tr("Follow hint"));
     for (LargeButton* button : {m_propose, m_crash}) {
         button->setMenu(new QMenu(this));
         button->menu()->setToolTipsVisible(true);
@@ -44,7 +44,7 @@ PaxosRow::PaxosRow(const Context& context, Proposing& proposing, const Challenge
         });
     }
     LargeButton* challenges = add(Icon::Lab, u"largeChallenge"_s, tr("Challenge"));
-    challenges->setToolTip(tr("A game: you are the network, and deliver each message yourself"));
+    challenges->setToolTip(tr("Play the role of the network and deliver each message yourself"));
     challenges->setMenu(makeChallenges());
     connect(challenges, &LargeButton::clicked, challenges, &LargeButton::openMenu);
     finish();
@@ -62,8 +62,8 @@ QMenu* PaxosRow::makeChallenges() {
         });
         action->setToolTip(ChallengeWords::goal(kind));
     };
-    addOne(Challenge::Kind::BreakIt, tr("&Break it: make two values chosen"));
-    addOne(Challenge::Kind::StallIt, tr("&Stall it: keep any value from being chosen"));
+    addOne(Challenge::Kind::BreakIt, tr("&Break it: get two values chosen"));
+    addOne(Challenge::Kind::StallIt, tr("&Stall it: prevent any value from being chosen"));
     return menu;
 }
 
@@ -73,7 +73,7 @@ std::optional<command::Command> PaxosRow::nextStep() const {
 
 /// The words for the step of the first button. The Inbox has those of a hinted step.
 QString PaxosRow::nextWords() const {
-    if (!m_context.live.hintedStep().isEmpty()) return tr("Does what the hint in the Inbox says");
+    if (!m_context.live.hintedStep().isEmpty()) return tr("Perform the step suggested in the Messages panel");
     const Picture& picture = m_context.run.index.live();
     const FlightView* next = nextByHand(picture, m_context.run.state.selectedRecord());
     if (!next) return {};
@@ -118,18 +118,18 @@ void PaxosRow::fillCrashes() {
 
 void PaxosRow::refreshButtons(const QString& past) {
     if (m_deliver) {
-        m_deliver->setText(m_context.live.hintedStep().isEmpty() ? tr("Deliver next") : tr("Do the hint"));
+        m_deliver->setText(m_context.live.hintedStep().isEmpty() ? tr("Deliver next") : tr("Follow hint"));
         const auto next = nextStep();
-        const QString none = next ? QString() : tr("No message is under way. Propose a value.");
+        const QString none = next ? QString() : tr("No messages are in flight. Propose a value.");
         setPossible(*m_deliver, past.isEmpty() ? none : past, nextWords());
     }
     const QString whyNot = m_proposing.whyNot();
     const trace::Tables& tables = m_context.run.index.tables();
     setPossible(*m_propose, past.isEmpty() ? whyNot : past, whyNot.isEmpty() ? m_proposing.nextWords() : QString());
     const NodeId node = victim();
-    const QString nobody = tr("No node runs now.");
+    const QString nobody = tr("No node is running.");
     const QString tip =
-        node ? tr("Crashes %1. The arrow lets you choose another node.").arg(spokenName(node, tables)) : QString();
+        node ? tr("Crash %1. Click the arrow to select a different node.").arg(spokenName(node, tables)) : QString();
     setPossible(*m_crash, !past.isEmpty() ? past : node ? QString() : nobody, tip);
 }
 

@@ -33,8 +33,8 @@ ChoiceButton::ChoiceButton(const QString& words, QWidget* parent) : QAbstractBut
 
 void ChoiceButton::setVerdict(Verdict verdict) {
     m_verdict = verdict;
-    setAccessibleDescription(verdict == Verdict::Right   ? tr("right")
-                             : verdict == Verdict::Wrong ? tr("wrong")
+    setAccessibleDescription(verdict == Verdict::Right   ? tr("correct")
+                             : verdict == Verdict::Wrong ? tr("incorrect")
                                                          : QString());
     update();
 }

@@ -278,29 +278,31 @@ void LessonColumn::refreshWords() {
     QString verdict;
     QString words;
     if (m_time == Time::Past && (stage == Stage::Task || stage == Stage::Playing)) {
-        verdict = tr("You are looking at the past. Press Return, below, to go on.");
+        verdict = tr("You are viewing history. Click Go to live below to continue.");
     } else if (m_time == Time::Paused && stage == Stage::Playing) {
-        verdict = tr("Time stands still. Press Continue, below, to see the answer.");
+        verdict = tr("The simulation is paused. Click Resume below to see the answer.");
     } else if (stage == Stage::Asked) {
-        words = m_lesson.mayGoOn() ? tr("Press Next to see what happens.") : tr("Time waits for you.");
+        words = m_lesson.mayGoOn() ? tr("Click Next to see what happens.") : tr("Paused until you answer.");
     } else if (stage == Stage::Playing) {
-        words = tr("Watch the picture: the run shows the answer.");
+        words = tr("Watch the simulation to see the answer.");
     } else if (stage == Stage::Explained) {
         const auto guess = static_cast<std::size_t>(std::max(0, m_lesson.guess()));
         const Choice& chosen = page->choices.at(guess);
-        verdict = chosen.isRight() ? tr("You guessed right.") : tr("Not quite.");
+        verdict = chosen.isRight() ? tr("Correct.") : tr("Not quite.");
         if (!chosen.isRight()) words = inWindowLanguage(chosen.because) + u"\n\n"_s;
         words += inWindowLanguage(page->explanation);
     } else if (stage == Stage::Failed) {
-        verdict = tr("The run went another way than this step expects.");
-        words = tr("Back plays the step again.");
+        verdict = tr("The simulation did not go as this step expected.");
+        words = tr("Click Back to replay the step.");
     } else if (stage == Stage::Over) {
-        m_question->setWords(tr("That was the lesson."));
+        m_question->setWords(tr("Lesson complete."));
         m_situation->hide();
-        verdict = tr("You guessed %1 of %2 right.")
+        verdict = tr("You answered %1 of %2 correctly.")
                       .arg(guessedRight(m_lesson.lesson().file))
                       .arg(m_lesson.lesson().pages.size());
-        words = tr("The run goes on, and is yours: a right click on a node breaks it. The tab Explore has more tools.");
+        words =
+            tr("The simulation keeps running, so feel free to experiment. Right-click a node to inject a fault, or "
+               "open the Explore tab for more tools.");
     }
     m_verdict->setWords(verdict);
     m_verdict->setVisible(!verdict.isEmpty());
@@ -315,11 +317,11 @@ void LessonColumn::refreshButtons() {
                     : last && stage == Stage::Explained ? tr("Finish")
                                                         : tr("Next"));
     m_next->setEnabled(stage == Stage::Over || m_lesson.mayGoOn());
-    m_next->setToolTip(stage == Stage::Asked && m_lesson.guess() < 0 ? tr("First choose an answer.")
-                       : stage == Stage::Task                        ? tr("First do what the lesson asks for.")
+    m_next->setToolTip(stage == Stage::Asked && m_lesson.guess() < 0 ? tr("Select an answer first.")
+                       : stage == Stage::Task                        ? tr("Complete the task first.")
                                                                      : QString());
     m_back->setEnabled(pageBehind() > 0);
-    m_back->setToolTip(pageBehind() > 0 ? tr("Plays the lesson again up to step %1").arg(pageBehind()) : QString());
+    m_back->setToolTip(pageBehind() > 0 ? tr("Replay the lesson up to step %1").arg(pageBehind()) : QString());
     m_doIt->setVisible(stage == Stage::Task);
     QStringList commands;
     for (const std::string& each : m_lesson.place().task)

@@ -35,15 +35,14 @@ QStandardItem* itemFor(const LessonList::Entry& lesson) {
 }  // namespace
 
 LessonList::LessonList(const QList<Entry>& lessons, QWidget* parent)
-    : QWidget(parent), m_return(new PageButton(tr("Return to the lesson"), this)), m_list(new EntryList(this)) {
+    : QWidget(parent), m_return(new PageButton(tr("Return to lesson"), this)), m_list(new EntryList(this)) {
     setObjectName(u"lessonList"_s);
     auto* title = new Label(tr("Learn"), this);
     title->setFont(typeFont(Type::Heading, true));
-    auto* words = new Label(
-        lessons.isEmpty()
-            ? tr("The files with the questions are not installed.")
-            : tr("Choose a question. First you guess, then the run shows the answer. F5 shows it to a class."),
-        this);
+    auto* words = new Label(lessons.isEmpty() ? tr("The lesson files are not installed.")
+                                              : tr("Select a question, predict the answer, then watch the simulation. "
+                                                   "Press F5 to present it to a class."),
+                            this);
     words->setFont(typeFont(Type::Text));
     words->setForegroundRole(QPalette::PlaceholderText);
     m_return->setObjectName(u"lessonReturn"_s);

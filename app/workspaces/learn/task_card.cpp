@@ -36,8 +36,8 @@ void TaskCard::setTask(const QString& words) {
 void TaskCard::setState(State state) {
     m_done = state == State::Done;
     m_note->setWords(m_done                  ? tr("Done.")
-                     : state == State::Later ? tr("First choose an answer above.")
-                                             : tr("Time waits until you have done it."));
+                     : state == State::Later ? tr("Select an answer above first.")
+                                             : tr("Paused until you complete the task."));
     update();
 }
 

@@ -27,8 +27,8 @@ QString entryFor(const command::Command& command, const trace::Tables& tables) {
     if (std::holds_alternative<command::Restart>(command)) return TopologyCanvas::tr("Restart");
     if (std::holds_alternative<command::Freeze>(command)) return TopologyCanvas::tr("Freeze");
     if (std::holds_alternative<command::Thaw>(command)) return TopologyCanvas::tr("Thaw");
-    if (std::holds_alternative<command::Cut>(command)) return TopologyCanvas::tr("Cut off");
-    if (std::holds_alternative<command::Heal>(command)) return TopologyCanvas::tr("Connect again");
+    if (std::holds_alternative<command::Cut>(command)) return TopologyCanvas::tr("Isolate");
+    if (std::holds_alternative<command::Heal>(command)) return TopologyCanvas::tr("Reconnect");
     if (const auto* request = std::get_if<command::ClientRequest>(&command))
         return request->verb == command::ClientVerb::Get ? Writer::tr("Read here") : Writer::tr("Write here");
     if (const auto* propose = std::get_if<command::Propose>(&command))

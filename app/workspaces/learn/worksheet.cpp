@@ -34,7 +34,7 @@ QString questionOf(const LessonPage& page, int number) {
         isFirst ? u"always"_s : u"auto"_s, QString::number(number), words(page.question));
     for (const Choice& each : page.choices)
         out += u"<p style='margin-left:16px; margin-top:4px'>\u25a1 %1</p>"_s.arg(words(each.words));
-    out += u"<p style='margin-top:12px'>%1</p>"_s.arg(LessonColumn::tr("Why do you think so?")) + roomToWrite(1);
+    out += u"<p style='margin-top:12px'>%1</p>"_s.arg(LessonColumn::tr("Explain your reasoning.")) + roomToWrite(1);
     if (!page.task.text.empty()) out += u"<p>%1</p>"_s.arg(TaskCard::tr("Try it: %1").arg(words(page.task)));
     return out + u"<p>%1</p>"_s.arg(LessonColumn::tr("What happened?")) + roomToWrite(2);
 }
@@ -58,7 +58,8 @@ QString answerTo(const LessonPage& page, int number) {
 QString worksheetOf(const Lesson& lesson) {
     const QString name = words(lesson.name);
     QString questions = u"<h2>%1</h2>"_s.arg(name);
-    QString answers = u"<h2 style='page-break-before:always'>%1</h2>"_s.arg(LessonColumn::tr("Answers: %1").arg(name));
+    QString answers =
+        u"<h2 style='page-break-before:always'>%1</h2>"_s.arg(LessonColumn::tr("Answer key: %1").arg(name));
     int number = 0;
     for (const LessonPage& page : lesson.pages) {
         ++number;

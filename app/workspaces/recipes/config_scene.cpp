@@ -26,10 +26,10 @@ RecipeCard cardOf(const ConfigPicture& config, std::size_t i, const QRectF& box)
     out.box = box;
     out.who = wordsOf(value);
     out.znode = value.by.isEmpty() ? QString() : ConfigScene::tr("set by %1").arg(value.by);
-    out.state = readers > 0    ? ConfigScene::tr("%n client(s) have it", nullptr, static_cast<int>(readers))
-                : value.isSeen ? ConfigScene::tr("nobody has it now")
-                : isNow        ? ConfigScene::tr("nobody has it yet")
-                               : ConfigScene::tr("nobody ever saw it");
+    out.state = readers > 0    ? ConfigScene::tr("cached by %n client(s)", nullptr, static_cast<int>(readers))
+                : value.isSeen ? ConfigScene::tr("no longer in use")
+                : isNow        ? ConfigScene::tr("not read yet")
+                               : ConfigScene::tr("never read");
     out.look = isNow ? RecipeCard::Look::Good : value.isSeen ? RecipeCard::Look::Waiting : RecipeCard::Look::Late;
     out.place = ConfigScene::tr("version %1").arg(value.version);
     out.tip = ConfigScene::tr("zxid %1").arg(toText(value.zxid));
@@ -43,8 +43,8 @@ RecipeCard cardOf(const ConfigPicture& config, const ConfigReader& reader, const
     out.box = box;
     out.who = reader.who;
     if (reader.isFrozen) out.place = ConfigScene::tr("frozen", "a client");
-    out.state = !reader.value ? ConfigScene::tr("has an older value")
-                : isRight     ? ConfigScene::tr("is up to date")
+    out.state = !reader.value ? ConfigScene::tr("has a stale value")
+                : isRight     ? ConfigScene::tr("up to date")
                               : ConfigScene::tr("still has %1").arg(wordsOf(config.values[*reader.value]));
     return out;
 }
@@ -54,12 +54,11 @@ RecipeCard cardOf(const ConfigPicture& config, const ConfigReader& reader, const
 RecipeScene configSceneOf(const ConfigPicture& config, QSizeF size, qreal scale) {
     const std::vector<ConfigValue>& values = config.values;
     if (values.empty())
-        return FramedScene::empty(
-            config.path,
-            ConfigScene::tr("No program reads a value yet. The configuration of any program appears here by itself."));
-    FramedScene out(config.path, ConfigScene::tr("a watch says that the value has changed, and not to what"), size,
-                    scale);
-    const auto places = out.addFrame(ConfigScene::tr("Values, the newest at the right"), {{184, 116}, {184, 96}},
+        return FramedScene::empty(config.path, ConfigScene::tr("No client is reading a configuration value yet. Any "
+                                                               "program's configuration appears here automatically."));
+    FramedScene out(config.path, ConfigScene::tr("a watch event signals a change but does not carry the new value"),
+                    size, scale);
+    const auto places = out.addFrame(ConfigScene::tr("Values, newest on the right"), {{184, 116}, {184, 96}},
                                      values.size(), FramedScene::Fill::NewestRow);
     const std::size_t first = values.size() - places.size();
     for (std::size_t i = 0; i < places.size(); ++i)

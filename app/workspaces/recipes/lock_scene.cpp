@@ -62,33 +62,33 @@ public:
     RecipeScene make() {
         m_out.path = spelt(m_lock.path);
         if (m_lock.queue.empty() && !m_lock.lost.empty()) {
-            m_out.rule = isElection() ? tr("nobody leads now") : tr("nobody holds the lock now");
+            m_out.rule = isElection() ? tr("there is no leader") : tr("the lock is free");
             addLost(m_at.margin, m_at.top);
             return m_out;
         }
         if (m_lock.queue.empty()) {
-            m_out.empty = m_isOwn ? (isElection() ? tr("The candidates are on their way.")
-                                                  : tr("The clients are on their way to the lock."))
-                          : isElection()
-                              ? tr("Nobody wants to lead yet. The election of any program appears here by itself.")
-                              : tr("Nobody wants a lock yet. The lock of any program appears here by itself.");
+            m_out.empty =
+                m_isOwn ? (isElection() ? tr("The candidates are connecting.") : tr("The clients are connecting."))
+                : isElection()
+                    ? tr("There are no candidates yet. Any program's leader election appears here automatically.")
+                    : tr("No client has requested a lock yet. Any program's lock appears here automatically.");
             return m_out;
         }
-        m_out.rule = isElection() ? tr("the lowest number leads") : tr("the lowest number holds the lock");
+        m_out.rule = isElection() ? tr("the lowest sequence number is the leader")
+                                  : tr("the lowest sequence number holds the lock");
         addCards();
         addWatches();
         addFile();
         addLate();
-        if (m_lock.told > 0) m_out.rule = tr("%n client(s) were told that a place is free", nullptr, m_lock.told);
+        if (m_lock.told > 0) m_out.rule = tr("%n client(s) notified that a znode was deleted", nullptr, m_lock.told);
         if (const auto lost = std::ranges::find(m_lock.lost, m_lock.queue.front().token, &LostPlace::nextToken);
             lost != m_lock.lost.end())
-            m_out.rule = (isElection() ? tr("%1 leads because the session of %2 expired")
-                                       : tr("%1 got the lock because the session of %2 expired"))
+            m_out.rule = (isElection() ? tr("%1 became leader because %2's session expired")
+                                       : tr("%1 acquired the lock because %2's session expired"))
                              .arg(lost->next, lost->who);
         m_out.warns = m_lock.isSplit;
         if (m_out.warns)
-            m_out.rule =
-                tr("kazoo and Curator do not wait for each other: each overlooks the names that the other gives");
+            m_out.rule = tr("kazoo and Curator do not exclude each other: each ignores the other's znode names");
         return m_out;
     }
 
@@ -147,19 +147,19 @@ private:
         out.znode = spelt(place.znode);
         out.data = place.data;
         if (i == 1 && !place.holds) out.place = tr("next", "in the queue");
-        if (i > 1 && !place.holds) out.place = tr("place %1", "in the queue").arg(i + 1);
-        out.state = !place.holds   ? tr("waits")
-                    : !wasTold     ? tr("first, not told yet")
-                    : !isTold      ? (isElection() ? tr("resigns") : tr("gives the lock back"))
-                    : place.reads  ? tr("reads, with others")
-                    : isElection() ? tr("leads")
+        if (i > 1 && !place.holds) out.place = tr("position %1", "in the queue").arg(i + 1);
+        out.state = !place.holds   ? tr("waiting")
+                    : !wasTold     ? tr("first, not notified")
+                    : !isTold      ? (isElection() ? tr("resigning") : tr("releasing the lock"))
+                    : place.reads  ? tr("holds a read lock")
+                    : isElection() ? tr("leader")
                                    : tr("holds the lock");
         if (place.life.isCutOff)
-            out.state = !place.holds   ? tr("waits, cut off")
-                        : isElection() ? tr("leads, cut off")
-                                       : tr("holds it, cut off");
-        if (own && own->state == trace::ClientState::Frozen) out.state = tr("is frozen");
-        if (own && own->state == trace::ClientState::Dead) out.state = tr("has crashed");
+            out.state = !place.holds   ? tr("waiting, isolated")
+                        : isElection() ? tr("leader, isolated")
+                                       : tr("holder, isolated");
+        if (own && own->state == trace::ClientState::Frozen) out.state = tr("frozen");
+        if (own && own->state == trace::ClientState::Dead) out.state = tr("crashed");
         if (own && place.holds && isTold) out.since = secondsSince(own->heldSince);
         const qreal timeout = std::max(1, place.timeoutMs);
         out.showLife(place.life, place.timeoutMs);
@@ -193,7 +193,7 @@ private:
             if (far.insert(at).second)
                 m_out.arrows.push_back({RecipeArrow::Look::Watch, {end, above(), end, to.top()}, {}, {}});
         }
-        if (m_lock.isHerd) m_out.rule = tr("%1, and others watch it together").arg(m_out.rule);
+        if (m_lock.isHerd) m_out.rule = tr("%1, and several clients watch it").arg(m_out.rule);
     }
     /// Height of the line above the cards.
     qreal above() const { return m_out.cards.front().box.top() - 12 * m_at.scale; }
@@ -218,15 +218,15 @@ private:
         const LockPlace& holder = m_lock.queue.front();
         if (!hasFile()) {
             file.isFile = false;
-            file.title = tr("Token %1").arg(toText(holder.token));
+            file.title = tr("Fencing token %1").arg(toText(holder.token));
             file.token = tr("czxid 0x%1").arg(holder.token.value, 0, 16);
             file.rule = isElection()
-                            ? tr("The leader sends it with each write. Your database must refuse smaller ones.")
-                            : tr("Send this number with each write. Your database must refuse smaller ones.");
+                            ? tr("The leader sends this with each write. Your database must reject lower tokens.")
+                            : tr("Send this token with each write. Your database must reject lower tokens.");
             m_out.file = file;
             return;
         }
-        file.title = tr("The file they share");
+        file.title = tr("Shared resource");
         file.token = tr("Highest token seen: %1").arg(token(m_ledger.highest()));
         file.hasFence = m_group->hasFence;
         file.fenceBox = m_at.box(m_at.margin + 16, m_at.fileTop() + m_at.file / 2 + 12, {fileWidth() - 24, 24});
@@ -246,7 +246,7 @@ private:
         card.box = box;
         card.who = who;
         card.isText = true;
-        card.place = (isElection() ? tr("led before, token %1") : tr("lost it, token %1")).arg(toText(token));
+        card.place = (isElection() ? tr("ex-leader, token %1") : tr("ex-holder, token %1")).arg(toText(token));
         card.tip = card.state = state;
         m_out.cards.push_back(card);
     }
@@ -291,28 +291,28 @@ private:
     }
 
     static QString lateWords(const FileWriteView& late) {
-        if (late.refused) return tr("Nobody could tell it that the lock had gone to another.");
-        if (late.token < late.highest) return tr("It has written over the work of the new holder.");
-        return tr("The next holder had not written yet, so the file could not tell.");
+        if (late.refused) return tr("It was never notified that it had lost the lock.");
+        if (late.token < late.highest) return tr("It overwrote the new holder's data.");
+        return tr("The new holder had not written yet, so the stale token went undetected.");
     }
 
     QString beliefOf(const RecipeClient& client) const {
         if (client.state == trace::ClientState::Frozen)
-            return (isElection() ? tr("Frozen for %1. It still believes that it leads.")
-                                 : tr("Frozen for %1. It still believes that it holds the lock."))
+            return (isElection() ? tr("Frozen for %1. It still believes it is the leader.")
+                                 : tr("Frozen for %1. It still believes it holds the lock."))
                 .arg(secondsSince(client.since));
-        if (isElection()) return tr("It still believes that it leads.");
+        if (isElection()) return tr("It still believes it is the leader.");
         // A client that has just been woken has not had time to write.
         const bool isBack = m_index.now() - client.since < WritesAgain;
-        return isWriting(client) || isBack ? tr("It still believes that it holds the lock.")
-                                           : tr("Without a connection it has stopped by itself.");
+        return isWriting(client) || isBack ? tr("It still believes it holds the lock.")
+                                           : tr("It stopped writing when it lost its connection.");
     }
 
     void addLateWrite(const FileWriteView& late, const QRectF& card) {
         const qreal y = card.center().y();
-        const QString words = late.refused ? tr("refused: %1 < %2").arg(toText(late.token), toText(late.highest))
-                              : late.token < late.highest ? tr("taken: no fence")
-                                                          : tr("taken: no newer token");
+        const QString words = late.refused ? tr("rejected: %1 < %2").arg(toText(late.token), toText(late.highest))
+                              : late.token < late.highest ? tr("accepted: no fencing")
+                                                          : tr("accepted: no newer token");
         m_out.arrows.push_back({late.refused ? RecipeArrow::Look::Refused : RecipeArrow::Look::Over,
                                 {card.left(), y, m_out.file->box.right(), y},
                                 tr("write, token %1").arg(toText(late.token)),

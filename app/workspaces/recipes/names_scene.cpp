@@ -13,15 +13,14 @@ struct NamesScene {
 };
 
 QString titleWords(const NamesPicture& names) {
-    if (!names.isThere) return NamesScene::tr("The parent is gone: the next one begins with 0 again");
-    return NamesScene::tr("Names, the newest first. The next number is %1").arg(names.next);
+    if (!names.isThere) return NamesScene::tr("The parent was deleted. If it is recreated, numbering restarts at 0");
+    return NamesScene::tr("Names, newest first. The next sequence number is %1").arg(names.next);
 }
 
 QString stateOf(const GivenName& name) {
-    if (name.isTwice)
-        return name.isGone ? NamesScene::tr("given twice, this one is deleted") : NamesScene::tr("given twice");
-    if (name.isGone) return NamesScene::tr("is deleted");
-    return name.number < 0 ? NamesScene::tr("after 2147483647") : name.znode;
+    if (name.isTwice) return name.isGone ? NamesScene::tr("duplicate, deleted") : NamesScene::tr("duplicate");
+    if (name.isGone) return NamesScene::tr("deleted");
+    return name.number < 0 ? NamesScene::tr("counter overflowed") : name.znode;
 }
 
 RecipeCard cardOf(const GivenName& name, const QRectF& box) {
@@ -41,8 +40,9 @@ RecipeScene namesSceneOf(const NamesPicture& names, QSizeF size, qreal scale) {
     if (names.names.empty())
         return FramedScene::empty(
             names.path,
-            NamesScene::tr("No name is given yet. The numbered znodes of any program appear here by themselves."));
-    const QString rule = NamesScene::tr("the ensemble numbers the znodes, and no number comes twice while %1 lives");
+            NamesScene::tr(
+                "No names have been assigned yet. Any program's sequential znodes appear here automatically."));
+    const QString rule = NamesScene::tr("the ensemble assigns sequence numbers, which are unique as long as %1 exists");
     FramedScene out(names.path, rule.arg(spelt(names.path)), size, scale);
     const auto places =
         out.addFrame(titleWords(names), {{200, 84}, {184, 72}}, names.names.size(), FramedScene::Fill::Newest);

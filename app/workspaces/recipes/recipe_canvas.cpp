@@ -17,9 +17,9 @@ namespace qs::app {
 
 RecipeCanvas::RecipeCanvas(QWidget* parent)
     : QWidget(parent),
-      m_fence(named(new QCheckBox(tr("A fence refuses lower ones"), this), QStringLiteral("lockFence"))),
-      m_goOn(named(new QPushButton(tr("Let time go on"), this), QStringLiteral("recipeGoOn"))),
-      m_begin(named(new QPushButton(tr("Start these clients"), this), QStringLiteral("recipeBegin"))) {
+      m_fence(named(new QCheckBox(tr("Reject stale fencing tokens"), this), QStringLiteral("lockFence"))),
+      m_goOn(named(new QPushButton(tr("Resume"), this), QStringLiteral("recipeGoOn"))),
+      m_begin(named(new QPushButton(tr("Start clients"), this), QStringLiteral("recipeBegin"))) {
     setObjectName(QStringLiteral("recipeCanvas"));
     setFocusPolicy(Qt::TabFocus);
     setAccessibleName(tr("Clients"));
@@ -79,7 +79,7 @@ QString RecipeCanvas::inWords() const {
     if (!m_scene.empty.isEmpty()) return m_scene.empty;
     QStringList out;
     for (const RecipeCard& card : m_scene.cards)
-        out << tr("%1: %2", "a client, what it does").arg(card.who, card.state);
+        out << tr("%1: %2", "client name, state").arg(card.who, card.state);
     return out.join(u'\n');
 }
 

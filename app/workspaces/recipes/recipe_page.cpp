@@ -102,9 +102,9 @@ QWidget* RecipePage::makeHead() {
     row->setContentsMargins(16, 0, 16, 0);
     row->setSpacing(12);
     addChoice(*row, Recipe::Lock, tr("Distributed lock"), tr("Lock", "a recipe"));
-    addChoice(*row, Recipe::Registry, tr("Service registry"), tr("Registry", "a recipe"));
-    addChoice(*row, Recipe::Config, tr("Configuration centre"), tr("Config", "a recipe"));
-    addChoice(*row, Recipe::Names, tr("Unique names"), tr("Names", "a recipe"));
+    addChoice(*row, Recipe::Registry, tr("Service discovery"), tr("Discovery", "a recipe"));
+    addChoice(*row, Recipe::Config, tr("Config management"), tr("Config", "a recipe"));
+    addChoice(*row, Recipe::Names, tr("Naming service"), tr("Naming", "a recipe"));
     addChoice(*row, Recipe::Election, tr("Leader election"), tr("Election", "a recipe"));
     m_places->setAccessibleName(tr("Path"));
     m_places->hide();
@@ -115,7 +115,7 @@ QWidget* RecipePage::makeHead() {
     auto* open = named(new QToolButton(head), u"openInExplore"_s);
     open->setText(tr("Open in Explore"));
     connect(open, &QToolButton::clicked, this, m_desk.explore);
-    m_showsCode->setText(tr("Show the code"));
+    m_showsCode->setText(tr("Show code"));
     m_showsCode->setCheckable(true);
     connect(m_showsCode, &QToolButton::toggled, this, &RecipePage::choosePanel);
     row->addWidget(m_places);
@@ -249,7 +249,7 @@ void RecipePage::refresh() {
     m_context.run.state.selectLock(m_shown->recipe == Recipe::Lock ? m_shown->path : std::string());
     const QString offer =
         canBegin() && isBusyRun()
-            ? tr("Here, clients would join your run and write below %1.").arg(spelt(usualRun(m_shown->recipe).path))
+            ? tr("This recipe adds clients to your run that write under %1.").arg(spelt(usualRun(m_shown->recipe).path))
             : QString();
     const auto scene = [make = sceneAt(m_shown->path), waiting = waiting(), offer](QSizeF size, qreal scale) {
         RecipeScene out = make(size, scale);
@@ -258,8 +258,7 @@ void RecipePage::refresh() {
         const int count = out.empty.isEmpty() ? waiting.missing : waiting.all;
         out.waits = count > 0 && !out.warns;
         if (out.waits)
-            (out.empty.isEmpty() ? out.rule : out.empty) =
-                tr("Time stands still, and %n client(s) are on their way.", nullptr, count);
+            (out.empty.isEmpty() ? out.rule : out.empty) = tr("Paused. %n client(s) still connecting.", nullptr, count);
         return out;
     };
     m_canvas->showScene(scene, m_context.sink.whyNot(command::RunRecipe{Recipe::Lock, m_shown->path}));

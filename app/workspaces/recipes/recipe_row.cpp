@@ -55,7 +55,7 @@ void RecipeRow::refresh() {
     const trace::RecipeChanged* group = ledger().group(m_shown->recipe);
     const bool isOther = group && !m_shown->path.empty() && index.tables().text(group->path) != m_shown->path;
     const command::RunRecipe any = usualRun(m_shown->recipe);
-    const QString past = isOther ? tr("These are clients of another program.") : m_context.sink.whyNot(any);
+    const QString past = isOther ? tr("These clients belong to another program.") : m_context.sink.whyNot(any);
     int room = contentsRect().marginsRemoved(layout()->contentsMargins()).width() + layout()->spacing();
     for (const Act& act : m_acts) {
         const bool isShown = act.recipe == m_shown->recipe;
@@ -95,7 +95,7 @@ RecipeRow::Offer RecipeRow::oneMore() const {
         return {{wanted}};
     }
     const std::uint32_t most = command::RunRecipe::MostClients;
-    if (group->clients >= most) return {{}, tr("There are %1 clients, as many as there may be.").arg(most)};
+    if (group->clients >= most) return {{}, tr("The limit of %1 clients has been reached.").arg(most)};
     return {{command::RunRecipe{wanted.recipe, m_context.run.index.tables().text(group->path), group->clients + 1}}};
 }
 
@@ -123,9 +123,7 @@ RecipeRow::Offer RecipeRow::actOnHolder(Recipe recipe, ClientAct::What what) con
     const bool isLock = recipe == Recipe::Lock;
     const std::string holder = ledger().holder(recipe);
     if (holder.empty())
-        return {{},
-                isLock ? tr("None of the clients that Quorumscope runs holds the lock now.")
-                       : tr("None of the clients that Quorumscope runs leads now.")};
+        return {{}, isLock ? tr("No built-in client holds the lock.") : tr("No built-in client is the leader.")};
     Offer out{{ClientAct{what, isLock ? std::string() : holder}}};
     if (what != ClientAct::What::Kill && ledger().clients().at(holder).state == trace::ClientState::Frozen)
         out.why = isLock ? tr("The holder is frozen.") : tr("The leader is frozen.");
@@ -139,14 +137,14 @@ void RecipeRow::addQueues() {
         addAct(recipe, icon, name, text, [this, recipe, what] { return actOnHolder(recipe, what); });
     };
     addOnHolder(Recipe::Lock, Release, Icon::Key, u"lockRelease"_s, tr("Release", "a lock"));
-    addOnHolder(Recipe::Lock, Kill, Icon::Fault, u"lockCrash"_s, tr("Crash the holder"));
-    addOnHolder(Recipe::Lock, Freeze, Icon::Freeze, u"lockFreeze"_s, tr("Freeze the holder"));
-    addAct(Recipe::Lock, Icon::Add, u"lockAdd"_s, tr("Add a client"), [this] { return oneMore(); });
+    addOnHolder(Recipe::Lock, Kill, Icon::Fault, u"lockCrash"_s, tr("Crash holder"));
+    addOnHolder(Recipe::Lock, Freeze, Icon::Freeze, u"lockFreeze"_s, tr("Freeze holder"));
+    addAct(Recipe::Lock, Icon::Add, u"lockAdd"_s, tr("Add client"), [this] { return oneMore(); });
 
-    addOnHolder(Recipe::Election, Release, Icon::Forward, u"electionResign"_s, tr("Let the leader resign"));
+    addOnHolder(Recipe::Election, Release, Icon::Forward, u"electionResign"_s, tr("Resign leadership"));
     addOnHolder(Recipe::Election, Kill, Icon::Fault, u"electionCrash"_s, tr("Crash this leader"));
     addOnHolder(Recipe::Election, Freeze, Icon::Freeze, u"electionFreeze"_s, tr("Freeze this leader"));
-    addAct(Recipe::Election, Icon::Add, u"electionAdd"_s, tr("Add a candidate"), [this] { return oneMore(); });
+    addAct(Recipe::Election, Icon::Add, u"electionAdd"_s, tr("Add candidate"), [this] { return oneMore(); });
 }
 
 // --- Registry ------------------------------------------------------------------------------------------------------
@@ -172,16 +170,15 @@ std::string RecipeRow::reader(tree::WatchKind kind) const {
 }
 
 void RecipeRow::addRegistry() {
-    addAct(Recipe::Registry, Icon::Fault, u"registryCrash"_s, tr("Crash a service"), [this] {
+    addAct(Recipe::Registry, Icon::Fault, u"registryCrash"_s, tr("Crash instance"), [this] {
         const std::string name = service();
-        if (name.empty()) return Offer{{}, tr("None of the clients that Quorumscope runs offers a service now.")};
+        if (name.empty()) return Offer{{}, tr("No built-in client is providing a service.")};
         return Offer{{ClientAct{ClientAct::What::Kill, name}}};
     });
-    addAct(Recipe::Registry, Icon::Freeze, u"registryFreeze"_s, tr("Freeze a consumer"), [this] {
-        return freeze(reader(tree::WatchKind::ChildWatch),
-                      tr("None of the clients that Quorumscope runs looks services up now."));
+    addAct(Recipe::Registry, Icon::Freeze, u"registryFreeze"_s, tr("Freeze consumer"), [this] {
+        return freeze(reader(tree::WatchKind::ChildWatch), tr("No built-in client is watching the registry."));
     });
-    addAct(Recipe::Registry, Icon::Add, u"registryAdd"_s, tr("Add a service"), [this] { return oneMore(); });
+    addAct(Recipe::Registry, Icon::Add, u"registryAdd"_s, tr("Add instance"), [this] { return oneMore(); });
 }
 
 // --- Configuration -------------------------------------------------------------------------------------------------
@@ -202,13 +199,12 @@ RecipeRow::Offer RecipeRow::publish(int values) const {
 }
 
 void RecipeRow::addConfig() {
-    addAct(Recipe::Config, Icon::Write, u"configPublish"_s, tr("Publish a value"), [this] { return publish(1); });
+    addAct(Recipe::Config, Icon::Write, u"configPublish"_s, tr("Publish value"), [this] { return publish(1); });
     addAct(Recipe::Config, Icon::Events, u"configBurst"_s, tr("Publish 3 at once"), [this] { return publish(3); });
-    addAct(Recipe::Config, Icon::Freeze, u"configFreeze"_s, tr("Freeze a reader"), [this] {
-        return freeze(reader(tree::WatchKind::DataWatch),
-                      tr("None of the clients that Quorumscope runs reads the value now."));
+    addAct(Recipe::Config, Icon::Freeze, u"configFreeze"_s, tr("Freeze reader"), [this] {
+        return freeze(reader(tree::WatchKind::DataWatch), tr("No built-in client is watching the value."));
     });
-    addAct(Recipe::Config, Icon::Add, u"configAdd"_s, tr("Add a reader"), [this] { return oneMore(); });
+    addAct(Recipe::Config, Icon::Add, u"configAdd"_s, tr("Add reader"), [this] { return oneMore(); });
 }
 
 // --- Names ---------------------------------------------------------------------------------------------------------
@@ -230,17 +226,17 @@ RecipeRow::Offer RecipeRow::deleteParent() const {
 }
 
 void RecipeRow::addNames() {
-    addAct(Recipe::Names, Icon::Add, u"namesTake"_s, tr("Take a name each"), [this] {
+    addAct(Recipe::Names, Icon::Add, u"namesTake"_s, tr("Assign names"), [this] {
         const trace::RecipeChanged* group = ledger().group(Recipe::Names);
         if (!group) return Offer{{usualRun(Recipe::Names)}};
         if (group->each >= command::RunRecipe::MostNames)
-            return Offer{{}, tr("Each client has as many as it may have.")};
+            return Offer{{}, tr("Every client has the maximum number of names.")};
         command::RunRecipe wanted{Recipe::Names, m_context.run.index.tables().text(group->path)};
         wanted.each = group->each + 1;
         return Offer{{wanted}};
     });
-    addAct(Recipe::Names, Icon::Close, u"namesDelete"_s, tr("Delete the parent"), [this] { return deleteParent(); });
-    addAct(Recipe::Names, Icon::Client, u"namesAdd"_s, tr("Add a client"), [this] { return oneMore(); });
+    addAct(Recipe::Names, Icon::Close, u"namesDelete"_s, tr("Delete parent"), [this] { return deleteParent(); });
+    addAct(Recipe::Names, Icon::Client, u"namesAdd"_s, tr("Add client"), [this] { return oneMore(); });
 }
 
 }  // namespace qs::app

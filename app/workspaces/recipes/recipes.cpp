@@ -19,11 +19,10 @@ struct Recipes {
 }  // namespace
 
 Workspace noRecipesWorkspace(const std::function<void()>& begin) {
-    const Reason reason{
-        Recipes::tr("This ensemble cannot run recipes"),
-        Recipes::tr("Locks, elections and registries are made of sessions, of znodes that end with them, and of one "
-                    "order of all writes. ZooKeeper's protocol has all three."),
-        Recipes::tr("Begin with 3 nodes of ZooKeeper's protocol"), QStringLiteral("recipesBegin")};
+    const Reason reason{Recipes::tr("This ensemble cannot run recipes"),
+                        Recipes::tr("Locks, leader election and service discovery rely on sessions, ephemeral znodes "
+                                    "and totally ordered writes. A ZAB ensemble provides all three."),
+                        Recipes::tr("Start a 3-node ZAB ensemble"), QStringLiteral("recipesBegin")};
     const auto make = [reason, begin] { return makeReasonPage(reason, begin); };
     return {QStringLiteral("recipes"), Recipes::tr("Recipes"), NumberOfTab, make, {}, false, false};
 }

@@ -15,10 +15,10 @@ struct RegistryScene {
 };
 
 QString beliefOf(const RegistryConsumer& consumer) {
-    if (!consumer.gone.isEmpty()) return RegistryScene::tr("Still believes in %1.").arg(consumer.gone.join(u", "));
+    if (!consumer.gone.isEmpty()) return RegistryScene::tr("Still sees %1 as up.").arg(consumer.gone.join(u", "));
     if (!consumer.missed.isEmpty())
-        return RegistryScene::tr("Does not know of %1 yet.").arg(consumer.missed.join(u", "));
-    return RegistryScene::tr("Knows all %n service(s).", nullptr, static_cast<int>(consumer.known));
+        return RegistryScene::tr("Has not discovered %1 yet.").arg(consumer.missed.join(u", "));
+    return RegistryScene::tr("Up to date with %n instance(s).", nullptr, static_cast<int>(consumer.known));
 }
 
 RecipeCard cardOf(const ListedService& service, const QRectF& box) {
@@ -28,11 +28,12 @@ RecipeCard cardOf(const ListedService& service, const QRectF& box) {
     out.who = service.name;
     out.showLife(service.life, service.timeoutMs);
     out.look = out.runsOut ? RecipeCard::Look::Late : RecipeCard::Look::Good;
-    const QString silent = RegistryScene::tr("%1 s", "how long a service is silent").arg(service.silentFor.ms() / 1000);
-    out.state = service.state == Dead     ? RegistryScene::tr("crashed, still listed")
-                : service.state == Frozen ? RegistryScene::tr("frozen, still listed")
-                : out.runsOut             ? RegistryScene::tr("silent, still listed")
-                                          : RegistryScene::tr("is listed");
+    const QString silent =
+        RegistryScene::tr("%1 s", "time since the instance's last heartbeat").arg(service.silentFor.ms() / 1000);
+    out.state = service.state == Dead     ? RegistryScene::tr("crashed, registered")
+                : service.state == Frozen ? RegistryScene::tr("frozen, registered")
+                : out.runsOut             ? RegistryScene::tr("no heartbeat, registered")
+                                          : RegistryScene::tr("registered");
     if (out.runsOut) out.place = silent;
     const qreal timeout = std::max(1, service.timeoutMs);
     out.tip =
@@ -47,8 +48,7 @@ RecipeCard cardOf(const RegistryConsumer& consumer, const QRectF& box) {
     out.box = box;
     out.isText = true;
     out.who = consumer.who;
-    out.place = consumer.isFrozen ? RegistryScene::tr("frozen", "a client")
-                                  : RegistryScene::tr("looks services up", "a client");
+    out.place = consumer.isFrozen ? RegistryScene::tr("frozen", "a client") : RegistryScene::tr("consumer", "a client");
     out.state = beliefOf(consumer);
     return out;
 }
@@ -61,11 +61,13 @@ RecipeScene registrySceneOf(const RegistryPicture& registry, QSizeF size, qreal 
     if (services.empty() && consumers.empty())
         return FramedScene::empty(
             registry.path,
-            RegistryScene::tr("No service is listed yet. The registry of any program appears here by itself."));
-    FramedScene out(registry.path, RegistryScene::tr("who has a znode here is listed, until the session ends"), size,
+            RegistryScene::tr(
+                "No services are registered yet. Any program's service registry appears here automatically."));
+    FramedScene out(registry.path,
+                    RegistryScene::tr("each instance is an ephemeral znode, registered until its session ends"), size,
                     scale);
-    const QString title = services.empty() ? RegistryScene::tr("No service is listed")
-                                           : RegistryScene::tr("Listed services: %1").arg(services.size());
+    const QString title = services.empty() ? RegistryScene::tr("No registered instances")
+                                           : RegistryScene::tr("Registered instances: %1").arg(services.size());
     const auto places = out.addFrame(title, {{200, 136}, {184, 104}}, services.size(), FramedScene::Fill::Row);
     for (std::size_t i = 0; i < places.size(); ++i)
         out.addCard(cardOf(services[i], places[i]));

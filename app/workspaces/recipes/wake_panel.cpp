@@ -123,9 +123,9 @@ WakePanel::WakePanel(const Context& context, QWidget* parent)
       m_context(context),
       m_question(named(new WrappedLabel(this), u"wakeQuestion"_s)),
       m_next(new WakeChoice(u"wakeNext"_s, tr("Only the next in line"), this)),
-      m_all(new WakeChoice(u"wakeAll"_s, tr("Everybody"), this)),
+      m_all(new WakeChoice(u"wakeAll"_s, tr("All waiters"), this)),
       m_compared(new WrappedLabel(this)),
-      m_bars(new WakeBars(tr("next in line"), tr("everybody"), tr("not tried yet"), this)),
+      m_bars(new WakeBars(tr("next in line"), tr("all waiters"), tr("not tried yet"), this)),
       m_herd(new WrappedLabel(this)),
       m_many(named(new QToolButton(this), u"wakeMany"_s)) {
     setObjectName(u"wakePanel"_s);
@@ -150,13 +150,14 @@ WakePanel::WakePanel(const Context& context, QWidget* parent)
 /// Sets the words that a lock and an election do not share.
 void WakePanel::speak() {
     const bool elects = m_recipe == command::Recipe::Election;
-    m_next->setNote(tr("each watches the one before"));
-    m_all->setNote(elects ? tr("all watch the leader, and ask again") : tr("all watch the holder, and ask again"));
-    m_question->setWords(elects ? tr("Who is told of a resignation?") : tr("Who is woken by a release?"));
-    m_compared->setWords(elects ? tr("Notifications of a resignation") : tr("Notifications that a release has sent"));
+    m_next->setNote(tr("each watches its predecessor"));
+    m_all->setNote(elects ? tr("all watch the leader, then retry") : tr("all watch the holder, then retry"));
+    m_question->setWords(elects ? tr("Who wakes on resignation?") : tr("Who wakes on release?"));
+    m_compared->setWords(elects ? tr("Notifications per resignation") : tr("Notifications per release"));
     m_herd->setWords(
-        elects ? tr("Let the leader resign with either answer, and compare. Waking all is the \"herd effect\".")
-               : tr("Release the lock with either answer, and compare. Waking all is the \"herd effect\"."));
+        elects
+            ? tr("Have the leader resign in each mode and compare. Waking all waiters is called the \"herd effect\".")
+            : tr("Release the lock in each mode and compare. Waking all waiters is called the \"herd effect\"."));
 }
 
 /// A command that changes nothing yet. Requires: group() is not null.
@@ -190,7 +191,7 @@ void WakePanel::showLock(const LockPicture& lock, command::Recipe recipe) {
     const bool elects = recipe == command::Recipe::Election;
     const QString foreign =
         elects ? tr("This election belongs to another program.") : tr("This lock belongs to another program.");
-    const QString other = lock.queue.empty() ? tr("Nobody stands in line yet.") : foreign;
+    const QString other = lock.queue.empty() ? tr("The queue is empty.") : foreign;
     const QString why = !past.isEmpty() ? past : isOwn ? QString() : other;
     const std::size_t waiting = std::max<std::size_t>(lock.length, 1) - 1;
     const bool herd = isOwn ? group()->wakesAll : lock.isHerd;
@@ -203,8 +204,8 @@ void WakePanel::showLock(const LockPicture& lock, command::Recipe recipe) {
         each->setToolTip(why);
     }
     const bool isMany = isOwn && group()->clients >= Many;
-    const QString text = elects ? (isMany ? tr("Back to %1 candidates") : tr("Run it with %1 candidates"))
-                                : (isMany ? tr("Back to %1 clients") : tr("Run it with %1 clients"));
+    const QString text = elects ? (isMany ? tr("Back to %1 candidates") : tr("Run with %1 candidates"))
+                                : (isMany ? tr("Back to %1 clients") : tr("Run with %1 clients"));
     m_many->setText(text.arg(isMany ? Few : Many));
 }
 

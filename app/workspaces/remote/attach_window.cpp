@@ -97,8 +97,9 @@ AttachWindow::AttachWindow(const Connection& connection, const std::optional<Tls
 
 void AttachWindow::makeActions() {
     m_allow->setCheckable(true);
-    m_allow->setToolTip(tr("Until this is on, nothing in this window changes the ensemble."));
-    m_who->setToolTip(tr("Adds a user and a password to the session, for znodes with an ACL."));
+    m_allow->setToolTip(tr("This window is read-only until you turn this on."));
+    m_who->setToolTip(
+        tr("Authenticate the session with a user name and password to access znodes protected by an ACL."));
     connect(m_allow, &QAction::toggled, this, &AttachWindow::setAllowed);
     connect(m_allow, &QAction::triggered, this, &ignoreSecondClick);
     connect(m_who, &QAction::triggered, this, &AttachWindow::askWho);
@@ -202,8 +203,8 @@ void AttachWindow::closeEvent(QCloseEvent* event) {
     const QString unsaved = m_znodes->unsavedInWords();
     if (unsaved.isEmpty()) return QWidget::closeEvent(event);
     QMessageBox box(
-        QMessageBox::Question, tr("Not saved"),
-        tr("Close the window for %1? This is not saved yet, and will be lost: %2").arg(m_connection.title(), unsaved),
+        QMessageBox::Question, tr("Unsaved changes"),
+        tr("Close the window for %1? These unsaved changes will be lost: %2").arg(m_connection.title(), unsaved),
         QMessageBox::Cancel, this);
     const QPushButton* discard = box.addButton(tr("Discard"), QMessageBox::DestructiveRole);
     box.setDefaultButton(QMessageBox::Cancel);

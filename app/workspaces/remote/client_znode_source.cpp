@@ -124,7 +124,7 @@ QVariant ClientZnodeSource::data(const std::string& path, int column, int role) 
     const Folder& folder = folderAt(path);
     if (!folder.problem.isEmpty()) return folder.problem;
     if (role == Qt::ToolTipRole) return QString::fromStdString(path);
-    if (!folder.isRead) return folder.isBusy ? tr("reading...") : QString();
+    if (!folder.isRead) return folder.isBusy ? tr("loading...") : QString();
     return folder.childCount == 0 ? QString() : QLocale().toString(folder.childCount);
 }
 

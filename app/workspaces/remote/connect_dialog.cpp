@@ -39,25 +39,24 @@ ConnectDialog::ConnectDialog(QWidget* parent)
       m_saved(named(new QListWidget(this), u"attachSaved"_s)),
       m_address(named(new QLineEdit(this), u"attachAddress"_s)),
       m_name(named(new QLineEdit(this), u"attachName"_s)),
-      m_colour(named(new QComboBox(this), u"attachColour"_s)),
-      m_encrypted(named(new QCheckBox(tr("The servers speak &TLS"), this), u"attachEncrypted"_s)),
+      m_colour(named(new QComboBox(this), u"attachColor"_s)),
+      m_encrypted(named(new QCheckBox(tr("Use &TLS"), this), u"attachEncrypted"_s)),
       m_problem(named(new WrappedLabel(this), u"attachProblem"_s)) {
-    setWindowTitle(tr("Look into a running ZooKeeper"));
+    setWindowTitle(tr("Connect to ZooKeeper"));
     auto* words = new WrappedLabel(this);
-    words->setWords(
-        tr("Its address, as a client has it: host:port,host:port/path. Nothing is changed there unless you "
-           "allow it."));
+    words->setWords(tr(
+        "Enter the connect string: host:port,host:port/chroot. The connection is read-only until you allow changes."));
     m_address->setPlaceholderText(u"127.0.0.1:2181"_s);
     m_address->setMinimumWidth(Columns * fontMetrics().averageCharWidth());
-    m_name->setPlaceholderText(tr("such as Production; may stay empty"));
+    m_name->setPlaceholderText(tr("Optional, e.g. Production"));
     const QStringList colorNames{tr("none"), tr("red"), tr("orange"), tr("green"), tr("blue"), tr("violet")};
     for (const Connection::Colour colour : Connection::Colours)
         m_colour->addItem(swatch(Connection{{}, {}, colour}.shade()), colorNames.value(static_cast<int>(colour)));
-    m_encrypted->setToolTip(tr("The address then names their secureClientPort."));
+    m_encrypted->setToolTip(tr("Use the servers' secureClientPort in the address."));
     auto* form = new QFormLayout;
     form->addRow(tr("&Address"), m_address);
     form->addRow(tr("&Name"), m_name);
-    form->addRow(tr("C&olour"), m_colour);
+    form->addRow(tr("C&olor"), m_colour);
     form->addRow({}, m_encrypted);
     QWidget* files = makeTls();  // before the buttons, as the Tab key goes in this order
     QDialogButtonBox* buttons = dialogButtons(this);
@@ -80,10 +79,10 @@ ConnectDialog::ConnectDialog(QWidget* parent)
 
 QWidget* ConnectDialog::makeSaved() {
     auto* whole = named(new QWidget(this), u"attachSavedPart"_s);
-    m_saved->setAccessibleName(tr("Ensembles of the last times"));
+    m_saved->setAccessibleName(tr("Recent connections"));
     m_saved->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_saved->setMinimumWidth(Columns / 2 * fontMetrics().averageCharWidth());
-    m_forget = named(new QPushButton(tr("&Remove from the list"), whole), u"attachForget"_s);
+    m_forget = named(new QPushButton(tr("&Remove from list"), whole), u"attachForget"_s);
     m_forget->setAutoDefault(false);
     vbox(whole, {0, 0, 8, 0}, {{m_saved, 1}, m_forget});
     connect(m_forget, &QPushButton::clicked, this, &ConnectDialog::forget);
@@ -98,15 +97,14 @@ QWidget* ConnectDialog::makeTls() {
     auto* whole = new QWidget(this);
     auto* form = new QFormLayout(whole);
     form->setContentsMargins(0, 0, 0, 0);
-    m_authorities = addFile(*form, tr("&Trusted certificates"), u"attachAuthorities"_s, tr("PEM; empty: the system's"));
-    m_certificate =
-        addFile(*form, tr("O&wn certificate"), u"attachCertificate"_s, tr("PEM or PKCS #12; may stay empty"));
-    m_key = addFile(*form, tr("Its &key"), u"attachKey"_s, tr("PEM; empty: in the same file"));
+    m_authorities = addFile(*form, tr("CA certi&ficates"), u"attachAuthorities"_s, tr("PEM; default: system CAs"));
+    m_certificate = addFile(*form, tr("C&lient certificate"), u"attachCertificate"_s, tr("PEM or PKCS #12; optional"));
+    m_key = addFile(*form, tr("Private &key"), u"attachKey"_s, tr("PEM; default: certificate file"));
     m_passphrase = named(new QLineEdit(whole), u"attachPassphrase"_s);
     m_passphrase->setEchoMode(QLineEdit::Password);
-    m_passphrase->setPlaceholderText(tr("is saved nowhere"));
+    m_passphrase->setPlaceholderText(tr("Never saved"));
     form->addRow(tr("&Passphrase"), m_passphrase);
-    m_names = named(new QCheckBox(tr("Each server's certificate must have its &host name"), whole), u"attachNames"_s);
+    m_names = named(new QCheckBox(tr("Verify server &host names"), whole), u"attachNames"_s);
     m_names->setChecked(true);
     form->addRow({}, m_names);
     return whole;

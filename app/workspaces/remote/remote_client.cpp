@@ -13,11 +13,11 @@
 namespace qs::app {
 
 QString problemOf(const client::Answer& answer, const command::ClientRequest& request) {
-    if (answer.withdrawn) return RemoteClient::tr("it was not sent, because no server answers");
+    if (answer.withdrawn) return RemoteClient::tr("the request was not sent because no server is reachable");
     if (answer.connectionLoss) return RemoteClient::tr("the connection was lost");
     constexpr std::size_t MaxDataMiB = 16;
     if (answer.data.size() > MaxDataMiB << 20U)
-        return RemoteClient::tr("it exceeds the limit of %1 MiB").arg(MaxDataMiB);
+        return RemoteClient::tr("the data exceeds the limit of %1 MiB").arg(MaxDataMiB);
     return answer.error == tree::ErrorCode::Ok ? QString() : refusalInWords(request, answer.error);
 }
 
@@ -59,8 +59,8 @@ void RemoteClient::onLost(NodeId server, QAbstractSocket::SocketError error, con
     const bool wasUp = static_cast<bool>(std::exchange(m_server, {}));
     m_problem = tr("%1: %2").arg(nameAt(server), why);
     if (!wasUp && error == QAbstractSocket::RemoteHostClosedError) {
-        const QString hint = m_tls ? tr("Perhaps it does not speak TLS at this port.")
-                                   : tr("It may be starting, or speak TLS at this port.");
+        const QString hint = m_tls ? tr("The server may not use TLS on this port.")
+                                   : tr("The server may still be starting, or may require TLS on this port.");
         m_problem = tr("%1. %2").arg(m_problem, hint);
     }
     emit stateChanged();
@@ -130,10 +130,9 @@ QString RemoteClient::nameAt(NodeId server) const {
 }
 
 QString RemoteClient::state() const {
-    if (m_server && m_isReadOnly)
-        return tr("Connected to %1, which has no quorum and only reads.").arg(nameAt(m_server));
+    if (m_server && m_isReadOnly) return tr("Connected to %1 in read-only mode (no quorum).").arg(nameAt(m_server));
     if (m_server) return tr("Connected to %1.").arg(nameAt(m_server));
-    return m_problem.isEmpty() ? tr("Connecting...") : tr("Not connected, trying again. %1").arg(m_problem);
+    return m_problem.isEmpty() ? tr("Connecting...") : tr("Not connected, retrying. %1").arg(m_problem);
 }
 
 }  // namespace qs::app

@@ -61,7 +61,7 @@ RemoteZnodes::RemoteZnodes(RemoteClient& client, const std::string& chroot, QWid
       m_browser(new ZnodeBrowser(m_source, m_view, this)),
       m_unsaved(new UnsavedLine(this)),
       m_data(new QStackedWidget(this)),
-      m_unread(named(wrappingLabel(tr("Choose a znode."), this), u"attachUnread"_s)),
+      m_unread(named(wrappingLabel(tr("Select a znode."), this), u"attachUnread"_s)),
       m_editor(new ZnodeEditor(this)),
       m_stat(new StatView(this)),
       m_acl(named(new WrappedLabel(this), u"attachAcl"_s)),
@@ -102,7 +102,7 @@ void RemoteZnodes::makeKeys() {
         m_typed->setFocus(Qt::ShortcutFocusReason);
     };
     addAction(QString(), QKeySequence::Save, this, [this] {
-        if (!m_isAllowed) return emit said(tr("Press Allow changes to edit."));
+        if (!m_isAllowed) return emit said(tr("Click Allow changes to edit."));
         if (m_editor->path() == m_path) m_editor->save();
     });
     addAction(QString(), QKeySequence(Qt::CTRL | Qt::Key_L), this, toPath);
@@ -113,10 +113,10 @@ QWidget* RemoteZnodes::makeTools() {
     auto* bar = new QWidget(this);
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(0, 0, 0, 0);
-    m_typed->setPlaceholderText(tr("Path of a znode"));
-    m_typed->setAccessibleName(tr("Path of a znode"));
+    m_typed->setPlaceholderText(tr("Znode path"));
+    m_typed->setAccessibleName(tr("Znode path"));
     row->addWidget(m_typed, 1);
-    m_search->setToolTip(tr("Search names or data, from the chosen znode down (Ctrl+Shift+F)"));
+    m_search->setToolTip(tr("Search names or data in the selected subtree (Ctrl+Shift+F)"));
     m_search->setShortcuts({QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_F), QKeySequence(Qt::CTRL | Qt::Key_F)});
     for (QAction* action : {m_search, m_create, m_delete}) {
         auto* button = new QToolButton(bar);
@@ -177,7 +177,7 @@ QTabWidget* RemoteZnodes::makeDetails() {
             });
     connect(m_stat, &StatView::sessionClicked, this, &RemoteZnodes::sessionAsked);
     connect(m_stat, &StatView::zxidClicked, this,
-            [this] { emit said(tr("This ensemble's past is not recorded, so there is no moment to go to.")); });
+            [this] { emit said(tr("Cannot jump to this zxid because the ensemble's history is not recorded.")); });
     return details;
 }
 
@@ -206,7 +206,7 @@ void RemoteZnodes::choose(const std::string& path) {
         m_editor->showUnsavedText(path);
         m_data->setCurrentWidget(m_editor);
     } else if (!m_client.connected()) {
-        m_unread->setText(tr("Not connected: %1 is read as soon as a server answers.").arg(spelt(path)));
+        m_unread->setText(tr("Not connected. %1 will load when a server is reachable.").arg(spelt(path)));
         m_data->setCurrentWidget(m_unread);
     }
     refresh();
@@ -256,8 +256,9 @@ void RemoteZnodes::takeData(const client::Answer& answer) {
     // A search of one leaf would be of no use. A chosen hit leaves the top of its search as it is.
     if (znode && znode->childCount == 0 && m_path != "/" && m_view->currentIndex().isValid())
         setSearchRoot(std::string(tree::parentPath(m_path)));
-    const QString hint = answer.error == tree::ErrorCode::NoAuth ? tr("Sign in as a user whom it names.") : QString();
-    m_unread->setText(tr("%1 cannot be read: %2. %3").arg(spelt(m_path), problem, hint).trimmed());
+    const QString hint =
+        answer.error == tree::ErrorCode::NoAuth ? tr("Sign in as a user that the ACL allows.") : QString();
+    m_unread->setText(tr("Cannot read %1: %2. %3").arg(spelt(m_path), problem, hint).trimmed());
     // Text that is not saved stays when its znode is deleted.
     const bool isEdited = isGone ? hasText(m_path) : m_editor->path() == m_path;
     if (znode || (isGone && isEdited)) m_editor->setZnode(m_path, znode);
@@ -284,7 +285,8 @@ void RemoteZnodes::goToServerPath(const QString& path) {
 /// Chooses the znode. The names on the way to it are read first, one level after the other.
 void RemoteZnodes::goTo(const std::string& path) {
     if (const char* problem = tree::shapeProblem(path))
-        return emit said(tr("%1 is no path: %2.").arg(QString::fromStdString(path), QString::fromUtf8(problem)));
+        return emit said(
+            tr("%1 is not a valid path: %2.").arg(QString::fromStdString(path), QString::fromUtf8(problem)));
     constexpr int MaxDepth = 1000;  // The path can come from a server, and each level costs a pass over all of it.
     if (std::ranges::count(path, '/') > MaxDepth)
         return emit said(tr("The path exceeds the limit of %1 levels.").arg(MaxDepth));
@@ -319,9 +321,10 @@ void RemoteZnodes::goOn() {
     if (near != wanted) {
         const QString problem = m_source->problemAt(near);
         if (problem.isEmpty() && hasText(wanted)) return chooseWithoutRow(wanted);
-        return emit said(problem.isEmpty()
-                             ? tr("There is no znode %1. The way to it ends at %2.").arg(spelt(wanted), spelt(near))
-                             : tr("%1 cannot be looked into: %2.").arg(spelt(near), problem));
+        return emit said(
+            problem.isEmpty()
+                ? tr("Znode %1 does not exist. Its nearest existing ancestor is %2.").arg(spelt(wanted), spelt(near))
+                : tr("Cannot list the children of %1: %2.").arg(spelt(near), problem));
     }
     m_browser->showTree();  // the row may be the current one already
     m_view->setCurrentIndex(at);
@@ -332,7 +335,7 @@ void RemoteZnodes::goOn() {
 
 void RemoteZnodes::setAllowed(bool allowed) {
     m_isAllowed = allowed;
-    m_editor->setReadOnly(allowed ? QString() : tr("Press Allow changes to edit."));
+    m_editor->setReadOnly(allowed ? QString() : tr("Click Allow changes to edit."));
     if (!allowed) m_run.cancel();
     refresh();
 }
@@ -368,8 +371,9 @@ void RemoteZnodes::showUnsaved() {
 }
 
 QString RemoteZnodes::whyNotSent() const {
-    return m_client.connected() ? QString()
-                                : tr("Waits for a server. If none answers for ten seconds, your text stays unsaved.");
+    return m_client.connected()
+               ? QString()
+               : tr("Waiting for a server. If none responds within ten seconds, your changes remain unsaved.");
 }
 
 /// Looks first whether the znode was deleted and created again: the servers compare the version alone, and a new znode
@@ -381,7 +385,7 @@ void RemoteZnodes::save(const std::string& path, const std::string& bytes, std::
     m_client.ask(look, this, [this, path, bytes, version, created](const client::Answer& answer) {
         QString problem = problemOf(answer);
         if (problem.isEmpty() && answer.stat.czxid != created)
-            problem = tr("the znode was deleted and created again meanwhile");
+            problem = tr("the znode has since been deleted and recreated");
         if (!problem.isEmpty()) return finishSave(path, bytes, problem, true);
         write(setRequest(path, bytes, version));
     });
@@ -389,7 +393,7 @@ void RemoteZnodes::save(const std::string& path, const std::string& bytes, std::
 
 /// Writes the text of the editor, which learns what becomes of it.
 void RemoteZnodes::write(const command::ClientRequest& request) {
-    if (!m_isAllowed) return finishSave(request.path, request.data, tr("changes are not allowed any more"), true);
+    if (!m_isAllowed) return finishSave(request.path, request.data, tr("changes are no longer allowed"), true);
     m_client.ask(client::requestOf(request), this, [this, request](const client::Answer& answer) {
         finishSave(request.path, request.data, problemOf(answer, request), !answer.connectionLoss);
     });
@@ -400,7 +404,8 @@ void RemoteZnodes::finishSave(const std::string& path, const std::string& bytes,
     showUnsaved();
     if (path == m_path) return readShown();
     if (problem.isEmpty()) return;
-    emit said((isKnown ? tr("%1 is not saved: %2.") : tr("%1 is perhaps not saved: %2.")).arg(spelt(path), problem));
+    emit said(
+        (isKnown ? tr("%1 was not saved: %2.") : tr("%1 may not have been saved: %2.")).arg(spelt(path), problem));
 }
 
 void RemoteZnodes::askToCreate() {
@@ -421,14 +426,14 @@ void RemoteZnodes::askToDelete() {
         subtree->znodes.add(ancestor, znodeOf(tree::Stat{}));
     }
     auto* walk = new SubtreeWalk(m_client, m_path, {}, this);
-    auto* progress = new QProgressDialog(tr("Counting the znodes..."), tr("Cancel"), 0, 0, this);
+    auto* progress = new QProgressDialog(tr("Counting znodes..."), tr("Cancel"), 0, 0, this);
     QTimer::singleShot(500, progress, &QWidget::show);  // without a maximum it never shows itself
     connect(walk, &QObject::destroyed, progress, &QObject::deleteLater);
     connect(progress, &QProgressDialog::canceled, walk, &QObject::deleteLater);
     connect(walk, &ZnodeWalk::visited, progress,
             [subtree, progress](const std::string& path, const tree::Znode& znode) {
                 subtree->znodes.add(path, znode);
-                progress->setLabelText(tr("Counting the znodes: %1").arg(++subtree->count));
+                progress->setLabelText(tr("Counting znodes: %1").arg(++subtree->count));
             });
     connect(walk, &ZnodeWalk::finished, this, [this, walk, subtree, path = m_path](const QString& problem) {
         walk->deleteLater();
@@ -496,14 +501,14 @@ void RemoteZnodes::change(const RequestDialog& dialog) {
 }
 
 void RemoteZnodes::send(const command::ClientRequest& request, const std::optional<tree::Znode>& present) {
-    if (!m_isAllowed) return refuse(request, tr("changes are not allowed any more"), true, present);
+    if (!m_isAllowed) return refuse(request, tr("changes are no longer allowed"), true, present);
     m_client.ask(client::requestOf(request), this, [this, request, present](const client::Answer& answer) {
         if (request.path == m_path) readShown();
         const QString problem = problemOf(answer, request);
         if (!problem.isEmpty()) return refuse(request, problem, !answer.connectionLoss, present);
         m_dialogs.answered(request, {});
         if (request.verb != command::ClientVerb::Create)
-            return emit said(tr("The ACL of %1 is saved.").arg(spelt(request.path)));
+            return emit said(tr("Saved the ACL of %1.").arg(spelt(request.path)));
         emit said(tr("Created: %1").arg(spelt(answer.path)));
         if (m_wanted.empty()) goToNew(answer.path);
     });
@@ -512,7 +517,7 @@ void RemoteZnodes::send(const command::ClientRequest& request, const std::option
 void RemoteZnodes::refuse(const command::ClientRequest& request, const QString& problem, bool isKnown,
                           const std::optional<tree::Znode>& present) {
     m_dialogs.answered(request, problem, isKnown, present ? &*present : nullptr);
-    const QString words = isKnown ? tr("%1: %2.") : tr("%1: %2, so whether it happened is unknown.");
+    const QString words = isKnown ? tr("%1: %2.") : tr("%1: %2, so the outcome is unknown.");
     emit said(words.arg(spelt(request.path), problem));
 }
 

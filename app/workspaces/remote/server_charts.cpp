@@ -35,16 +35,16 @@ ServerCharts::ServerCharts(const QStringList& names, QWidget* parent)
 }
 
 std::array<ChartTopic, ServerCharts::MeasureCount> ServerCharts::topics() {
-    const QString empty = tr("Each server is asked every five seconds.");
+    const QString empty = tr("Each server is polled every five seconds.");
     const QString latency =
-        tr("Mean time from a request's arrival at the server to its answer, between two looks. There is a "
-           "gap where the server had too little to do.");
-    const QString connections = tr("Clients that are connected to each server.");
-    const QString waiting = tr("Requests that a server has received and not answered yet.");
+        tr("Mean server-side request latency between two polls. The curve has a gap where the server handled too few "
+           "requests.");
+    const QString connections = tr("Number of clients connected to each server.");
+    const QString waiting = tr("Requests that a server has received but not yet responded to.");
     return {{{u"serverLatency"_s, tr("Latency"), tr("ms"), latency, empty},
              {u"serverConnections"_s, tr("Connections"), {}, connections, empty, true},
-             {u"serverWaiting"_s, tr("Requests waiting"), {}, waiting, tr("No request had to wait."), true},
-             {u"serverZnodes"_s, tr("Znodes"), {}, tr("Znodes that each server holds."), empty, true}}};
+             {u"serverWaiting"_s, tr("Outstanding requests"), {}, waiting, tr("No outstanding requests."), true},
+             {u"serverZnodes"_s, tr("Znodes"), {}, tr("Number of znodes on each server."), empty, true}}};
 }
 
 void ServerCharts::add(int server, const std::optional<ServerReport>& report) {

@@ -16,7 +16,7 @@ constexpr int EveryMs = 5000;
 
 ServerTable::ServerTable(const std::vector<client::ServerAddress>& servers, const std::optional<Tls>& tls,
                          QObject* parent)
-    : TableModel({tr("Server"), tr("Role"), tr("Last zxid"), tr("Latency"), tr("Connections"), tr("Requests waiting"),
+    : TableModel({tr("Server"), tr("Role"), tr("Last zxid"), tr("Latency"), tr("Connections"), tr("Outstanding"),
                   tr("Znodes"), tr("Version")},
                  parent),
       m_tls(tls) {
@@ -50,12 +50,12 @@ void ServerTable::take(std::size_t row, const QByteArray& answer, const QString&
     if (its.report) {
         its.details.clear();
     } else if (answer.isEmpty()) {
-        its.problem = tr("not reached");
+        its.problem = tr("unreachable");
     } else if (isForbidden(answer)) {
-        its.problem = tr("does not tell");
-        its.details = tr("Its zoo.cfg would need: 4lw.commands.whitelist=srvr");
+        its.problem = tr("srvr not allowed");
+        its.details = tr("Add this line to the server's zoo.cfg: 4lw.commands.whitelist=srvr");
     } else {
-        its.problem = tr("does not serve");
+        its.problem = tr("not serving");
     }
     emit dataChanged(index(static_cast<int>(row), 0), index(static_cast<int>(row), columnCount() - 1));
     emit reported(static_cast<int>(row), its.report);
@@ -69,7 +69,7 @@ QVariant ServerTable::data(const QModelIndex& index, int role) const {
     if (role != Qt::DisplayRole) return {};
     if (index.column() == Address) return nameOf(row.address);
     if (row.report) return words(*row.report, index.column());
-    return index.column() == Role ? (row.problem.isEmpty() ? tr("asked...") : row.problem) : QString();
+    return index.column() == Role ? (row.problem.isEmpty() ? tr("querying...") : row.problem) : QString();
 }
 
 QString ServerTable::words(const ServerReport& report, int column) const {
@@ -80,7 +80,7 @@ QString ServerTable::words(const ServerReport& report, int column) const {
         case Zxid:
             return toText(report.zxid);
         case Latency:
-            return tr("%1 ms, at most %2")
+            return tr("%1 ms, max %2")
                 .arg(locale.toString(report.latencyMs, 'f', 1), locale.toString(report.mostLatencyMs));
         case Connections:
             return locale.toString(report.connections);

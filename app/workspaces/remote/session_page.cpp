@@ -49,7 +49,7 @@ SessionPage::SessionPage(const RemoteClient& client, const std::vector<client::S
     m_view->horizontalHeader()->setStretchLastSection(true);
     m_silent->setTextInteractionFlags(Qt::TextSelectableByMouse);
     auto* right = new QWidget(this);
-    auto* owned = new Label(tr("&Its ephemeral znodes"), right);
+    auto* owned = new Label(tr("Ephemera&l znodes"), right);
     owned->setBuddy(m_owned);
     vbox(right, NoMargins, {owned, {m_owned, 1}});
     auto* parts = new QSplitter(this);
@@ -86,11 +86,10 @@ void SessionPage::ask() {
 void SessionPage::take() {
     const QStringList silent = m_table->silentServers();
     m_silent->setVisible(!silent.isEmpty() || !m_table->limitError().isEmpty());
-    m_silent->setWords(
-        silent.isEmpty() ? m_table->limitError()
-                         : tr("%1: clients are not shown, because the four-letter word cons is not allowed there. This "
-                              "line in zoo.cfg would change that: 4lw.commands.whitelist=srvr,cons,dump")
-                               .arg(silent.join(u", "_s)));
+    m_silent->setWords(silent.isEmpty() ? m_table->limitError()
+                                        : tr("Cannot list the clients of %1 because the four-letter word cons is not "
+                                             "allowed. Add this line to zoo.cfg: 4lw.commands.whitelist=srvr,cons,dump")
+                                              .arg(silent.join(u", "_s)));
     const int row = m_table->rowOf(m_chosen);
     const QModelIndex at = row < 0 ? QModelIndex() : m_found->mapFromSource(m_table->index(row, 0));
     if (at.isValid()) m_view->setCurrentIndex(at);

@@ -170,7 +170,7 @@ QString SessionTable::words(const Row& row, int column) const {
     const ConnectedClient& client = row.client;
     if (column == Session) return toText(client.session);
     if (column == Owns) return locale.toString(ownedBy(client.session).size());
-    if (row.server.isEmpty()) return column == Client ? tr("not known") : QString();
+    if (row.server.isEmpty()) return column == Client ? tr("unknown") : QString();
     switch (column) {
         case Client:
             return client.session == m_own ? tr("%1 (this window)").arg(client.address) : client.address;

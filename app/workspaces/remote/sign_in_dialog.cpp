@@ -22,11 +22,11 @@ SignInDialog::SignInDialog(const QStringList& users, QWidget* parent)
     constexpr int FieldColumns = 32;
     m_user->setMinimumWidth(FieldColumns * fontMetrics().averageCharWidth());
     auto* words = new WrappedLabel(this);
-    words->setWords(users.isEmpty() ? tr("For znodes whose ACL names a user.")
+    words->setWords(users.isEmpty() ? tr("Sign in to access znodes protected by an ACL.")
                                     : tr("This session is signed in as %1.").arg(abbreviated(users.join(u", "_s))));
     auto* note = new WrappedLabel(this);
     note->setForegroundRole(QPalette::PlaceholderText);
-    note->setWords(tr("ZooKeeper takes any password here. A wrong one opens nothing."));
+    note->setWords(tr("ZooKeeper accepts any password. An incorrect one simply grants no access."));
     auto* form = new QFormLayout;
     form->addRow(tr("&User"), m_user);
     form->addRow(tr("&Password"), m_password);
@@ -38,7 +38,7 @@ SignInDialog::SignInDialog(const QStringList& users, QWidget* parent)
         QPushButton* out = buttons->addButton(tr("Sign &out"), QDialogButtonBox::ResetRole);
         out->setObjectName(u"signOut"_s);
         out->setAutoDefault(false);
-        out->setToolTip(tr("Begins a new session. Ephemeral znodes that this window has created go."));
+        out->setToolTip(tr("Start a new session. Ephemeral znodes created by this window are deleted."));
         connect(out, &QPushButton::clicked, this, [this] {
             emit signOutAsked();
             reject();

@@ -66,7 +66,7 @@ void SubtreeWalk::ask(client::Verb verb, const std::string& path, RemoteClient::
             done(answer);
         } else if (answer.error != tree::ErrorCode::NoNode) {
             m_isStopped = true;
-            return emit finished(tr("%1 cannot be read: %2.").arg(QString::fromStdString(path), problem));
+            return emit finished(tr("Cannot read %1: %2.").arg(QString::fromStdString(path), problem));
         }
         goOn();
     });

@@ -25,7 +25,8 @@ void readList(const QLineEdit& field, std::optional<T> (*parse)(std::string_view
     const auto value = parse(text.toStdString());
     to = value.value_or(T{});
     if (!value)
-        out.refuse(EnsembleForm::tr("%1: something like %2.").arg(field.accessibleName(), field.placeholderText()));
+        out.refuse(
+            EnsembleForm::tr("%1: enter a value such as %2.").arg(field.accessibleName(), field.placeholderText()));
 }
 
 }  // namespace
@@ -33,64 +34,74 @@ void readList(const QLineEdit& field, std::optional<T> (*parse)(std::string_view
 EnsembleForm::EnsembleForm(QWidget* parent)
     : QTabWidget(parent),
       m_usual(new FormPage(this)),
-      m_voters(m_usual->addNumber(
-          Left, {tr("&Voters"), u"newVoters"_s, tr("Nodes that vote and acknowledge: replicas=")}, bounds::Voters)),
-      m_observers(m_usual->addNumber(
-          Left, {tr("&Observers"), u"newObservers"_s, tr("Nodes that learn and do not vote: observers=")},
-          bounds::Observers)),
+      m_voters(
+          m_usual->addNumber(Left,
+                             {tr("&Voters"), u"newVoters"_s,
+                              tr("Nodes that vote in elections and acknowledge proposals. Scenario option: replicas=")},
+                             bounds::Voters)),
+      m_observers(m_usual->addNumber(Left,
+                                     {tr("&Observers"), u"newObservers"_s,
+                                      tr("Nodes that replicate the data but do not vote. Scenario option: observers=")},
+                                     bounds::Observers)),
       m_port(m_usual->addSwitchedNumber(
           Left,
-          {tr("Outside &clients from port"), u"newOutside"_s, tr("Each node listens on a loopback port of its own")},
+          {tr("External &clients, first port"), u"newExternal"_s, tr("Each node listens on a separate loopback port")},
           {tr("First client port"), u"newPort"_s,
-           tr("Of node 1, the others follow; the same number as in the settings")},
+           tr("The port of node 1. The other nodes use consecutive ports. This value is shared with Settings.")},
           {1, LastPort})),
-      m_readOnly(
-          m_usual->addCheck(Left, {tr("&Read-only mode without a leader"), u"newReadOnly"_s,
-                                   tr("A node without a leader serves reads to clients that agree: readonly=")})),
+      m_readOnly(m_usual->addCheck(Left, {tr("&Read-only mode without a leader"), u"newReadOnly"_s,
+                                          tr("A node without a leader serves reads to clients that allow read-only "
+                                             "mode. Scenario option: readonly=")})),
       m_lab(*m_usual, u"new"_s),
-      m_tick(m_usual->addDuration(Right,
-                                  {tr("&tickTime"), u"newTick"_s,
-                                   tr("The unit of initLimit and syncLimit; a leader pings every half of it: tick=")},
-                                  bounds::Tick)),
-      m_initLimit(m_usual->addNumber(
+      m_tick(m_usual->addDuration(
           Right,
-          {tr("&initLimit"), u"newInitLimit"_s,
-           tr("How long a follower may take to join a leader, and a leader to gather its quorum: initLimit=")},
-          bounds::Limit, tr(" ticks"))),
+          {tr("&tickTime"), u"newTick"_s,
+           tr("The time unit for initLimit and syncLimit. The leader pings twice per tick. Scenario option: tick=")},
+          bounds::Tick)),
+      m_initLimit(m_usual->addNumber(Right,
+                                     {tr("&initLimit"), u"newInitLimit"_s,
+                                      tr("Time allowed for a follower to connect and sync with the leader, and for the "
+                                         "leader to establish a quorum. Scenario option: initLimit=")},
+                                     bounds::Limit, tr(" ticks"))),
       m_syncLimit(
           m_usual->addNumber(Right,
                              {tr("s&yncLimit"), u"newSyncLimit"_s,
-                              tr("How long a leader and a follower may hear nothing of each other: syncLimit=")},
+                              tr("Heartbeat timeout between the leader and a follower. Scenario option: syncLimit=")},
                              bounds::Limit, tr(" ticks"))),
       m_seldom(new FormPage(this)),
       m_snapCount(m_seldom->addNumber(
-          Left, {tr("Snapshot every &n transactions"), u"newSnapCount"_s, tr("Of one node: snapCount=")},
+          Left,
+          {tr("Snapshot every &n transactions"), u"newSnapCount"_s,
+           tr("Number of transactions between snapshots on each node. Scenario option: snapCount=")},
           bounds::Transactions)),
-      m_window(
-          m_seldom->addNumber(Left,
-                              {tr("Proposals &kept for DIFF"), u"newWindow"_s,
-                               tr("Committed ones that a leader keeps at hand; who lacks more gets a SNAP: window=")},
-                              bounds::Transactions)),
-      m_startCounter(m_seldom->addLine(
-          Left, {tr("Counter of an epoch starts &after"), u"newStartCounter"_s,
-                 tr("Near 4294967295 the counter runs out and the leader must begin another epoch: startCounter=")})),
-      m_firstSequence(
-          m_seldom->addNumber(Left,
-                              {tr("First se&quential number under /"), u"newFirstSequence"_s,
-                               tr("Near 2147483647 the numbers run over into negative ones: firstSequence=")},
-                              bounds::FirstSequence)),
-      m_finalizeWait(
-          m_seldom->addDuration(Right,
-                                {tr("Finalise &wait"), u"newFinalizeWait"_s,
-                                 tr("How long an election that has its quorum waits for a better vote: finalizeWait=")},
-                                bounds::FinalizeWait)),
+      m_window(m_seldom->addNumber(Left,
+                                   {tr("Proposals &kept for DIFF"), u"newWindow"_s,
+                                    tr("Number of committed proposals that the leader keeps in memory. A follower that "
+                                       "is further behind receives a SNAP. Scenario option: commitLogCount=")},
+                                   bounds::Transactions)),
+      m_startCounter(
+          m_seldom->addLine(Left, {tr("Initi&al zxid counter"), u"newStartCounter"_s,
+                                   tr("Each epoch's counter starts after this value. Use a value near 4294967295 to "
+                                      "test rollover, which forces a new epoch. Scenario option: startCounter=")})),
+      m_firstSequence(m_seldom->addNumber(Left,
+                                          {tr("First se&quence number under /"), u"newFirstSequence"_s,
+                                           tr("Use a value near 2147483647 to make sequence numbers overflow and "
+                                              "become negative. Scenario option: firstSequence=")},
+                                          bounds::FirstSequence)),
+      m_finalizeWait(m_seldom->addDuration(
+          Right,
+          {tr("Finalize &wait"), u"newFinalizeWait"_s,
+           tr("How long an election waits for a better vote after reaching a quorum. Scenario option: finalizeWait=")},
+          bounds::FinalizeWait)),
       m_weights(m_seldom->addLine(Right,
-                                  {tr("Wei&ghts of voters"), u"newWeights"_s,
-                                   tr("Voter 1 has two votes, voter 3 none; who is not named has one: weights=")},
+                                  {tr("Voter wei&ghts"), u"newWeights"_s,
+                                   tr("For example, 1:2,3:0 gives node 1 two votes and node 3 none. Other voters have "
+                                      "one vote. Scenario option: weights=")},
                                   u"1:2,3:0"_s)),
       m_groups(m_seldom->addLine(Right,
-                                 {tr("Gro&ups of voters"), u"newGroups"_s,
-                                  tr("A quorum is most of the groups, each by more than half of its weight: groups=")},
+                                 {tr("Voter gro&ups"), u"newGroups"_s,
+                                  tr("A hierarchical quorum needs more than half of the weight in a majority of the "
+                                     "groups. Scenario option: groups=")},
                                  u"1,2|3,4,5"_s)),
       m_paxos(new PaxosForm(this)),
       m_store(new StoreForm(this)) {
@@ -98,9 +109,9 @@ EnsembleForm::EnsembleForm(QWidget* parent)
     addTab(m_usual, tr("ZAB"));
     addTab(m_seldom, tr("ZAB: advanced"));
     addTab(m_paxos, tr("Paxos"));
-    setTabToolTip(indexOf(m_paxos), tr("An ensemble that chooses a single value"));
+    setTabToolTip(indexOf(m_paxos), tr("Single-decree Paxos, which chooses one value"));
     addTab(m_store, tr("AP store"));
-    setTabToolTip(indexOf(m_store), tr("Nodes that answer alone, and agree later"));
+    setTabToolTip(indexOf(m_store), tr("An eventually consistent store whose nodes respond independently"));
     for (const FormPage* page : {m_usual, m_seldom, static_cast<FormPage*>(m_paxos), static_cast<FormPage*>(m_store)})
         connect(page, &FormPage::changed, this, &EnsembleForm::changed);
     connect(this, &QTabWidget::currentChanged, this, &EnsembleForm::changed);
@@ -157,8 +168,8 @@ FilledForm EnsembleForm::read() const {
     const int replicas = lab.voters + lab.observers;
     out.value.clientPort = clientPort();
     if (m_port.isOn->isChecked() && m_port.number->value() + replicas - 1 > LastPort)
-        out.refuse(
-            tr("%1: no room below 65536 for %n node(s).", nullptr, replicas).arg(m_port.number->accessibleName()));
+        out.refuse(tr("%1: not enough ports below 65536 for %n node(s).", nullptr, replicas)
+                       .arg(m_port.number->accessibleName()));
     out.readDuration(*m_tick, lab.tick);
     lab.initLimit = m_initLimit->value();
     lab.syncLimit = m_syncLimit->value();

@@ -73,7 +73,7 @@ void EntryModel::search(const QString& text) {
 /// progress in it; among the results of a search, a film is named as one.
 QString EntryModel::noteOf(const Entry& entry) const {
     if (entry.isFile || !fits(entry, false)) return entry.note;
-    if (entry.steps == 0) return m_words.isEmpty() ? QString() : tr("film");
+    if (entry.steps == 0) return m_words.isEmpty() ? QString() : tr("demo");
     return entry.progress.isEmpty() ? tr("%n step(s)", nullptr, entry.steps) : entry.progress;
 }
 

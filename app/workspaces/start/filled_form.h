@@ -28,14 +28,14 @@ public:
             to = static_cast<T>(number);
             return;
         }
-        refuse(tr("%1: a whole number from %2 to %3.").arg(field.accessibleName()).arg(may.least).arg(may.most));
+        refuse(tr("%1: enter a whole number from %2 to %3.").arg(field.accessibleName()).arg(may.least).arg(may.most));
     }
     void readDuration(const DurationBox& field, VirtualTime& to) {
         const auto time = field.value();
         to = time.value_or(to);
         if (time) return;
         const auto words = [](VirtualTime t) { return QString::fromStdString(formatDuration(t)); };
-        refuse(tr("%1: a duration such as 10ms or 2s, from %2 to %3.")
+        refuse(tr("%1: enter a duration from %2 to %3, such as 10ms or 2s.")
                    .arg(field.accessibleName(), words(field.bounds().least), words(field.bounds().most)));
     }
 };

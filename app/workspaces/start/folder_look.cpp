@@ -16,7 +16,7 @@ namespace {
 FolderFacts factsOf(const QString& folder) {
     FolderFacts out;
     if (folder.isEmpty()) {
-        out.problem = FolderLook::tr("Choose where the servers keep their data.");
+        out.problem = FolderLook::tr("Choose a folder for the servers' data.");
         return out;
     }
     out.kept = isKept(folder);

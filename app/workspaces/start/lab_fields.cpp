@@ -21,23 +21,27 @@ LabFields::LabFields(FormPage& page, const QString& prefix) {
     auto* dice = new QToolButton(&page);
     dice->setObjectName(prefix + u"SeedDice"_s);
     dice->setText(u"\u2684"_s);
-    dice->setToolTip(tr("Draw a seed"));
+    dice->setToolTip(tr("Generate a random seed"));
     dice->setAccessibleName(dice->toolTip());
     dice->setFocusPolicy(Qt::StrongFocus);
-    m_seed = page.addLine(Left,
-                          {tr("S&eed"), prefix + u"Seed"_s,
-                           tr("Of all that is drawn: the same seed and the same commands give the same run: seed=")},
-                          {}, dice);
+    m_seed = page.addLine(
+        Left,
+        {tr("S&eed"), prefix + u"Seed"_s,
+         tr("Controls all randomness. The same seed and commands reproduce the same run. Scenario option: seed=")},
+        {}, dice);
     QObject::connect(dice, &QToolButton::clicked, m_seed, [seed = m_seed] {
         seed->setText(QString::number(QRandomGenerator::global()->bounded(1U, DiceSides)));
     });
     m_paused = page.addCheck(Left, {tr("Start &paused"), prefix + u"Paused"_s});
     m_latency = page.addDuration(
         Right,
-        {tr("&Link delay"), prefix + u"Latency"_s, tr("Of a message one way; each takes 80 to 120 % of it: latency=")},
+        {tr("&Link delay"), prefix + u"Latency"_s,
+         tr("One-way message delay. Each message takes 80% to 120% of this value. Scenario option: latency=")},
         sim::bounds::Duration);
     m_fsync = page.addDuration(
-        Right, {tr("&fsync"), prefix + u"Fsync"_s, tr("Of one durable write; each takes 80 to 120 % of it: fsync=")},
+        Right,
+        {tr("&fsync"), prefix + u"Fsync"_s,
+         tr("Duration of a durable write. Each fsync takes 80% to 120% of this value. Scenario option: fsync=")},
         sim::bounds::Duration);
 }
 

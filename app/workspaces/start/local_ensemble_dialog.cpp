@@ -55,26 +55,25 @@ LocalEnsembleDialog::LocalEnsembleDialog(const OwnServers& begin, bool keepRunni
       m_observers(number(*this, u"localObservers"_s, sim::bounds::Observers, begin.observers)),
       m_port(number(*this, u"localPort"_s, {1, LastPort}, begin.clientPort)),
       m_lines(named(new QPlainTextEdit(begin.ownLines, this), u"localLines"_s)),
-      m_production(named(new QCheckBox(tr("T&imes as in production"), this), u"localProduction"_s)),
+      m_production(named(new QCheckBox(tr("Production t&imeouts"), this), u"localProduction"_s)),
       m_keep(named(new QCheckBox(tr("&Keep running when this window closes"), this), u"localKeep"_s)),
       m_says(named(wrappingLabel(this), u"localSays"_s)) {
-    setWindowTitle(tr("Server processes"));
+    setWindowTitle(tr("Local cluster"));
     m_folder->setMinimumWidth(FolderColumns * fontMetrics().averageCharWidth());
-    m_folder->setToolTip(tr("Each server has its zoo.cfg, its data and its log there"));
-    m_port->setToolTip(tr("Of server 1; the others follow."));
+    m_folder->setToolTip(tr("Stores each server's zoo.cfg, data and log"));
+    m_port->setToolTip(tr("The port of server 1. The other servers use consecutive ports."));
     m_lines->setPlaceholderText(u"maxSessionTimeout=60000"_s);
-    m_lines->setToolTip(tr("Lines that each server's zoo.cfg gets, too; tickTime, initLimit and syncLimit among them"));
+    m_lines->setToolTip(tr("Lines to add to each server's zoo.cfg, such as tickTime, initLimit or syncLimit"));
     m_lines->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_lines->setTabChangesFocus(true);
     m_lines->setFixedHeight(LinesShown * QFontMetrics(m_lines->font()).lineSpacing() + 2 * m_lines->frameWidth() +
                             static_cast<int>(2 * m_lines->document()->documentMargin()));
     m_production->setChecked(hasProductionTimes(begin.ownLines));
     m_production->setToolTip(
-        tr("Sessions last 4 to 40 s, and after the death of the leader nobody writes for more than half a second, as "
-           "with Apache's servers. Quicker servers can hide the faults of your program."));
+        tr("Matches Apache ZooKeeper: session timeouts range from 4 to 40 s, and writes are unavailable for more than "
+           "half a second after the leader fails. Shorter timeouts can hide bugs in your program."));
     m_keep->setChecked(keepRunning);
-    m_keep->setToolTip(
-        tr("The servers belong to a process of their own. Whoever opens the folder takes them up again."));
+    m_keep->setToolTip(tr("A background daemon runs the servers. Open the folder again to reattach."));
     m_says->setMinimumHeight(2 * fontMetrics().lineSpacing());
     m_says->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     m_says->setForegroundRole(QPalette::PlaceholderText);
@@ -90,7 +89,7 @@ LocalEnsembleDialog::LocalEnsembleDialog(const OwnServers& begin, bool keepRunni
     form->addRow(tr("&Voters"), m_voters);
     form->addRow(tr("&Observers"), m_observers);
     form->addRow(tr("First client &port"), m_port);
-    form->addRow(tr("More of &zoo.cfg"), m_lines);
+    form->addRow(tr("Extra &zoo.cfg lines"), m_lines);
     form->addRow({}, m_production);
     form->addRow({}, m_keep);
     for (QWidget* field : std::initializer_list<QWidget*>{m_voters, m_observers, m_port, m_lines})
@@ -119,7 +118,7 @@ LocalEnsembleDialog::LocalEnsembleDialog(const OwnServers& begin, bool keepRunni
 
 void LocalEnsembleDialog::browse() {
     // Not getExistingDirectory(): its dialog lies on the stack, and this one may be deleted while it is open.
-    auto* dialog = new QFileDialog(this, tr("Folder of the ensemble"), m_folder->text());
+    auto* dialog = new QFileDialog(this, tr("Cluster folder"), m_folder->text());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::Directory);
     dialog->setOption(QFileDialog::ShowDirsOnly);
@@ -157,7 +156,7 @@ void LocalEnsembleDialog::onLooked(const FolderFacts& facts) {
     if (m_keep->isEnabled()) m_wantsToKeep = m_keep->isChecked();
     m_keep->setChecked(kept || m_wantsToKeep);
     m_keep->setEnabled(!kept);
-    m_start->setText(kept ? tr("&Take up") : tr("&Start"));
+    m_start->setText(kept ? tr("Rea&ttach") : tr("&Start"));
     const int portOfHeld = held && kept ? held->clientPort : m_ownPort;
     m_port->setValue(set ? set->servers.begin()->second.ports.client : portOfHeld);
     refresh();
@@ -167,7 +166,7 @@ void LocalEnsembleDialog::onLooked(const FolderFacts& facts) {
 
 void LocalEnsembleDialog::onSlow() {
     if (m_accepts && !isVisible()) open();
-    m_says->setText(tr("Looking into the folder..."));
+    m_says->setText(tr("Scanning the folder..."));
 }
 
 void LocalEnsembleDialog::accept() {
@@ -199,11 +198,12 @@ QString LocalEnsembleDialog::portProblem(const LocalEnsembleOptions& servers, co
     const int count = own.voters + own.observers;
     // Besides its client port, each server has two ports for the other servers.
     if (findFreeBlock(own.clientPort + count, 2 * count, closing) == 0)
-        return tr("No room for all ports of the servers below %1.").arg(LastPort + 1);
+        return tr("There are not enough free ports below %1 for all servers.").arg(LastPort + 1);
     const PortBlock clients = probeBlock(own.clientPort, count, closing);
     if (clients.busyPort == 0) return {};
-    if (clients.nextFree == 0) return tr("Port %1 is in use, and too few above it are free.").arg(clients.busyPort);
-    return tr("Port %1 is in use. %2 to %3 are free.")
+    if (clients.nextFree == 0)
+        return tr("Port %1 is in use, and there are not enough free ports above it.").arg(clients.busyPort);
+    return tr("Port %1 is in use. Ports %2 to %3 are free.")
         .arg(clients.busyPort)
         .arg(clients.nextFree)
         .arg(clients.nextFree + count - 1);
@@ -212,7 +212,7 @@ QString LocalEnsembleDialog::portProblem(const LocalEnsembleOptions& servers, co
 QString LocalEnsembleDialog::problem() const {
     if (!m_facts.problem.isEmpty() || m_facts.kept) return m_facts.problem;
     const bool ends = !m_closing.folder.isEmpty() && QDir(m_closing.folder) == QDir(typedPath(*m_folder));
-    if (m_facts.inUse && !ends) return tr("Another window runs the servers in this folder.");
+    if (m_facts.inUse && !ends) return tr("Another window is running the servers in this folder.");
     QString ports = portProblem(chosen(), m_closing.ports);
     if (!ports.isEmpty() || m_facts.set) return ports;
     const auto lines = readOwnLines(m_lines->toPlainText());
@@ -220,19 +220,17 @@ QString LocalEnsembleDialog::problem() const {
 }
 
 QString LocalEnsembleDialog::whatBegins() const {
-    if (m_facts.kept)
-        return tr("The servers in the folder run already, without a window: they are taken up as they are.");
+    if (m_facts.kept) return tr("This cluster is already running in the background. Quorumscope will reattach to it.");
     if (m_facts.set) {
         QStringList ports;
         for (const auto& [server, entry] : m_facts.set->servers)
             ports << u"127.0.0.1:%1"_s.arg(entry.ports.client);
-        return tr("The folder holds zoo.cfg files that were not made here: the servers are started as they are, for "
-                  "clients at %1.")
+        return tr("This folder contains external zoo.cfg files, which will be used unchanged. Clients connect to %1.")
             .arg(ports.join(u", "_s));
     }
-    QStringList out{m_facts.held ? tr("The folder holds an ensemble: it goes on with its data.")
-                                 : tr("A new ensemble.")};
-    if (!m_keep->isChecked()) out[0] += u' ' + tr("The servers end with this window.");
+    QStringList out{m_facts.held ? tr("This folder contains a cluster. Its data will be reused.")
+                                 : tr("A new cluster will be created.")};
+    if (!m_keep->isChecked()) out[0] += u' ' + tr("The servers stop when this window closes.");
     return (out + readOwnLines(m_lines->toPlainText())->warnings).join(u'\n');
 }
 

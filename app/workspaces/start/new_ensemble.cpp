@@ -29,7 +29,7 @@ NewEnsemble lastEnsemble(const QSettings& settings) {
     NewEnsemble out;
     const auto last = scenario::parseEnsembleLine(settings.value(u"newEnsemble/line"_s).toString().toStdString());
     if (last) out.lab = *last;
-    if (!settings.value(u"newEnsemble/outsideClients"_s, true).toBool()) out.clientPort = 0;
+    if (!settings.value(u"newEnsemble/externalClients"_s, true).toBool()) out.clientPort = 0;
     out.paused = settings.value(u"newEnsemble/paused"_s).toBool();
     return out;
 }
@@ -37,7 +37,7 @@ NewEnsemble lastEnsemble(const QSettings& settings) {
 void rememberEnsemble(QSettings& settings, const NewEnsemble& wanted) {
     settings.setValue(u"newEnsemble/line"_s, scenarioLine(wanted));
     if (wanted.lab.protocol != Protocol::Paxos)  // it has no outside clients, whatever the user wants elsewhere
-        settings.setValue(u"newEnsemble/outsideClients"_s, wanted.clientPort != 0);
+        settings.setValue(u"newEnsemble/externalClients"_s, wanted.clientPort != 0);
     settings.setValue(u"newEnsemble/paused"_s, wanted.paused);
 }
 

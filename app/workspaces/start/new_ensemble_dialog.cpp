@@ -36,9 +36,9 @@ NewEnsembleDialog::NewEnsembleDialog(const NewEnsemble& begin, QWidget* parent)
     m_start->setObjectName(u"newStart"_s);
     m_start->setDefault(true);
     auto* texts = new QFormLayout;
-    m_scenario = addText(*texts, tr("In a scenario"), u"newScenarioLine"_s);
-    m_command = addText(*texts, tr("In a shell"), u"newCommandLine"_s);
-    m_command->setPlaceholderText(tr("begin a scenario file with the line above"));
+    m_scenario = addText(*texts, tr("Scenario line"), u"newScenarioLine"_s);
+    m_command = addText(*texts, tr("Command"), u"newCommandLine"_s);
+    m_command->setPlaceholderText(tr("use a scenario file that starts with the line above"));
     // The gaps are narrow because the dialog must fit a small screen.
     auto* column = vbox(this, {11, 6, 11, 6}, {{m_form, 1}, texts, m_foot, buttons});
     column->setSpacing(4);
@@ -64,7 +64,7 @@ QPlainTextEdit* NewEnsembleDialog::addText(QFormLayout& form, const QString& lab
 
 QWidget* NewEnsembleDialog::makeWarning() {
     auto* warning = named(new QWidget(this), u"newWarning"_s);
-    auto* words = new Label(tr("This run will be lost."), warning);
+    auto* words = new Label(tr("The current run will be lost."), warning);
     auto* save = named(new QPushButton(tr("Sa&ve run..."), warning), u"newSaveRun"_s);
     save->setAutoDefault(false);
     connect(save, &QPushButton::clicked, this, &NewEnsembleDialog::saveAsked);

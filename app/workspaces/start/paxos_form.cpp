@@ -13,27 +13,37 @@ namespace bounds = sim::bounds;
 
 PaxosForm::PaxosForm(QWidget* parent)
     : FormPage(parent),
-      m_proposers(addNumber(Left, {tr("Pr&oposers"), u"newProposers"_s, tr("They get values from clients: proposers=")},
+      m_proposers(addNumber(Left,
+                            {tr("Pr&oposers"), u"newProposers"_s,
+                             tr("Nodes that propose values on behalf of clients. Scenario option: proposers=")},
                             bounds::Roles)),
-      m_acceptors(addNumber(Left, {tr("&Acceptors"), u"newAcceptors"_s, tr("They vote: acceptors=")}, bounds::Roles)),
-      m_learners(addNumber(Left, {tr("Lear&ners"), u"newLearners"_s, tr("They find out what is chosen: learners=")},
-                           bounds::Learners)),
-      m_together(addCheck(Left, {tr("Each node plays all &roles"), u"newTogether"_s,
-                                 tr("There are as many nodes as acceptors: replicas=")})),
-      m_rules(addChoice(Right, {tr("R&ules"), u"newRules"_s, tr("With a mistake, two values can be chosen: variant=")},
-                        {{tr("as they should be"), static_cast<int>(ProtocolVariant::None)},
-                         {tr("promises tell nothing"), static_cast<int>(ProtocolVariant::Notes)},
-                         {tr("promises are forgotten"), static_cast<int>(ProtocolVariant::Forgetful)},
+      m_acceptors(addNumber(
+          Left, {tr("&Acceptors"), u"newAcceptors"_s, tr("Nodes that vote on proposals. Scenario option: acceptors=")},
+          bounds::Roles)),
+      m_learners(addNumber(
+          Left,
+          {tr("Lear&ners"), u"newLearners"_s, tr("Nodes that learn the chosen value. Scenario option: learners=")},
+          bounds::Learners)),
+      m_together(
+          addCheck(Left, {tr("Each node plays all &roles"), u"newTogether"_s,
+                          tr("The number of nodes equals the number of acceptors. Scenario option: replicas=")})),
+      m_rules(addChoice(Right,
+                        {tr("R&ules"), u"newRules"_s,
+                         tr("A buggy variant can choose two different values. Scenario option: variant=")},
+                        {{tr("correct Paxos"), static_cast<int>(ProtocolVariant::None)},
+                         {tr("ignore accepted values"), static_cast<int>(ProtocolVariant::Notes)},
+                         {tr("lose promises in a crash"), static_cast<int>(ProtocolVariant::Forgetful)},
                          {tr("half is a quorum"), static_cast<int>(ProtocolVariant::Half)}})),
-      m_backoff(addChoice(Right,
-                          {tr("&Wait after a rejection"), u"newBackoff"_s,
-                           tr("Two proposers that never wait may overtake each other for ever: backoff=")},
-                          {{tr("a random time"), static_cast<int>(Backoff::Random)},
-                           {tr("a fixed time"), static_cast<int>(Backoff::Fixed)},
-                           {tr("not at all"), static_cast<int>(Backoff::None)}})),
+      m_backoff(addChoice(
+          Right,
+          {tr("Bac&koff after rejection"), u"newBackoff"_s,
+           tr("Without backoff, two proposers can preempt each other forever (livelock). Scenario option: backoff=")},
+          {{tr("random"), static_cast<int>(Backoff::Random)},
+           {tr("fixed"), static_cast<int>(Backoff::Fixed)},
+           {tr("none"), static_cast<int>(Backoff::None)}})),
       m_retry(addDuration(Right,
-                          {tr("Ask again af&ter"), u"newRetry"_s,
-                           tr("Time without an answer, after which a message is sent once more: retry=")},
+                          {tr("Retry &timeout"), u"newRetry"_s,
+                           tr("How long to wait for a reply before resending a message. Scenario option: retry=")},
                           bounds::Period)),
       m_lab(*this, u"newPaxos"_s) {
     connect(m_together, &QCheckBox::toggled, this, [this](bool on) {
@@ -70,7 +80,7 @@ FilledForm PaxosForm::read() const {
     out.readDuration(*m_retry, lab.paxos.retry);
     m_lab.readInto(out);
     if (lab.variant == ProtocolVariant::Half && m_acceptors->value() % 2 != 0)
-        out.refuse(tr("Half is a quorum: this takes an even number of acceptors."));
+        out.refuse(tr("The \"half is a quorum\" variant requires an even number of acceptors."));
     return out;
 }
 

@@ -21,7 +21,7 @@ QString groupOf(const QString& name) {
 }
 
 void write(QSettings& to, const NewEnsemble& lab) {
-    to.setValue(u"world"_s, u"lab"_s);
+    to.setValue(u"backend"_s, u"sim"_s);
     rememberEnsemble(to, lab);
     to.setValue(u"port"_s, lab.clientPort);
 }
@@ -30,7 +30,7 @@ void write(QSettings& to, const LocalEnsembleOptions& local) {
     to.setValue(u"keepRunning"_s, local.keepRunning);
     to.setValue(u"folder"_s, QDir(folderOf(local)).absolutePath());
     const auto* own = std::get_if<OwnServers>(&local.servers);
-    to.setValue(u"world"_s, own ? u"local"_s : u"configured"_s);
+    to.setValue(u"backend"_s, own ? u"local"_s : u"configured"_s);
     if (!own) return;
     to.setValue(u"voters"_s, own->voters);
     to.setValue(u"observers"_s, own->observers);
@@ -49,7 +49,7 @@ Result<BegunWith> readOwn(const QSettings& from) {
                          static_cast<quint16>(from.value(u"port"_s).toUInt()), from.value(u"folder"_s).toString(),
                          from.value(u"ownLines"_s).toString()};
     if (!sim::bounds::Voters.contain(own.voters) || !sim::bounds::Observers.contain(own.observers))
-        return Error{from.group().toStdString(), "voters or observers are out of range"};
+        return Error{from.group().toStdString(), "the number of voters or observers is out of range"};
     return BegunWith(LocalEnsembleOptions{own, replicaProgram(), from.value(u"keepRunning"_s).toBool()});
 }
 
@@ -104,22 +104,22 @@ void Profiles::remove(const QString& name) {
 Result<BegunWith> Profiles::read(const QString& name) const {
     QSettings settings;
     settings.beginGroup(groupOf(name));
-    const QString world = settings.value(u"world"_s).toString();
+    const QString world = settings.value(u"backend"_s).toString();
     if (world == u"configured") return readConfigured(settings);
     if (world == u"local") return readOwn(settings);
-    if (world == u"lab") return readLab(settings);
-    return Error{name.toStdString(), "there is no such profile"};
+    if (world == u"sim") return readLab(settings);
+    return Error{name.toStdString(), "no such profile"};
 }
 
 Result<ServerEntries> exportServers(const QString& folder, const BegunWith& ensemble) {
-    if (!QDir(folder).isEmpty() && QDir(folder).exists()) return Error{folder.toStdString(), "it is not empty"};
+    if (!QDir(folder).isEmpty() && QDir(folder).exists()) return Error{folder.toStdString(), "the folder is not empty"};
     if (const auto error = ServerFiles::checkFolder(folder)) return *error;
     ServerPlan plan = std::visit([](const auto& each) { return planOf(each); }, ensemble);
     const int count = plan.membership.all().size();
     int first = firstPort(ensemble);
     if (first == 0) first = NewEnsemble{}.clientPort;
     if (first + 3 * count - 1 > LastPort)
-        return Error{folder.toStdString(), "no room below 65536 for three ports of each server"};
+        return Error{folder.toStdString(), "not enough ports below 65536 (each server needs three)"};
     for (int i = 0; i < count; ++i) {
         const int quorum = first + count + 2 * i;
         plan.ports.push_back(

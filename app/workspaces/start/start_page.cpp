@@ -121,7 +121,7 @@ Card* StartPage::makeQuestions() {
 
 QPushButton* StartPage::makeKind(bool films) {
     auto* button = new QPushButton;
-    button->setObjectName(films ? u"startFilms"_s : u"startLessons"_s);
+    button->setObjectName(films ? u"startDemos"_s : u"startLessons"_s);
     button->setCheckable(true);
     button->setAutoExclusive(true);
     button->setChecked(films == m_entries->showsFilms());
@@ -134,7 +134,7 @@ QPushButton* StartPage::makeKind(bool films) {
 }
 
 Card* StartPage::makePlay() {
-    auto* card = new Card(Icon::Lab, tr("Play"), tr("An ensemble of your own: write to it, break it, heal it."));
+    auto* card = new Card(Icon::Lab, tr("Simulate"), tr("Write to a simulated ensemble and inject faults."));
     m_cards << card;
     QList<PageButton*> buttons;
     for (const int voters : {3, 5}) {
@@ -146,9 +146,9 @@ Card* StartPage::makePlay() {
     buttons.last()->setObjectName(u"startPaxos"_s);
     buttons.last()->setToolTip(tr("Proposers, acceptors and learners choose one value"));
     connect(buttons.last(), &QPushButton::clicked, this, &StartPage::paxosAsked);
-    buttons << new EnsembleButton(tr("Other..."), 0);
+    buttons << new EnsembleButton(tr("Custom..."), 0);
     buttons.last()->setObjectName(u"startOtherEnsemble"_s);
-    buttons.last()->setAccessibleName(tr("Other ensemble..."));
+    buttons.last()->setAccessibleName(tr("Custom ensemble..."));
     connect(buttons.last(), &QPushButton::clicked, this, &StartPage::otherEnsembleAsked);
     for (PageButton* button : buttons) {
         button->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding);
@@ -156,7 +156,7 @@ Card* StartPage::makePlay() {
     }
     card->body().addSpacing(scaled(16));
     card->body().addLayout(rowOf(buttons), 1000);
-    m_survival = mutedLabel(tr("3 nodes survive 1 crash, 5 survive 2, 7 survive 3."), Type::Table, card);
+    m_survival = mutedLabel(tr("3 nodes tolerate 1 crash, 5 tolerate 2, 7 tolerate 3."), Type::Table, card);
     m_survival->setContentsMargins(Card::Inset, scaled(12), Card::Inset, 0);
     card->body().addWidget(m_survival);
     card->body().addStretch(1);
@@ -164,24 +164,24 @@ Card* StartPage::makePlay() {
 }
 
 Card* StartPage::makeCompare() {
-    auto* card = new Card(Icon::Compare, tr("Compare"), tr("One cut, two systems."));
+    auto* card = new Card(Icon::Compare, tr("Compare"), tr("CAP side by side."));
     m_cards << card;
-    auto* button = named(new PageButton(tr("ZAB beside an AP store")), u"startCompare"_s);
+    auto* button = named(new PageButton(tr("ZAB vs. AP store")), u"startCompare"_s);
     connect(button, &QPushButton::clicked, this, &StartPage::comparisonAsked);
     card->addBeside(button);
     return card;
 }
 
 Card* StartPage::makeServers() {
-    auto* card = new Card(Icon::Servers, tr("Run servers"), tr("Real servers on this computer, for your own program."));
+    auto* card = new Card(Icon::Servers, tr("Run servers"), tr("Run a local cluster to test your own program."));
     m_cards << card;
     auto* three = named(new PageButton(tr("Start 3 servers")), u"startServers"_s);
     connect(three, &QPushButton::clicked, this, &StartPage::serversAsked);
-    auto* other = named(new PageButton(tr("Other...")), u"startOtherServers"_s);
-    other->setAccessibleName(tr("Other servers..."));
+    auto* other = named(new PageButton(tr("Custom...")), u"startOtherServers"_s);
+    other->setAccessibleName(tr("Custom local cluster..."));
     connect(other, &QPushButton::clicked, this, &StartPage::otherServersAsked);
     auto* running = named(new PageButton(tr("Connect...")), u"startConnect"_s);
-    running->setToolTip(tr("Look into a ZooKeeper that runs already"));
+    running->setToolTip(tr("Connect to a running ZooKeeper ensemble"));
     connect(running, &QPushButton::clicked, this, &StartPage::connectAsked);
     QHBoxLayout* row = rowOf({three, other, running});
     row->addStretch();
@@ -246,21 +246,20 @@ void StartPage::showKind() {
     const bool searching = !m_search->line().text().trimmed().isEmpty();
     Card& card = *m_cards.first();
     card.aside().setText(searching ? tr("%1 found").arg(count) : QString());
-    card.setWords(searching                 ? tr("A question mark asks you first; a triangle plays.")
-                  : m_entries->showsFilms() ? tr("An ensemble plays the answer.")
-                                            : tr("Guess, try it by hand, see why."));
+    card.setWords(searching                 ? tr("A question mark is a lesson; a triangle is a demo.")
+                  : m_entries->showsFilms() ? tr("Watch a simulation of the answer.")
+                                            : tr("Predict, try it, and learn why."));
     const int lessons = m_entries->lessons();
     const int done = m_entries->lessonsDone();
     m_kinds.first()->setText(done > 0 ? tr("%1 of %n lesson(s) done", nullptr, lessons).arg(done)
                                       : tr("%n lesson(s)", nullptr, lessons));
-    m_kinds.last()->setText(tr("%n film(s)", nullptr, m_entries->films()));
+    m_kinds.last()->setText(tr("%n demo(s)", nullptr, m_entries->films()));
     for (QPushButton* kind : m_kinds) {
         kind->setMinimumWidth(kind->fontMetrics().horizontalAdvance(kind->text()) + 2 * scaled(BesideButtons));
         kind->setVisible(!searching);
     }
     m_list->setVisible(count > 0);
-    m_nothing->setText(searching ? tr("Nothing has all of these words.")
-                                 : tr("The files with the questions are not installed."));
+    m_nothing->setText(searching ? tr("No results.") : tr("The lesson files are not installed."));
     m_nothing->setVisible(count == 0);
     if (count > 0) m_list->moveChoice(0);
 }

@@ -13,29 +13,37 @@ namespace bounds = sim::bounds;
 
 StoreForm::StoreForm(QWidget* parent)
     : FormPage(parent),
-      m_servers(addNumber(Left, {tr("&Nodes"), u"newServers"_s, tr("Each holds all data, and nobody leads: replicas=")},
+      m_servers(addNumber(Left,
+                          {tr("&Nodes"), u"newServers"_s,
+                           tr("Every node stores all data, and there is no leader. Scenario option: replicas=")},
                           bounds::Voters)),
-      m_reads(addNumber(Left, {tr("Nodes for a &read"), u"newReads"_s, tr("It shows the newest that so many have: r=")},
+      m_reads(addNumber(Left,
+                        {tr("&Read quorum"), u"newReads"_s,
+                         tr("A read returns the newest value among this many nodes. Scenario option: r=")},
                         bounds::Voters)),
       m_writes(addNumber(Left,
-                         {tr("Nodes for a wr&ite"), u"newWrites"_s,
-                          tr("It is answered once so many have it on disk. With 1 and 1, each node answers alone: w=")},
+                         {tr("Wr&ite quorum"), u"newWrites"_s,
+                          tr("A write is acknowledged once this many nodes have it on disk. If both quorums are 1, "
+                             "each node responds independently. Scenario option: w=")},
                          bounds::Voters)),
-      m_handoff(addCheck(Left, {tr("&Keep writes for nodes that are away"), u"newHandoff"_s,
-                                tr("They get them when they are back: handoff=")})),
+      m_handoff(addCheck(Left, {tr("&Hinted handoff"), u"newHandoff"_s,
+                                tr("Stores writes for unreachable nodes and replays them when those nodes return. "
+                                   "Scenario option: handoff=")})),
       m_conflicts(addChoice(Right,
                             {tr("C&oncurrent writes"), u"newConflicts"_s,
-                             tr("What becomes of two writes that did not know of each other: conflicts=")},
-                            {{tr("the newest stays"), 0}, {tr("all stay"), 1}})),
-      m_entropy(addDuration(Right,
-                            {tr("&Compare data every"), u"newEntropy"_s,
-                             tr("So the nodes find out what one of them has missed: entropy=")},
-                            bounds::Period)),
-      m_grace(addDuration(Right,
-                          {tr("For&get deletions after"), u"newGrace"_s,
-                           tr("What a node that was away for longer still has comes back. 0ms: only once every node "
-                              "has the deletion: grace=")},
-                          bounds::Grace)),
+                             tr("How conflicts between concurrent writes are resolved. Scenario option: conflicts=")},
+                            {{tr("last writer wins"), 0}, {tr("keep siblings"), 1}})),
+      m_entropy(
+          addDuration(Right,
+                      {tr("&Anti-entropy interval"), u"newEntropy"_s,
+                       tr("How often nodes compare their data to repair missed writes. Scenario option: antiEntropy=")},
+                      bounds::Period)),
+      m_grace(
+          addDuration(Right,
+                      {tr("Tombstone &grace period"), u"newGrace"_s,
+                       tr("How long tombstones are kept. A node that is unreachable for longer can resurrect deleted "
+                          "data. With 0ms, a tombstone is kept until every node has it. Scenario option: grace=")},
+                      bounds::Grace)),
       m_lab(*this, u"newStore"_s) {
     setValue({});
 }
@@ -63,7 +71,7 @@ FilledForm StoreForm::read() const {
     out.readDuration(*m_grace, lab.eventual.grace);
     m_lab.readInto(out);
     if (std::max(m_reads->value(), m_writes->value()) > lab.voters)
-        out.refuse(tr("A read or a write cannot take more nodes than there are."));
+        out.refuse(tr("The read and write quorums cannot exceed the number of nodes."));
     return out;
 }
 

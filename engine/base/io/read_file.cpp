@@ -19,7 +19,7 @@ Error readError(const std::string& path) {
 Result<std::string> readOpenFile(int fd, const std::string& path, std::size_t maxBytes, Pipes pipes) {
     struct stat status {};
     if (::fstat(fd, &status) != 0) return readError(path);
-    if (S_ISDIR(status.st_mode)) return Error{path, "a directory, not a file"};
+    if (S_ISDIR(status.st_mode)) return Error{path, "is a directory"};
     if (!S_ISREG(status.st_mode) && !(S_ISFIFO(status.st_mode) && pipes == Pipes::Allow))
         return Error{path, "not a regular file"};
     const Error tooLarge{path, "larger than the limit of " + std::to_string(maxBytes >> 20U) + " MiB"};

@@ -19,7 +19,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-constexpr const char* OwnedByAnotherUser = "another user owns this path; choose a directory of your own";
+constexpr const char* OwnedByAnotherUser = "another user owns this path; choose a directory that you own";
 
 /// Returns true if `gid` is this user's private group. Many distributions create such a group for every user and make
 /// new directories writable by it.

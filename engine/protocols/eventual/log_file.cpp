@@ -164,7 +164,7 @@ std::string encodeState(const Durable& state) {
 }
 
 Result<ReadLog> decodeLog(std::string_view bytes) {
-    if (!bytes.starts_with(LogMagic)) return Error{StoreFile, "not a file of the AP store"};
+    if (!bytes.starts_with(LogMagic)) return Error{StoreFile, "not an AP store log file"};
     ReadLog out;
     out.size = LogMagic.size();
     bool isRot = false;
@@ -176,8 +176,7 @@ Result<ReadLog> decodeLog(std::string_view bytes) {
     isRot = isRot || out.size == LogMagic.size();
     for (std::size_t at = out.size + 1; at < bytes.size() && !isRot; ++at)
         isRot = !writeAt(bytes, at).empty();
-    if (isRot)
-        return Error{fmt::format("{}, byte {}", StoreFile, out.size), "damaged, and not by a write that was cut short"};
+    if (isRot) return Error{fmt::format("{}, byte {}", StoreFile, out.size), "corrupt record (not a torn write)"};
     return out;
 }
 

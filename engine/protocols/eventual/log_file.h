@@ -1,14 +1,14 @@
 // The file in which a server of the AP store keeps its versions: a log, which is written anew from time to time.
 //
 //   file    = "QSSTORE1" write+
-//   write   = u32 length of the records, u32 seal, record+     the seal is the CRC-32 of the records
+//   write   = u32 length of the records, u32 CRC-32 of the records, record+
 //   record  = u32 length of the content, content
-//   content = 'V' entry                                        a version, as codec/txn_record.h writes it
-//           | 'B' u16 count, seen, (u32 length, entry)+        siblings: what known.h says of a znode
+//   content = 'V' entry                                        a version, encoded as in codec/txn_record.h
+//           | 'B' u16 count, seen, (u32 length, entry)+        siblings; see version_set.h
 //             seen = (u16 node, u32 counter) for each count
-//           | 'F' stamp u8 everywhere                          ForgetDeletions
-//           | 'S' stamp stamp u32                              Durable::settled, newest and counter
-//   stamp   = i64 ms, u32 counter, u16 node                    node 256: none
+//           | 'F' stamp u8 fullyReplicated                     PurgeTombstones
+//           | 'S' stamp stamp u32                              Durable::stableUpTo, newest and counter
+//   stamp   = i64 ms, u32 counter, u16 node                    node 256 means none
 //
 // All numbers are little-endian. The first write is the whole state, and replaces the file at once. A crash may spoil
 // the last of the others, which was confirmed to nobody, so the log ends before it. Any other damage is rot.

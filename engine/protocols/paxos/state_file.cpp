@@ -71,7 +71,7 @@ std::string encodeState(const Durable& state) {
 
 Result<Durable> decodeState(std::string_view bytes) {
     auto promise = sector(bytes, 0, 'P');
-    if (!promise) return Error{StateFile, "the promise of this node cannot be read"};
+    if (!promise) return Error{StateFile, "cannot read the promised ballot: the file is corrupt"};
     Durable out;
     out.round = get<std::uint32_t>(*promise);
     out.promised.value = get<std::uint64_t>(*promise);

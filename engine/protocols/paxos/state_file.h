@@ -2,9 +2,9 @@
 // in one part does not touch another. The file is always written as a whole, beside the old one.
 //
 //   file   = sector 'P' round promised                    u8, u32, u64
-//            sector 'A' held [ballot value]               u8, u8: 0 nothing, 1 a proposal, 2 one that cannot be read
+//            sector 'A' held [ballot value]               u8, u8: 0 = none, 1 = proposal, 2 = corrupt proposal
 //            sector 'C' held [ballot value]               the chosen proposal, in the same form
-//   sector = u32 seal, the bytes above, zeros             512 bytes; the seal is the CRC-32 of the rest
+//   sector = u32 CRC-32 of the rest, content, zeros       512 bytes
 //   value  = u16 length, bytes
 //
 // All numbers are little-endian.

@@ -58,8 +58,9 @@ struct LeaderInfo {
 };
 struct AckEpoch {
     Zxid lastZxid;
-    std::optional<Epoch> currentEpoch;  ///< nullopt (-1 on the wire): the learner had accepted an epoch at least as
-                                        ///< high before, so this packet does not count for the quorum
+    /// nullopt (-1 on the wire) if the learner had already accepted this epoch or a later one. The packet then does not
+    /// count toward the quorum.
+    std::optional<Epoch> currentEpoch;
 };
 struct Diff {
     Zxid zxid;  ///< last committed zxid that the replay will reach

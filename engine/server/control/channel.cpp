@@ -35,14 +35,14 @@ Result<std::optional<ChannelReader::Said>> ChannelReader::next() {
     const std::string_view in = std::string_view(m_in).substr(m_at);
     const std::size_t end = in.find('\n');
     if (end == std::string_view::npos) {
-        if (in.size() > LongestLine) return Error{{}, "a line without an end"};
+        if (in.size() > LongestLine) return Error{{}, "line too long"};
         m_in.erase(0, std::exchange(m_at, 0));
         return std::optional<Said>();
     }
     const std::string_view line = in.substr(0, end);
     if (line.starts_with(DoneWord)) {
         const auto orders =
-            parseNumber(line.substr(DoneWord.size()), std::numeric_limits<std::uint64_t>::max(), "a count of orders");
+            parseNumber(line.substr(DoneWord.size()), std::numeric_limits<std::uint64_t>::max(), "a command count");
         if (!orders) return orders.error();
         m_at += end + 1;
         return std::optional<Said>(Done{*orders});
@@ -53,7 +53,7 @@ Result<std::optional<ChannelReader::Said>> ChannelReader::next() {
         m_at += end + 1;
         return std::optional<Said>(*status);
     }
-    const auto length = parseNumber(line.substr(TraceWord.size()), LongestFrame, "the length of sections");
+    const auto length = parseNumber(line.substr(TraceWord.size()), LongestFrame, "a trace frame length");
     if (!length) return length.error();
     if (in.size() - end - 1 < *length) {
         m_in.erase(0, std::exchange(m_at, 0));

@@ -50,7 +50,7 @@ std::optional<Error> Collector::feed(NodeId server, const std::string& sections)
     }
     const auto current = m_current.find(server);
     if (current == m_current.end() || !m_runs.at(current->second).reader)
-        return Error{"byte 0", "the trace does not begin with its header"};
+        return Error{"byte 0", "missing trace header"};
     Run& run = m_runs.at(current->second);
     run.pieces = sections;
     run.awaited = 0;

@@ -33,8 +33,8 @@ struct Words {
         refuse(what, text);
         return least;
     }
-    NodeId peer() { return NodeId{static_cast<std::uint8_t>(number("a server", 1, NodeId::MaxTraced))}; }
-    VirtualTime delay() { return VirtualTime{number("a time", 0, LongestDelayUs)}; }
+    NodeId peer() { return NodeId{static_cast<std::uint8_t>(number("a server ID", 1, NodeId::MaxTraced))}; }
+    VirtualTime delay() { return VirtualTime{number("a delay in microseconds", 0, LongestDelayUs)}; }
 
     /// Reads one of two words and returns it.
     std::string either(const char* first, const char* second) {
@@ -45,7 +45,7 @@ struct Words {
     SessionId session() {
         const std::string text = word();
         const auto out = parseSession(text);
-        if (!out) refuse("a session", text);
+        if (!out) refuse("a session ID", text);
         return out.value_or(SessionId{});
     }
     ChangeDisk disk() {
@@ -53,9 +53,9 @@ struct Words {
         for (const DiskState state : DiskStates) {
             if (trace::toString(state) != text) continue;
             const bool slow = state == DiskState::Slow;
-            return {{state, slow ? static_cast<std::uint32_t>(number("a factor", 2, LargestFactor)) : 1}};
+            return {{state, slow ? static_cast<std::uint32_t>(number("a slowdown factor", 2, LargestFactor)) : 1}};
         }
-        refuse("what a disk does", text);
+        refuse("a disk state", text);
         return {};
     }
     void refuse(std::string_view expected, const std::string& found) {
@@ -75,7 +75,7 @@ Order read(Words& words) {
     if (verb == "drop") return DropClient{words.session()};
     if (verb == "client") return ChangeClient{words.session(), words.either("open", "cut") == "cut", words.delay()};
     if (verb == "disk") return words.disk();
-    words.refuse("an order", verb);
+    words.refuse("a control command", verb);
     return {};
 }
 
@@ -105,7 +105,7 @@ std::string lineOf(const Order& order) {
 Result<Order> parseOrder(std::string_view line) {
     Words words(line);
     const Order out = read(words);
-    if (const std::string more = words.word(); !more.empty()) words.refuse("the end of the line", more);
+    if (const std::string more = words.word(); !more.empty()) words.refuse("end of line", more);
     if (!words.problem.empty()) return Error{{}, words.problem};
     return out;
 }

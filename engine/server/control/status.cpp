@@ -42,13 +42,13 @@ Result<Status> parseStatus(std::string_view line) {
     const auto asPhase = named(phase, trace::Phase::Broadcast);
     if (!asPhase) return wrong("a phase", phase);
     const auto asLeader = node(leader);
-    if (!asLeader) return wrong("a server or -", leader);
+    if (!asLeader) return wrong("a server ID or -", leader);
     const auto asEpoch = parseInteger<std::uint32_t>(epoch);
     if (!asEpoch) return wrong("an epoch", epoch);
     const auto asZxid = parseZxid(zxid);
     if (!asZxid) return wrong("a zxid", zxid);
     if (serving != "serving" && serving != "waiting") return wrong("serving or waiting", serving);
-    if (words >> more) return wrong("the end of the line", more);
+    if (words >> more) return wrong("end of line", more);
     return Status{*asRole, *asPhase, *asLeader, Epoch{*asEpoch}, *asZxid, serving == "serving"};
 }
 

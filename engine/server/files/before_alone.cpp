@@ -58,7 +58,7 @@ std::string BeforeAlone::finish() const {
         if (fs::exists(directory, error)) fs::rename(directory, freeNameBeside(directory, Beside), error);
         if (!error) fs::rename(next, directory, error);
         if (error) return problemWith(directory, error);
-        if (!io::syncPath(directory.parent_path())) return directory.parent_path().string() + ": cannot be synced";
+        if (!io::syncPath(directory.parent_path())) return directory.parent_path().string() + ": fsync failed";
     }
     return {};
 }

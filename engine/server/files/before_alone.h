@@ -7,9 +7,9 @@
 // standalone server. From then on it refuses to start as a member: the last transaction is above currentEpoch.
 //
 // Files in version-2 of dataDir and of dataLogDir:
-//   ensemble/  links to the files as they were before the first standalone start; empty if the server was no member
-//   alone      only in dataDir; three numbers: currentEpoch and last zxid before that start, and the lowest epoch in
-//              which the standalone server writes (0: the server was no member before)
+//   ensemble/  links to the files from before the first standalone start; empty if the server was never a member
+//   alone      in dataDir only; three numbers: currentEpoch and the last zxid before that start, and the lowest epoch
+//              used for standalone writes (0 if the server was never a member)
 #pragma once
 
 #include <filesystem>

@@ -124,21 +124,22 @@ std::optional<Error> missLogs(const fs::path& data, const fs::path& logs) {
     const fs::path noted = note.directory;
     const bool elsewhere = !noted.empty() && noted != fs::absolute(logs) && !holdsLogs(logs);
     if (elsewhere && (!fs::exists(noted, error) || holdsLogs(noted)))
-        return Error{
-            logs.string(),
-            fmt::format("the logs are missing. They were in {}: set dataLogDir to its parent directory in zoo.cfg, "
-                        "or move the logs here. To start without them, remove {}",
-                        noted.string(), (data / LogsName).string())};
+        return Error{logs.string(),
+                     fmt::format("the transaction logs are missing. They were last in {}. Set dataLogDir to its parent "
+                                 "directory in zoo.cfg, or move the logs here. To start without them, remove {}",
+                                 noted.string(), (data / LogsName).string())};
     // The two directories are made together. If only that of the logs is gone, its disk may not be mounted.
     if (!fs::exists(logs, error) && hasItsLogsElsewhere(data))
-        return Error{logs.string(), "is missing, but " + data.string() + " is in use: is a disk not mounted?"};
+        return Error{logs.string(), "directory not found, but " + data.string() +
+                                        " contains data. Check that the log disk is mounted"};
     // The mount point may hold logs of an earlier time. Logs that somebody has moved need not have their number.
     const std::uint64_t starts = lastStartOf(logs);
     const bool moved = noted != fs::absolute(logs) && starts == 0;
     if (starts < note.starts && !moved)
-        return Error{logs.string(), fmt::format("holds earlier logs than those of the last start: is a disk not "
-                                                "mounted? To start with them, remove {}",
-                                                (data / LogsName).string())};
+        return Error{logs.string(),
+                     fmt::format("these transaction logs are older than those used at the last start. Check that the "
+                                 "log disk is mounted. To start with these logs anyway, remove {}",
+                                 (data / LogsName).string())};
     return std::nullopt;
 }
 
@@ -233,17 +234,17 @@ Result<DataDirectory> DataDirectory::open(const std::string& dataDir, const std:
     if (auto problem = missLogs(out->data, out->logs)) return *problem;
     for (const fs::path& each : {out->data, out->logs}) {
         makeDirectory(fileSystem, fs::absolute(each), error);
-        if (error) return Error{each.string(), "cannot be made: " + error.message()};
+        if (error) return Error{each.string(), "cannot create directory: " + error.message()};
     }
     if (fs::equivalent(out->data, out->logs, error)) out->logs = out->data;  // two names of one directory
     const auto until = std::chrono::steady_clock::now() + patience;
     const auto take = [until](const fs::path& path, Descriptor& place) -> std::optional<Error> {
         place = Descriptor(::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-        if (!place.ok()) return systemError(path.string(), "cannot be opened");
+        if (!place.ok()) return systemError(path.string(), "cannot open directory");
         while (::flock(place.get(), LOCK_EX | LOCK_NB) != 0) {
-            if (errno != EWOULDBLOCK) return systemError(path.string(), "cannot be locked");
+            if (errno != EWOULDBLOCK) return systemError(path.string(), "cannot lock directory");
             if (std::chrono::steady_clock::now() >= until)
-                return Error{path.string(), "another server uses this directory"};
+                return Error{path.string(), "directory is in use by another server"};
             std::this_thread::sleep_for(LockEvery);
         }
         return std::nullopt;
@@ -258,7 +259,7 @@ Result<DataDirectory> DataDirectory::open(const std::string& dataDir, const std:
         const fs::path path = opened.m_open->pathOf(name);
         while (hasWriter(path)) {
             if (std::chrono::steady_clock::now() >= until)
-                return Error{path.string(), "is open in another process" + numberOfWriter(path)};
+                return Error{path.string(), "file is open for writing in another process" + numberOfWriter(path)};
             std::this_thread::sleep_for(LockEvery);
         }
         if (isLog(name) && forceSync) forgetPages(path);
@@ -271,7 +272,10 @@ Result<DataDirectory> DataDirectory::open(const std::string& dataDir, const std:
 std::string DataDirectory::settle() {
     Open& o = *m_open;
     for (const std::string& name : std::exchange(o.voidMarks, {})) {
-        logLine(Level::Warn, o.pathOf(name).string() + " is void, because another server has used the disk since");
+        logLine(
+            Level::Warn,
+            o.pathOf(name).string() +
+                " is stale and will be removed, because another server has used this directory since it was written");
         if (std::string problem = carryOut(storage::Remove{name}); !problem.empty()) return problem;
     }
     const fs::path note = o.data / LogsName;
@@ -296,12 +300,13 @@ Result<std::vector<std::string>> DataDirectory::names() const {
             if (!entry.is_regular_file() || !belongsToStore(name)) continue;
             if (std::ranges::find(m_open->voidMarks, name) != m_open->voidMarks.end()) continue;
             if (m_open->logs != m_open->data && isLog(name) != logs) {
-                return Error{entry.path().string(), logs ? "a snapshot or an epoch in the directory of the logs"
-                                                         : "a log in the directory of the snapshots"};
+                return Error{entry.path().string(),
+                             logs ? "unexpected snapshot or epoch file in the transaction log directory"
+                                  : "unexpected transaction log in the snapshot directory"};
             }
             if (isLog(name) == logs) out.push_back(name);
         }
-        if (error) return Error{directory.string(), "cannot be read: " + error.message()};
+        if (error) return Error{directory.string(), "cannot read directory: " + error.message()};
     }
     return out;
 }
@@ -309,12 +314,12 @@ Result<std::vector<std::string>> DataDirectory::names() const {
 Result<std::size_t> DataDirectory::read(const std::string& name, std::uint64_t offset, std::span<char> into) const {
     const std::string path = m_open->pathOf(name).string();
     const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
-    if (!file.ok()) return systemError(path, "cannot be read");
+    if (!file.ok()) return systemError(path, "unreadable");
     std::size_t count = 0;
     while (count < into.size()) {
         const ssize_t n =
             ::pread(file.get(), into.data() + count, into.size() - count, static_cast<off_t>(offset + count));
-        if (n < 0 && errno != EINTR) return systemError(path, "cannot be read");
+        if (n < 0 && errno != EINTR) return systemError(path, "unreadable");
         if (n == 0) break;
         if (n > 0) count += static_cast<std::size_t>(n);
     }

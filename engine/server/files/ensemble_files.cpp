@@ -51,7 +51,7 @@ std::string saveInForce(const fs::path& file, NodeId self, const zab::Ensemble& 
     const fs::path inForce = fmt::format("{}.dynamic.{:x}", file.string(), ensemble.version());
     if (std::string problem = replaceFile(inForce, linesOf(ensemble.list)); !problem.empty()) return problem;
     const std::string before = textOf(file);
-    if (before.empty()) return file.string() + ": cannot be read";
+    if (before.empty()) return file.string() + ": cannot read file";
     const fs::path kept = file.string() + ".bak";
     std::error_code error;
     if (!fs::exists(kept, error)) {

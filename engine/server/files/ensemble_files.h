@@ -11,14 +11,14 @@
 
 namespace qs::host {
 
-/// Writes these files, where FILE stands for the name of zoo.cfg:
-///   FILE.dynamic.VERSION   the configuration in force
+/// Writes the following files, where FILE is the name of zoo.cfg:
+///   FILE.dynamic.VERSION   the active configuration
 ///   FILE.dynamic.next      the proposed configuration; removed if there is none
-///   FILE                   the settings, with the name of the first file as dynamicConfigFile in place of the servers,
-///                          and without clientPort if the line of `self` contains it
+///   FILE                   the settings, with the server list replaced by dynamicConfigFile, and without clientPort
+///                          if the server line of `self` includes it
 ///   FILE.bak               the original FILE
-/// While the configuration in force has version 0, FILE still describes it, and only FILE.dynamic.next is written.
-/// Blocks until the files are on disk. Returns the system's error message; empty: success.
+/// If the active configuration has version 0, FILE still describes it, and only FILE.dynamic.next is written.
+/// Blocks until the files are on disk. Returns an error message, or an empty string on success.
 std::string saveEnsemble(const config::ZooConfig& config, NodeId self, const zab::EnsembleChanged& ensemble);
 
 /// Writes the configuration in force to dataDir/version-2/FILE.kept. To be called when saveEnsemble() has failed: in a

@@ -28,11 +28,10 @@ std::string linkAll(const fs::path& directory, const fs::path& into, const std::
         fs::create_hard_link(entry.path(), into / name, error);
         if (error) fs::copy_file(entry.path(), into / name, error);
         if (error) return problemWith(into / name, error);
-        if (!io::syncPath(into / name)) return into.string() + ": cannot be synced";
+        if (!io::syncPath(into / name)) return into.string() + ": fsync failed";
     }
     if (error) return problemWith(directory, error);
-    return io::syncPath(into) && io::syncPath(into.parent_path()) ? std::string()
-                                                                  : into.string() + ": cannot be synced";
+    return io::syncPath(into) && io::syncPath(into.parent_path()) ? std::string() : into.string() + ": fsync failed";
 }
 
 fs::path freeNameBeside(const fs::path& directory, const std::string& ending) {

@@ -40,7 +40,7 @@ std::string numberOfWriter(const fs::path& file) {
             int flags = 0;
             for (std::string word; info >> word && word != "flags:";) {
             }
-            if (info >> std::oct >> flags && (flags & O_ACCMODE) != O_RDONLY) return ", number " + number;
+            if (info >> std::oct >> flags && (flags & O_ACCMODE) != O_RDONLY) return " (PID " + number + ")";
         }
     }
     return {};

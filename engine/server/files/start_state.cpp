@@ -74,7 +74,7 @@ Result<storage::Recovered> readDisk(const config::ZooConfig& config, DataDirecto
     if (!recovered) return Error{config.dataDir, recovered.error().message()};
     storage::Recovered found = std::move(recovered).value();
     if (found.replaced)
-        logLine(Level::Warn, "read again from an older snapshot and the logs: " + found.replaced->message());
+        logLine(Level::Warn, "recovered from an older snapshot and the transaction logs: " + found.replaced->message());
     found.store.keepSnapshots(config.snapshotsToKeep);
     const BeforeAlone before(config.dataDir, config.dataLogDir);
     const auto end = before.end(found.state);

@@ -82,10 +82,10 @@ void ClientLinks::refuse(Stream& stream, const std::string& why) {
 
 void ClientLinks::onAccepted(const StreamPtr& stream) {
     if (takesLastFiles(*stream))
-        return refuse(*stream, "too many connections for the open files that the system allows");
+        return refuse(*stream, "too many connections for the open file limit; raise it with ulimit -n");
     int& ofAddress = m_ofAddress[stream->address()];
     if (m_config.maxClientConnections > 0 && ofAddress >= m_config.maxClientConnections) {
-        return refuse(*stream, fmt::format("too many connections from {}: the most is {}", stream->address(),
+        return refuse(*stream, fmt::format("too many connections from {} (maxClientCnxns is {})", stream->address(),
                                            m_config.maxClientConnections));
     }
     ++ofAddress;
@@ -301,7 +301,7 @@ void ClientLinks::send(node::ClientSend&& what) {
     if (link.slow && what.isEvent) link.events += what.bytes.size();
     link.stream->hand(std::move(what.bytes));
     noteOwed(link, link.stream->unsent());
-    if (link.events > MostEvents) return giveUp(what.connection, "events");
+    if (link.events > MostEvents) return giveUp(what.connection, "watch events");
     const bool isBehind = link.owed > (m_owed > MostOwed ? MostUnsentOfMany : MostUnsent);
     if (isBehind && !std::exchange(link.slow, true)) link.slowSince = std::chrono::steady_clock::now();
     if (m_owed > MostOwedAtAll && link.owed > Modest) limitOwed();
@@ -310,8 +310,8 @@ void ClientLinks::send(node::ClientSend&& what) {
 /// Breaks the connection of a client that does not read. The replica learns of it later.
 void ClientLinks::giveUp(ConnectionId connection, const std::string& unread) {
     Link& link = m_links.at(connection);
-    logLine(Level::Warn,
-            fmt::format("a client at {} does not read its {}: connection closed", link.stream->address(), unread));
+    logLine(Level::Warn, fmt::format("closing the connection to client {}: it is not reading its {}",
+                                     link.stream->address(), unread));
     link.stream->close();
     noteEnd(link);
     resumeLater(connection);
@@ -328,7 +328,7 @@ void ClientLinks::limitOwed() {
     }
     std::ranges::sort(debtors);
     for (const auto& [since, id] : debtors)
-        if (m_owed > MostOwedAtAll) giveUp(id, "answers");
+        if (m_owed > MostOwedAtAll) giveUp(id, "responses");
 }
 
 void ClientLinks::drained(ConnectionId connection) {

@@ -185,8 +185,9 @@ void ElectionLinks::onGreeting(const ConnectionPtr& stream, const codec::Electio
     const bool inRange = greeting.sid >= 0 && greeting.sid <= NodeId::Max;
     const NodeId peer = inRange ? NodeId{static_cast<std::uint8_t>(greeting.sid)} : NodeId{};
     if (!knows(peer, greeting)) {
-        logLine(Level::Warn, fmt::format("election port, {}: server {} {}", stream->address(), greeting.sid,
-                                         peer == m_self ? "has the id of this one" : "is not in the configuration"));
+        logLine(Level::Warn,
+                fmt::format("election port, {}: server {} {}", stream->address(), greeting.sid,
+                            peer == m_self ? "has the same ID as this server" : "is not in the configuration"));
         return stream->close();
     }
     if (peer > m_self) return use(peer, stream, rest);
@@ -255,7 +256,7 @@ void ElectionLinks::onBytes(NodeId from, const ConnectionPtr& stream, std::strin
         const std::string_view left = std::string_view(p.in).substr(at);
         const std::int32_t length = codec::Reader(left).i32();
         if (length < 1 || static_cast<std::size_t>(length) > codec::LongestNotification) {
-            logLine(Level::Warn, fmt::format("election port, server {}: a frame of impossible length", from));
+            logLine(Level::Warn, fmt::format("election port, server {}: invalid frame length", from));
             return drop(from);
         }
         if (left.size() < 4 + static_cast<std::size_t>(length)) break;

@@ -160,11 +160,11 @@ void QuorumLinks::takePackets(std::uint32_t connection) {
         const NodeId learner = link.packets.learner();
         // With reconfiguration enabled, a server outside the ensemble may follow without a vote.
         if (!learner || !(m_config.reconfigEnabled || m_members.find(learner))) {
-            warnAbout(*link.stream, "not a server of this ensemble");
+            warnAbout(*link.stream, "the peer is not a member of this ensemble");
             return close(connection);
         }
         if (hasLiveRival(learner)) {
-            warnAbout(*link.stream, fmt::format("waits, because server {} has another one", learner));
+            warnAbout(*link.stream, fmt::format("on hold because server {} is already connected", learner));
             link.introduction = std::move(*packet);
             link.stream->hold(true);
             return reviewClaims();
@@ -308,7 +308,8 @@ void QuorumLinks::flush() {
     const auto lags = [](const auto& each) { return each.second.stream->unsent() > each.second.mostUnsent; };
     const auto slow = std::ranges::find_if(m_links, lags);
     if (slow == m_links.end()) return;
-    logLine(Level::Warn, fmt::format("server {} has fallen too far behind: connection closed", slow->second.peer));
+    logLine(Level::Warn,
+            fmt::format("closing the connection to server {}: it has fallen too far behind", slow->second.peer));
     slow->second.stream->close();
     onEnd(slow->first);
 }

@@ -72,7 +72,7 @@ void Stream::readOn() {
     m_reading = m_readiness.add(m_socket.native_handle(), shared_from_this());
     if (m_reading) return;
     asio::post(m_socket.get_executor(),  // the caller may not have stored this connection yet
-               [self = shared_from_this()] { self->end("the system cannot watch one more connection"); });
+               [self = shared_from_this()] { self->end("cannot add the connection to the epoll set"); });
 }
 
 void Stream::stopReading() {
@@ -326,7 +326,7 @@ Result<tcp::endpoint> resolve(asio::io_context& loop, const config::HostPort& at
     if (anyAddress) return tcp::endpoint(tcp::v4(), at.port);
     tcp::resolver resolver(loop);
     const auto found = resolver.resolve(at.host, std::to_string(at.port), error);
-    if (error || found.empty()) return Error{at.host, "cannot be resolved: " + error.message()};
+    if (error || found.empty()) return Error{at.host, "cannot resolve host name: " + error.message()};
     return firstChoice(found);
 }
 

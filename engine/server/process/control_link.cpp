@@ -29,7 +29,7 @@ Result<std::unique_ptr<ControlLink>> ControlLink::open(asio::io_context& loop, s
     // No child process may inherit the channel, so the descriptor is closed on exec. The link closes only a duplicate:
     // if the server starts again in this process, its next link needs the original.
     const int own = fd >= 0 && ::fcntl(fd, F_SETFD, FD_CLOEXEC) == 0 ? ::fcntl(fd, F_DUPFD_CLOEXEC, 0) : -1;
-    if (own < 0) return Error{control::DescriptorVariable, fmt::format("\"{}\" is no open descriptor", named)};
+    if (own < 0) return Error{control::DescriptorVariable, fmt::format("\"{}\" is not an open file descriptor", named)};
     return std::unique_ptr<ControlLink>(new ControlLink(loop, own, std::move(onEnd)));
 }
 

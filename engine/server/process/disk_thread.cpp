@@ -185,7 +185,7 @@ void DiskThread::change(trace::DiskChanged what) {
 /// The error that the simulated faults cause for `op`; empty: none.
 std::string DiskThread::refusal(const storage::FileOp& op) const {
     const trace::DiskFaults faults = m_faults;
-    const auto fails = [](int code) { return std::string("by order: ") + std::strerror(code); };
+    const auto fails = [](int code) { return std::string("injected fault: ") + std::strerror(code); };
     if (faults.has(trace::DiskState::Full) && storage::grows(op)) return fails(ENOSPC);
     if (faults.has(trace::DiskState::NoFiles) && storage::creates(op)) return fails(EMFILE);
     if (faults.has(trace::DiskState::Failing) && storage::isSync(op)) return fails(EIO);

@@ -50,7 +50,7 @@ Result<NodeId> idOf(const config::ZooConfig& config) {
     if (!read) return read.error();
     if (read->warning) host::logLine(host::Level::Warn, read->warning->message());
     if (!config.ensemble.servers.contains(read->id))
-        return Error{file, "there is no server." + toString(read->id) + " in zoo.cfg"};
+        return Error{file, "no entry for server." + toString(read->id) + " in zoo.cfg"};
     return read->id;
 }
 
@@ -82,7 +82,7 @@ End serve(const config::ZooConfig& config, NodeId self, const std::string& input
         if (!error) loop.stop();
     });
     const auto control = host::ControlLink::open(loop, [&loop] {
-        host::logLine(host::Level::Warn, "whoever started this server is gone: it ends, too");
+        host::logLine(host::Level::Warn, "the parent process has exited; shutting down");
         loop.stop();
     });
     if (!control) return refuse(control.error());
@@ -99,7 +99,7 @@ End serve(const config::ZooConfig& config, NodeId self, const std::string& input
             if (logError) return;
             logError = log->write(frame);
             if (!logError) logError = log->commit();
-            if (logError) host::logLine(host::Level::Error, "inputs are no longer recorded: " + logError->message());
+            if (logError) host::logLine(host::Level::Error, "input recording stopped: " + logError->message());
         };
     }
     if (host::ControlLink* link = control->get()) {
@@ -130,11 +130,10 @@ End serve(const config::ZooConfig& config, NodeId self, const std::string& input
 
 /// Puts back what the server held before it ran alone. Returns its exit code if that fails.
 std::optional<int> takeBackHistory(const config::ZooConfig& config) {
-    host::logLine(
-        host::Level::Warn,
-        "the ensemble has gone on without what this server wrote alone: it takes back what it held before, and "
-        "keeps the rest in " +
-            host::versionDirectory(config.dataDir).string() + ".alone");
+    host::logLine(host::Level::Warn,
+                  "the ensemble has moved on without the writes that this server accepted in standalone mode. "
+                  "Restoring the earlier data and moving the standalone data to " +
+                      host::versionDirectory(config.dataDir).string() + ".alone");
     const std::string problem = host::BeforeAlone(config.dataDir, config.dataLogDir).takeBack();
     if (problem.empty()) return std::nullopt;
     host::logLine(host::Level::Error, problem);
@@ -159,7 +158,8 @@ bool isAmongDataFiles(const std::string& path, const config::ZooConfig& config) 
 /// Reads the configuration file and runs the server, again with another history if it asks for one. Returns its exit
 /// code.
 int serve(const std::string& file, const std::string& inputs) {
-    if (holdsOtherData(inputs)) return refuse({inputs, "--inputs would overwrite a file that is not an input log"});
+    if (holdsOtherData(inputs))
+        return refuse({inputs, "--record-inputs would overwrite a file that is not an input log"});
     auto past = host::Server::Past::Recent;
     while (true) {
         const auto text = readText(file);  // each time, because a reconfiguration changes the file
@@ -167,7 +167,8 @@ int serve(const std::string& file, const std::string& inputs) {
         const auto config = config::parseZooConfig(*text, file, readText);
         if (!config) return refuse(config.error());
         if (!inputs.empty() && isAmongDataFiles(inputs, *config))
-            return refuse({inputs, "--inputs must not name a file among the server's snapshots and logs"});
+            return refuse(
+                {inputs, "the --record-inputs file must not be in the snapshot or transaction log directory"});
         for (const config::Warning& warning : config->warnings)
             host::logLine(host::Level::Warn, warning.message());
         const auto self = idOf(*config);
@@ -178,21 +179,21 @@ int serve(const std::string& file, const std::string& inputs) {
             if (const auto code = takeBackHistory(*config)) return *code;
         } else {
             host::logLine(host::Level::Warn,
-                          "the leader cuts more than was read: this server reads all of its log and starts again");
+                          "the leader requested a truncation below the in-memory history; restarting with the full "
+                          "transaction log");
             past = host::Server::Past::Whole;
         }
     }
 }
 
 int run(int argc, char** argv) {
-    CLI::App app("One server process of a ZooKeeper ensemble.", "quorumscope-replica");
+    CLI::App app("Runs a ZooKeeper-compatible server, standalone or as part of an ensemble.", "quorumscope-replica");
     app.set_version_flag("--version", QS_VERSION);
-    app.footer("Exit codes: 0 after SIGTERM or SIGINT, 1 after a failure, 2 bad input.");
+    app.footer("Exit codes: 0 after SIGTERM or SIGINT, 1 on a runtime failure, 2 on invalid input.");
     std::string file;
-    app.add_option("CONFIG", file, "zoo.cfg; dataDir/myid says which of its servers this is")->required();
+    app.add_option("CONFIG", file, "Path to zoo.cfg. The server ID is read from dataDir/myid.")->required();
     std::string inputs;
-    app.add_option("--inputs", inputs,
-                   "writes everything that reaches the replica there; quorumscope-sim replay plays it again");
+    app.add_option("--record-inputs", inputs, "Record all inputs to this file, for use with quorumscope-sim replay.");
     try {
         app.parse(argc, argv);
     } catch (const CLI::ParseError& error) {

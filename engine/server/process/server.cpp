@@ -55,16 +55,16 @@ trace::Setting settingOf(const zab::Config& config) {
 Result<std::unique_ptr<Server>> Server::start(asio::io_context& loop, config::ZooConfig config, NodeId self, Past past,
                                               Supervisor supervisor) {
     if (supervisor.level != trace::Level::Off) {
-        if (config.reconfigEnabled) logLine(Level::Warn, "reconfigEnabled has no effect while this server is traced");
+        if (config.reconfigEnabled) logLine(Level::Warn, "reconfigEnabled is ignored while tracing is on");
         config.reconfigEnabled = false;
         for (const auto& [id, line] : config.ensemble.servers)
             if (!id.canBeTraced())
                 return Error{config.file,
-                             fmt::format("a server that is traced has an id from 1 to {}", NodeId::MaxTraced)};
+                             fmt::format("server IDs must be between 1 and {} when tracing is on", NodeId::MaxTraced)};
     }
     // The sessions of server 255 begin like the owners of TTL znodes.
     if (config.isEnsemble() && config.extendedTypes && self.value == NodeId::Max)
-        return Error{config.file, "with extendedTypesEnabled, the id of a server is at most 254"};
+        return Error{config.file, "the server ID must be at most 254 when extendedTypesEnabled is set"};
     auto directory = openDirectory(config, EndPatience);
     if (!directory) return directory.error();
     DataDirectory files = std::move(directory).value();
@@ -184,16 +184,17 @@ void Server::follow(const zab::EnsembleChanged& ensemble) {
     const auto say = [](const char* what, const std::string& problem) {
         if (!problem.empty()) logLine(Level::Error, fmt::format("{}: {}", what, problem));
     };
-    if (own.election != before.election) say("the new election port", m_election->listen());
-    if (own.quorum != before.quorum) say("the new quorum port", m_quorum->resolveOwn());
+    if (own.election != before.election) say("cannot listen on the new election port", m_election->listen());
+    if (own.quorum != before.quorum) say("cannot resolve the new quorum address", m_quorum->resolveOwn());
     const config::HostPort client = clientAddress();
-    if (client.port != 0 && client != clientBefore) say("the new client port", m_clients.listen(client));
+    if (client.port != 0 && client != clientBefore)
+        say("cannot listen on the new client port", m_clients.listen(client));
     if (const std::string problem = saveEnsemble(m_config, m_speaker.self, ensemble); !problem.empty()) {
         const std::string worse = keepEnsemble(m_config, *ensemble.inForce);
-        if (!worse.empty()) return fail("the configuration cannot be kept: " + worse);
-        logLine(Level::Warn, "the configuration is kept in dataDir, because zoo.cfg cannot name it: " + problem);
+        if (!worse.empty()) return fail("cannot save the configuration: " + worse);
+        logLine(Level::Warn, "saved the configuration in dataDir because zoo.cfg could not be updated: " + problem);
     }
-    std::string line = fmt::format("configuration {:#x} is in force", ensemble.inForce->version());
+    std::string line = fmt::format("configuration {:#x} is active", ensemble.inForce->version());
     if (ensemble.proposed) line += fmt::format(", {:#x} is proposed", ensemble.proposed->version());
     logLine(Level::Info, line);
 }
@@ -408,7 +409,7 @@ void Server::keepOtherData() {
         const std::filesystem::path copy = freeNameBeside(each, ".other");
         if (const std::string problem = linkAll(each, copy, {}); !problem.empty()) return fail(problem);
         logLine(Level::Warn,
-                "this server takes the leader's data, and keeps the other data that it had in " + copy.string());
+                "replacing diverged local data with the leader's snapshot; the old data is saved in " + copy.string());
     }
 }
 
@@ -417,19 +418,21 @@ void Server::noteStatus() {
     m_startupWait.observe(peer);
     if (m_quorum) {
         const std::string problem = m_quorum->setListening(m_replica.acceptsLearners());
-        if (!problem.empty()) fail("the quorum port: " + problem);
+        if (!problem.empty()) fail("cannot listen on the quorum port: " + problem);
     }
     if (peer.isStranger() && !std::exchange(m_saidStranger, true))
-        logLine(Level::Error, "the data in " + versionDirectory(m_config.dataDir).string() +
-                                  " belongs to another ensemble than that of the other servers. This server serves "
-                                  "again once it is started with its own data there, or with none. But if this is the "
-                                  "data to keep, because the others began without any: end all servers, move "
-                                  "version-2 of the others away, and start them again");
+        logLine(Level::Error,
+                "the data in " + versionDirectory(m_config.dataDir).string() +
+                    " belongs to a different ensemble than the other servers. Restart this server with the correct "
+                    "data or with an empty directory. If this is the data to keep because the other servers started "
+                    "empty, stop all servers, move version-2 aside on the others, and restart them");
     const bool holdsOther = peer.serving() && peer.core().fit.holdsOtherData();
     if (holdsOther && !m_holdsOther)
-        logLine(Level::Error, "this server holds other data than the leader. While the others serve, end it, move " +
-                                  versionDirectory(m_config.dataDir).string() +
-                                  " and that of its logs away, and start it again: it then takes the leader's data");
+        logLine(Level::Error,
+                "this server's data has diverged from the leader's. While the other servers are up, stop this server, "
+                "move " +
+                    versionDirectory(m_config.dataDir).string() +
+                    " and its transaction log directory aside, and restart it to fetch the leader's data");
     m_holdsOther = holdsOther;
     const control::Status now{
         peer.role(), peer.phase(), peer.leader(), peer.epoch(), peer.core().history().lastZxid(), m_replica.serving()};

@@ -97,7 +97,7 @@ struct Get {
     Reader& r;
     void operator()(NodeId& v) {
         const std::int32_t id = r.i32();
-        if (id < 0 || id > NodeId::Max) return r.refuse("no such server");
+        if (id < 0 || id > NodeId::Max) return r.refuse("invalid server ID");
         v = NodeId{static_cast<std::uint8_t>(id)};
     }
     void operator()(NodeSet& v) {
@@ -111,14 +111,14 @@ struct Get {
     void operator()(zab::EnsemblePtr& v) {
         const std::string text = r.string();
         v = text.empty() ? nullptr : zab::readEnsemble(text);
-        if (!text.empty() && !v) r.refuse("no such ensemble");
+        if (!text.empty() && !v) r.refuse("invalid ensemble configuration");
     }
     void operator()(VirtualTime& v) { v.us = r.i64(); }
     void operator()(bool& v) { v = r.boolean(); }
     void operator()(int& v) { v = r.i32(); }
     void operator()(PasswordHash& v) {
         const std::int32_t n = r.i32();
-        if (n < 0 || n > static_cast<std::int32_t>(PasswordHash::Sha512)) r.refuse("an unknown hash of passwords");
+        if (n < 0 || n > static_cast<std::int32_t>(PasswordHash::Sha512)) r.refuse("unknown password hash algorithm");
         v = static_cast<PasswordHash>(n);
     }
     void operator()(std::uint32_t& v) { v = static_cast<std::uint32_t>(r.i32()); }
@@ -185,7 +185,7 @@ Result<zab::DurableState> readDurable(Reader& r, bool extendedTypes) {
     auto base = std::make_shared<zab::Snapshot>();
     const Zxid zxid = r.zxid();
     auto tree = codec::decodeSnapshot(r.string(), zxid, extendedTypes);
-    if (!r.ok()) return r.error("what the disk held");
+    if (!r.ok()) return r.error("durable state");
     if (!tree) return tree.error();
     base->tree = std::move(tree).value();
     if (zxid != Zxid{}) base->last = tree::standInFor(zxid);
@@ -196,7 +196,7 @@ Result<zab::DurableState> readDurable(Reader& r, bool extendedTypes) {
         if (!txn) return txn.error();
         out.history.append(std::make_shared<const tree::Txn>(std::move(txn).value()));
     }
-    if (!r.ok()) return r.error("what the disk held");
+    if (!r.ok()) return r.error("durable state");
     return out;
 }
 
@@ -249,19 +249,19 @@ Result<zab::PeerMessage> readMessage(Reader& r, Kind kind) {
         return zab::PeerMessage{zab::QuorumPacket{zab::SnapData{zxid, static_cast<std::uint32_t>(r.i32())}}};
     }
     const std::string bytes = r.string();
-    if (!r.ok()) return r.error("a message");
+    if (!r.ok()) return r.error("message");
     if (kind == Kind::Vote) {
         const auto read = codec::decodeNotification(bytes);
         if (!read) return read.error();
         const auto vote = wire::decodeVote(*read);
-        if (!vote) return Error{{}, "a vote that no server can have"};
+        if (!vote) return Error{{}, "invalid vote"};
         return zab::PeerMessage{*vote};
     }
     wire::QuorumPackets packets(kind == Kind::OfLeader, LongestPacket);
     packets.admit();  // the packet is any one of its connection
     packets.feed(bytes);
     auto packet = packets.next();
-    if (!packet) return Error{{}, packets.problem().empty() ? "a packet that is cut short" : packets.problem()};
+    if (!packet) return Error{{}, packets.problem().empty() ? "truncated packet" : packets.problem()};
     return zab::PeerMessage{std::move(*packet)};
 }
 
@@ -315,7 +315,7 @@ Result<node::Input> readInput(Reader& r) {
     const auto number = static_cast<std::uint32_t>(r.i32());
     const NodeId peer{static_cast<std::uint8_t>(number)};
     const auto connection = [&r] { return static_cast<std::uint32_t>(r.i32()); };
-    if (kind <= Kind::SnapData && number > NodeId::Max) return Error{{}, "no such server"};
+    if (kind <= Kind::SnapData && number > NodeId::Max) return Error{{}, "invalid server ID"};
     switch (kind) {
         case Kind::ConnectionUp:
             return node::Input{zab::Input{zab::ConnectionUp{peer, connection()}}};
@@ -354,7 +354,7 @@ Result<node::Input> readInput(Reader& r) {
         case Kind::ExpireSession:
             return node::Input{node::ExpireSession{SessionId{r.i64()}}};
     }
-    return Error{{}, "no such input"};
+    return Error{{}, "unknown input type"};
 }
 
 // --- Effects -------------------------------------------------------------------------------------------------------
@@ -478,20 +478,20 @@ bool isStartOfInputLog(std::string_view start) {
 Result<Begin> decodeBegin(std::string_view frame) {
     Reader r(frame);
     Begin out;
-    if (r.string() != Magic || !r.ok()) return Error{{}, "not a log of inputs"};
+    if (r.string() != Magic || !r.ok()) return Error{{}, "not an input log"};
     forEachSetting(out.config, Get{r});
-    if (!r.ok()) return r.error("the configuration");
+    if (!r.ok()) return r.error("configuration");
     const Text problem = out.config.zab.membership.problem();
-    if (!problem.empty()) return Error{{}, "the configuration: " + problem.english};
+    if (!problem.empty()) return Error{{}, "invalid configuration: " + problem.english};
     const NodeId self = out.config.zab.self;
     if (!out.config.zab.membership.all().contains(self))
-        return Error{{}, "the configuration: the server does not belong to its ensemble"};
+        return Error{{}, "invalid configuration: the server is not a member of its ensemble"};
     out.config.traced = trace::Level::Off;
     auto durable = readDurable(r, out.config.rules.extendedTypes);
     if (!durable) return durable.error();
     out.durable = std::move(durable).value();
     out.fingerprint = static_cast<std::uint64_t>(r.i64());
-    if (!r.ok()) return r.error("the beginning");
+    if (!r.ok()) return r.error("header");
     return out;
 }
 
@@ -501,11 +501,11 @@ Result<Step> decodeStep(std::string_view frame) {
     out.at.us = r.i64();
     out.clockOriginMs = r.i64();
     auto input = readInput(r);
-    if (!r.ok()) return r.error("a step");
+    if (!r.ok()) return r.error("step");
     if (!input) return input.error();
     out.input = std::move(input).value();
     out.fingerprint = static_cast<std::uint64_t>(r.i64());
-    if (!r.ok()) return r.error("a step");
+    if (!r.ok()) return r.error("step");
     return out;
 }
 

@@ -22,24 +22,26 @@ std::optional<std::string_view> nextFrame(std::string_view& rest) {
 
 std::string words(const node::Input& input) {
     const overload ofPeers{
-        [](const zab::ConnectionUp& e) { return fmt::format("a connection with {}", e.peer); },
-        [](const zab::ConnectionDown& e) { return fmt::format("the end of a connection with {}", e.peer); },
-        [](const zab::Unreachable& e) { return fmt::format("{} being out of reach", e.peer); },
+        [](const zab::ConnectionUp& e) { return fmt::format("a new connection to {}", e.peer); },
+        [](const zab::ConnectionDown& e) { return fmt::format("a closed connection to {}", e.peer); },
+        [](const zab::Unreachable& e) { return fmt::format("{} becoming unreachable", e.peer); },
         [](const zab::Received& e) { return fmt::format("{} from {}", zab::kindOf(e.message), e.from); },
         [](const zab::TimerFired& e) { return fmt::format("timer {}", e.timer); },
-        [](const zab::Persisted& e) { return fmt::format("persist {} being durable", e.id); },
-        [](const auto&) { return std::string("an input of its own"); },
+        [](const zab::Persisted& e) { return fmt::format("persist {} becoming durable", e.id); },
+        [](const auto&) { return std::string("an internal input"); },
     };
     const auto on = [](std::string_view what, ConnectionId id) {
-        return fmt::format("{} of connection {}", what, id.value);
+        return fmt::format("{} on client connection {}", what, id.value);
     };
     const overload describe{
         [&](const zab::Input& e) { return std::visit(ofPeers, e); },
-        [&](const node::ClientOpened& e) { return on("the begin", e.connection); },
+        [&](const node::ClientOpened& e) { return on("a connect", e.connection); },
         [&](const node::ClientReceived& e) { return on(fmt::format("{} bytes", e.bytes.size()), e.connection); },
-        [&](const node::ClientClosed& e) { return on("the end", e.connection); },
-        [&](const node::ClientTurn& e) { return e.connection ? on("the turn", e.connection) : "a turn for chores"; },
-        [](const node::ExpireSession& e) { return fmt::format("the order to end session {}", e.session); },
+        [&](const node::ClientClosed& e) { return on("a disconnect", e.connection); },
+        [&](const node::ClientTurn& e) {
+            return e.connection ? on("a time slice", e.connection) : "a time slice for deferred work";
+        },
+        [](const node::ExpireSession& e) { return fmt::format("a command to expire session {}", e.session); },
     };
     return std::visit(describe, input);
 }
@@ -53,13 +55,13 @@ std::string words(const node::Effects& effects) {
         [&](const zab::SetTimer& e) { add(fmt::format("sets timer {}", e.timer)); },
         [&](const zab::CancelTimer& e) { add(fmt::format("cancels timer {}", e.timer)); },
         [&](const zab::Dial& e) { add(fmt::format("dials {}", e.peer)); },
-        [&](const zab::CloseConnection& e) { add(fmt::format("closes a connection with {}", e.peer)); },
+        [&](const zab::CloseConnection& e) { add(fmt::format("closes a connection to {}", e.peer)); },
         [](const zab::Emit&) {},
-        [&](const zab::StartAgain&) { add("asks to start again with another history"); },
-        [&](const zab::EnsembleChanged&) { add("has another ensemble"); },
-        [&](const node::ClientSend& e) { add(fmt::format("answers {} bytes", e.bytes.size())); },
-        [&](const node::ClientClose&) { add("closes a client's connection"); },
-        [&](const node::AskSurroundings& e) { add("is asked " + e.word); },
+        [&](const zab::StartAgain&) { add("requests a restart with a different history"); },
+        [&](const zab::EnsembleChanged&) { add("changes the ensemble configuration"); },
+        [&](const node::ClientSend& e) { add(fmt::format("sends {} bytes to a client", e.bytes.size())); },
+        [&](const node::ClientClose&) { add("closes a client connection"); },
+        [&](const node::AskSurroundings& e) { add("requests process information for " + e.word); },
     };
     for (const node::Effect& effect : effects)
         std::visit(describe, effect);
@@ -74,7 +76,7 @@ Result<Outcome> replay(std::string_view log) {
         return Error{fmt::format("byte {}", frame.data() - log.data()), error.message()};
     };
     const auto first = nextFrame(rest);
-    if (!first) return Error{"byte 0", "not a log of inputs"};
+    if (!first) return Error{"byte 0", "not an input log"};
     const auto begin = decodeBegin(*first);
     if (!begin) return at(*first, begin.error());
     Outcome out;
@@ -83,7 +85,7 @@ Result<Outcome> replay(std::string_view log) {
     node::Effects effects;
     replica.start(effects);
     if (fingerprintOf(effects, begin->config.zab) != begin->fingerprint) {
-        out.difference = "at its start it now " + words(effects);
+        out.difference = "at startup, the replica now " + words(effects);
         return out;
     }
     while (const auto frame = nextFrame(rest)) {
@@ -93,7 +95,7 @@ Result<Outcome> replay(std::string_view log) {
         replica.setClockOrigin(step->clockOriginMs);
         replica.step(step->input, step->at, effects);
         if (fingerprintOf(effects, begin->config.zab) != step->fingerprint) {
-            out.difference = fmt::format("step {}, at {}: upon {} it now {}", out.steps + 1, step->at,
+            out.difference = fmt::format("step {} at {}: after {}, the replica now {}", out.steps + 1, step->at,
                                          words(step->input), words(effects));
             return out;
         }

@@ -16,14 +16,16 @@ std::optional<Error> Holes::look(Zxid last, const Place& next) {
     if (consecutive || next.before == last || QS_MUTANT(RotIsEndOfFile)) return std::nullopt;
     const std::string follows = fmt::format("{} follows {}", next.zxid, last);
     if (next.before && torn) return torn;
-    if (next.before) return Error{next.text, fmt::format("a log is missing: {} instead of {}", follows, *next.before)};
+    if (next.before)
+        return Error{next.text, fmt::format("a transaction log is missing: {} instead of {}", follows, *next.before)};
     if (torn) {
         m_holes.push_back({next.zxid, true, *torn});
     } else if (sameEpoch) {
-        m_holes.push_back({next.zxid, true, {next.text, "a hole in the log: " + follows}});
+        m_holes.push_back({next.zxid, true, {next.text, "gap in the transaction log: " + follows}});
     } else if (next.first) {
         const bool isBeginning = last == Zxid{} && next.zxid == Zxid::of(Epoch{1}, 1);
-        m_holes.push_back({next.zxid, last < m_whole && !isBeginning, {next.text, "a log is missing: " + follows}});
+        m_holes.push_back(
+            {next.zxid, last < m_whole && !isBeginning, {next.text, "a transaction log is missing: " + follows}});
     }
     return std::nullopt;
 }

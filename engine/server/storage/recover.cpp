@@ -116,7 +116,7 @@ private:
             // A file install.snapshot.Z or truncate.Z marks an unfinished operation. A store finishes one such
             // operation before it begins the next, so two such files cannot come from a crash.
             if (!decided.empty())
-                fail(name, {{}, fmt::format("it stands beside {}, and only one can be under way", decided)});
+                fail(name, {{}, fmt::format("conflicts with {}: only one such operation can be in progress", decided)});
             decided = name;
             if (install) m_install = install;
             if (limit) m_limit = *limit;
@@ -167,7 +167,7 @@ private:
     bool loadPacked() {
         const auto& [zxid, name] = *m_packed.rbegin();
         if (!name.ends_with(".gz") || m_limit != NoLimit) {
-            missSnapshot(zxid, {name, "this compression cannot be read"});
+            missSnapshot(zxid, {name, "unsupported snapshot compression"});
             return false;
         }
         codec::FileWindow file(read(name));
@@ -194,7 +194,7 @@ private:
                 m_base.tree = m_fresh;
                 m_holes.refuseBefore(Zxid{1});
             } else {
-                fail(nameOf(LogPrefix, m_segments.front().first), {{}, "there is a log but no snapshot to begin with"});
+                fail(nameOf(LogPrefix, m_segments.front().first), {{}, "found a transaction log but no snapshot"});
             }
             return;
         }
@@ -268,7 +268,8 @@ private:
         }
         if (zxid <= m_snapshotZxid) return;
         const std::string place = "byte " + std::to_string(offset);
-        if (zxid <= m_lastZxid) fail(name, {place, fmt::format("transaction {} stands behind {}", zxid, m_lastZxid)});
+        if (zxid <= m_lastZxid)
+            fail(name, {place, fmt::format("transaction {} is out of order after {}", zxid, m_lastZxid)});
         const bool first = offset == codec::LogHeaderBytes;
         refuse(m_holes.look(m_lastZxid, {name + ", " + place, zxid, first, first ? before : std::nullopt}));
         m_lastZxid = zxid;
@@ -336,13 +337,13 @@ private:
 
     std::optional<Epoch> epoch(std::string_view name) {
         Epoch out;
-        return numbers(name, "not an epoch in decimal digits", out.value) ? std::optional(out) : std::nullopt;
+        return numbers(name, "expected a decimal epoch number", out.value) ? std::optional(out) : std::nullopt;
     }
 
     zab::EnsembleId ensembleId() {
         zab::EnsembleId out;
         unsigned agreed = 0;
-        numbers(EnsembleIdName, "not the id of an ensemble", out.value, out.proposedIn.value, agreed);
+        numbers(EnsembleIdName, "invalid ensemble ID", out.value, out.proposedIn.value, agreed);
         out.agreed = agreed != 0;
         return out;
     }
@@ -355,11 +356,14 @@ private:
         if (m_aloneEpoch) state.acceptedEpoch = std::max(state.acceptedEpoch, logged);
         state.currentEpoch = current.value_or(accepted ? Epoch{} : logged);
         if (state.acceptedEpoch < state.currentEpoch)
-            fail(std::string(AcceptedEpochName), {{}, "it is below currentEpoch, " + toString(state.currentEpoch)});
+            fail(std::string(AcceptedEpochName),
+                 {{}, "the epoch is less than currentEpoch " + toString(state.currentEpoch)});
         if (QS_MUTANT(RefusesUnhealedEpoch) && state.currentEpoch < logged)
-            fail(std::string(CurrentEpochName), {{}, "it is below the last transaction, " + toString(m_lastZxid)});
+            fail(std::string(CurrentEpochName),
+                 {{}, "the epoch is less than that of the last transaction, " + toString(m_lastZxid)});
         if (state.acceptedEpoch < logged)
-            fail(std::string(AcceptedEpochName), {{}, "it is below the last transaction, " + toString(m_lastZxid)});
+            fail(std::string(AcceptedEpochName),
+                 {{}, "the epoch is less than that of the last transaction, " + toString(m_lastZxid)});
         state.readAgainFrom = m_snapshotZxid;
         state.history = zab::History(std::make_shared<const zab::Snapshot>(std::move(m_base)), std::move(m_log));
         return state;

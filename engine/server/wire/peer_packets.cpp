@@ -301,9 +301,9 @@ std::optional<zab::QuorumPacket> QuorumPackets::take(const RawPacket& raw) {
         case PacketType::Sync:
             return zab::Sync{};
         case PacketType::Snap:
-            return fail("SNAP from a learner");
+            return fail("unexpected SNAP from a learner");
     }
-    return fail("no such packet");
+    return fail("unknown packet type");
 }
 
 /// The id in the data of a DIFF, TRUNC or SNAP; value 0 without data. nullopt: the data is something else.
@@ -311,16 +311,16 @@ std::optional<zab::EnsembleId> QuorumPackets::idOf(const RawPacket& raw) {
     if (!raw.data) return zab::EnsembleId{};
     Reader r(*raw.data);
     const zab::EnsembleId out = readId(r);
-    if (!r.ok()) return fail(r.error("the id of an ensemble").message());
+    if (!r.ok()) return fail(r.error("ensemble ID").message());
     return out;
 }
 
 std::optional<zab::QuorumPacket> QuorumPackets::learnerInfo(const RawPacket& raw) {
-    if (m_fromLeader) return fail("FOLLOWERINFO from a leader");
-    if (!raw.data) return fail("a learner without an id");
+    if (m_fromLeader) return fail("unexpected FOLLOWERINFO from a leader");
+    if (!raw.data) return fail("the learner sent no server ID");
     Reader r(*raw.data);
     const auto learner = nodeOf(r.i64());
-    if (!r.ok() || !learner) return fail("a learner with an impossible id");
+    if (!r.ok() || !learner) return fail("the learner sent an invalid server ID");
     m_learner = *learner;
     admit();
     if (r.remaining() > 0) r.i32();  // protocol version
@@ -329,7 +329,7 @@ std::optional<zab::QuorumPacket> QuorumPackets::learnerInfo(const RawPacket& raw
                          static_cast<std::uint64_t>(configVersion)};
     if (r.remaining() > 0) out.currentEpoch = Epoch{static_cast<std::uint32_t>(r.i32())};
     if (r.remaining() > 0) out.id = readId(r);
-    if (!r.ok()) return fail(r.error("a learner's introduction").message());
+    if (!r.ok()) return fail(r.error("learner info").message());
     return out;
 }
 
@@ -352,7 +352,7 @@ std::optional<zab::QuorumPacket> QuorumPackets::commitAndActivate(const RawPacke
 }
 
 std::optional<zab::QuorumPacket> QuorumPackets::txn(const RawPacket& raw) {
-    if (!raw.data) return fail("a proposal without a transaction");
+    if (!raw.data) return fail("PROPOSAL without a transaction");
     NodeId designated;
     std::string_view record = *raw.data;
     if (raw.type == PacketType::InformAndActivate) {
@@ -363,15 +363,15 @@ std::optional<zab::QuorumPacket> QuorumPackets::txn(const RawPacket& raw) {
         record.remove_prefix(r.offset());
     }
     auto decoded = codec::decodeTxn(record);
-    if (!decoded) return fail("a proposal: " + decoded.error().message());
-    if (decoded->zxid != raw.zxid) return fail("a proposal with another zxid than its transaction");
+    if (!decoded) return fail("malformed PROPOSAL: " + decoded.error().message());
+    if (decoded->zxid != raw.zxid) return fail("PROPOSAL zxid does not match its transaction");
     auto shared = std::make_shared<const tree::Txn>(std::move(decoded).value());
     if (raw.type == PacketType::Proposal) return zab::Proposal{std::move(shared)};
     return zab::Inform{std::move(shared), designated};
 }
 
 std::optional<zab::QuorumPacket> QuorumPackets::request(const RawPacket& raw) {
-    if (!raw.data) return fail("a request without data");
+    if (!raw.data) return fail("REQUEST without data");
     Reader r(*raw.data);
     zab::Request out;
     out.session = SessionId{r.i64()};
@@ -379,10 +379,10 @@ std::optional<zab::QuorumPacket> QuorumPackets::request(const RawPacket& raw) {
     out.who = raw.origin;
     Reader ahead = r;
     const std::int32_t type = ahead.i32();
-    if (!ahead.ok()) return fail(ahead.error("a request").message());
+    if (!ahead.ok()) return fail(ahead.error("REQUEST").message());
     if (type == CreateSessionType) {
         const tree::CreateSessionRequest create{ahead.i32()};
-        if (!ahead.ok()) return fail(ahead.error("a request").message());
+        if (!ahead.ok()) return fail(ahead.error("REQUEST").message());
         out.op = tree::WriteRequest{create};
         return out;
     }
@@ -391,9 +391,9 @@ std::optional<zab::QuorumPacket> QuorumPackets::request(const RawPacket& raw) {
     frame.i32(out.cxid);
     frame.raw(std::string_view(*raw.data).substr(r.offset()));
     const auto decoded = codec::decodeRequest(frame.bytes());
-    if (!decoded) return fail("a request: " + decoded.error().message());
+    if (!decoded) return fail("malformed REQUEST: " + decoded.error().message());
     auto op = node::forwardedOp(*decoded);
-    if (!op) return fail("a request that a learner answers itself: type " + std::to_string(type));
+    if (!op) return fail("REQUEST that a learner must not forward: type " + std::to_string(type));
     out.op = std::move(*op);
     return out;
 }

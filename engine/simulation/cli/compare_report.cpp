@@ -41,7 +41,7 @@ nlohmann::json jsonOf(const compare::Share& share) {
 }
 
 nlohmann::json jsonOf(const compare::Latency& latency) {
-    return {{"count", latency.count}, {"medianUs", latency.median.us}, {"most99Us", latency.most99.us}};
+    return {{"count", latency.count}, {"medianUs", latency.median.us}, {"p99Us", latency.most99.us}};
 }
 
 nlohmann::json jsonOf(const compare::Operation& op) {
@@ -57,7 +57,7 @@ nlohmann::json jsonOf(const compare::Served& served) {
     return {{"server", toString(served.node)},
             {"roundTripUs", served.distance.us},
             {"writes", jsonOf(served.writes)},
-            {"oldReads", {{"count", served.oldReads.count}, {"oldestUs", served.oldReads.oldest.us}}}};
+            {"staleReads", {{"count", served.oldReads.count}, {"oldestUs", served.oldReads.oldest.us}}}};
 }
 
 nlohmann::json jsonOf(const compare::System& system, const compare::Plan& plan) {
@@ -80,7 +80,7 @@ nlohmann::json jsonOf(const compare::System& system, const compare::Plan& plan) 
             {"servers", servers},
             {"consistency", std::string(toString(f.consistency))},
             {"notLinearizable", breach},
-            {"oldReads", {{"count", f.oldReads.count}, {"oldestUs", f.oldReads.oldest.us}}},
+            {"staleReads", {{"count", f.oldReads.count}, {"oldestUs", f.oldReads.oldest.us}}},
             {"atRisk", f.atRisk},
             {"lost",
              {{"toOtherSide", f.lost.toOtherSide},
@@ -100,10 +100,9 @@ std::string millis(VirtualTime t) {
 
 std::string answeredText(const compare::Share& share) {
     std::string out = share.due == 0
-                          ? "no request was due"
-                          : fmt::format("{} % ({} of {} requests)", share.percent(), share.answered, share.due);
-    if (share.excluded != 0)
-        out += fmt::format("; {} requests to crashed or frozen nodes are not counted", share.excluded);
+                          ? "no requests were due"
+                          : fmt::format("{}% ({} of {} requests)", share.percent(), share.answered, share.due);
+    if (share.excluded != 0) out += fmt::format("; excludes {} requests to crashed or frozen nodes", share.excluded);
     return out;
 }
 
@@ -116,15 +115,15 @@ std::string lostText(const compare::Lost& lost) {
 }
 
 std::string latencyText(const compare::Latency& latency) {
-    return latency.count == 0 ? "none" : millis(latency.median) + ", 99 of 100 within " + millis(latency.most99);
+    return latency.count == 0 ? "none" : millis(latency.median) + " median, p99 " + millis(latency.most99);
 }
 
 /// The clients at each distance from a quorum, a line each; empty: it never changed.
 std::string distanceText(const compare::System& system) {
     if (system.distances().size() < 2) return {};
-    std::string out = "  by the round trip to a quorum:\n";
+    std::string out = "  by quorum round-trip time:\n";
     for (const compare::Served& served : compare::servedBy(system))
-        out += fmt::format("    node {}, {}: a write takes {}, the oldest read by {}\n", served.node,
+        out += fmt::format("    node {}, {}: write latency {}, max staleness {}\n", served.node,
                            millis(served.distance), millis(served.writes.median), millis(served.oldReads.oldest));
     return out;
 }
@@ -135,17 +134,19 @@ std::string describe(const compare::Comparison& comparison) {
     std::string out;
     for (const compare::System& system : comparison.systems()) {
         const Figures f(system, comparison.plan());
-        out += fmt::format("{}\n  answered: {}\n  consistency: {}\n  old reads: {}", compare::format(system.plan()),
-                           answeredText(f.available.together), f.consistency, f.oldReads.count);
-        if (f.oldReads.count > 0) out += ", the oldest by " + millis(f.oldReads.oldest);
-        out += fmt::format("\n  writes at risk in the cut: {}\n  lost writes: {}\n", f.atRisk, lostText(f.lost));
-        out += fmt::format("  a write takes {}\n  a read takes {}\n", latencyText(f.writes), latencyText(f.reads));
+        out +=
+            fmt::format("{}\n  availability: {}\n  consistency: {}\n  stale reads: {}", compare::format(system.plan()),
+                        answeredText(f.available.together), f.consistency, f.oldReads.count);
+        if (f.oldReads.count > 0) out += ", max staleness " + millis(f.oldReads.oldest);
+        out +=
+            fmt::format("\n  writes at risk during the partition: {}\n  lost writes: {}\n", f.atRisk, lostText(f.lost));
+        out += fmt::format("  write latency: {}\n  read latency: {}\n", latencyText(f.writes), latencyText(f.reads));
         out += distanceText(system);
         for (const auto& refusal : system.refusals())
-            out += fmt::format("  not done at {}: {} ({})\n", refusal.at, refusal.command, refusal.reason.english);
+            out += fmt::format("  rejected at {}: {} ({})\n", refusal.at, refusal.command, refusal.reason.english);
         if (const auto& first = system.firstFinding())
-            out += fmt::format("  VIOLATED: {} findings of the checks; the first is {}: {}\n", f.violations,
-                               first->check, first->text.english);
+            out += fmt::format("  VIOLATED: {} invariant violations; the first is {}: {}\n", f.violations, first->check,
+                               first->text.english);
     }
     return out;
 }

@@ -104,7 +104,7 @@ int runOne(const RunOptions& options, const scenario::Scenario& s, std::string& 
 /// CLI11 would read a negative number, and one that is too large, as some huge one. Returns the problem with the text;
 /// empty: there is none.
 std::string refuseNoSeed(const std::string& text) {
-    return scenario::parseNumber(text) ? "" : "a seed is a number from 0 to 18446744073709551615, not " + text;
+    return scenario::parseNumber(text) ? "" : "expected a seed from 0 to 18446744073709551615, found " + text;
 }
 
 /// Reads a scenario with the parameter values of --set.
@@ -133,11 +133,11 @@ int run(const RunOptions& options) {
     std::vector<scenario::Scenario> futures = scenario::futures(s);
     if (!options.branch.empty()) {
         const auto chosen = std::ranges::find(s.branches, options.branch, &BilingualText::text);
-        if (chosen == s.branches.end()) return refuse(options.file + ": there is no branch " + options.branch);
+        if (chosen == s.branches.end()) return refuse(options.file + ": no such branch: " + options.branch);
         futures = {futures[static_cast<std::size_t>(chosen - s.branches.begin())]};
     }
     if (futures.size() > 1 && (!options.trace.empty() || !options.traceJson.empty()))
-        return refuse(options.file + ": a trace is of one future; choose one with --branch");
+        return refuse(options.file + ": a trace can record only one branch; select one with --branch");
     int worst = 0;
     std::string transcript;
     for (const scenario::Scenario& future : futures) {
@@ -173,7 +173,7 @@ int judgeTrace(const RecordedOptions& options) {
         std::cout << scenario::lampLine(check) << "\n";
     for (const auto& finding : judged->findings)
         std::cout << "record " << finding.record << " " << finding.check << ": " << finding.text.english << "\n";
-    if (judged->partial) std::cout << "not judged: the trace began later than its ensemble\n";
+    if (judged->partial) std::cout << "not checked: recording started after the ensemble did\n";
     std::cout << (judged->findings.empty() ? "ok: " : "violated: ") << judged->records << " records, "
               << toString(judged->end) << " of virtual time\n";
     return judged->findings.empty() ? 0 : Violation;
@@ -182,13 +182,13 @@ int judgeTrace(const RecordedOptions& options) {
 // --- replay --------------------------------------------------------------------------------------------------------
 
 int replayInputs(const std::string& file) {
-    const auto log = campaign::InputFile::open(file, "log of inputs", LongestPiped);
+    const auto log = campaign::InputFile::open(file, "recorded input", LongestPiped);
     if (!log) return refuse(log.error().message());
     const auto outcome = replay::replay(log->bytes());
     if (!outcome) return refuse(file + ": " + outcome.error().message());
     if (outcome->difference) std::cout << *outcome->difference << "\n";
-    std::cout << (outcome->difference ? "differs: " : "ok: ") << "server " << toString(outcome->self) << ", "
-              << outcome->steps << " inputs with the same effects, up to " << toString(outcome->end) << "\n";
+    std::cout << (outcome->difference ? "diverged: " : "ok: ") << "server " << toString(outcome->self) << ", "
+              << outcome->steps << " inputs replayed with identical effects, up to " << toString(outcome->end) << "\n";
     return outcome->difference ? Violation : 0;
 }
 
@@ -241,12 +241,13 @@ int swarm(SwarmArguments args, const std::string& mutant) {
     if (!parseSeeds(args.seeds, args.options.first, args.options.last)) return BadInput;
     args.options.stopAt = killerOf(mutant);
     args.options.protocol = parseProtocol(args.protocol).value();
-    if (args.options.recipes && args.options.protocol != Protocol::Zab) return refuse("--recipes: only with zab");
+    if (args.options.recipes && args.options.protocol != Protocol::Zab)
+        return refuse("--recipes requires --protocol zab");
     const std::clock_t begin = std::clock();
     campaign::SwarmResult result = campaign::runSwarm(args.options);
     const double cpu = static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;
     if (!args.out.empty()) result.shrinkFailures(ShrunkFailures);
-    std::string replay = std::string(Program) + " swarm --replicas " + std::to_string(args.options.replicas);
+    std::string replay = std::string(Program) + " fuzz --replicas " + std::to_string(args.options.replicas);
     if (args.options.protocol != Protocol::Zab) replay += " --protocol " + args.protocol;
     if (args.options.recipes) replay += " --recipes";
     if (!mutant.empty()) replay += " --mutant " + mutant;
@@ -271,7 +272,7 @@ int operators(OperatorsArguments args, const std::string& mutant) {
     const std::clock_t begin = std::clock();
     const campaign::OperatorsResult result = campaign::runOperators(args.options);
     const double cpu = static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;
-    const std::string replay = std::string(Program) + " operators" + (mutant.empty() ? "" : " --mutant " + mutant);
+    const std::string replay = std::string(Program) + " fuzz-ops" + (mutant.empty() ? "" : " --mutant " + mutant);
     std::cout << (args.json ? campaign::toJson(result, replay, cpu) + "\n" : campaign::describe(result, replay));
     return result.failures.empty() ? 0 : Violation;
 }
@@ -294,7 +295,7 @@ int explore(const ExploreArguments& args) {
     std::string file;
     if (explored->counterexample && !args.out.empty()) {
         if (!makeFolder(args.out)) return BadInput;
-        file = args.out + "/explore-" + explored->search.violation->check + ".scenario";
+        file = args.out + "/model-check-" + explored->search.violation->check + ".scenario";
         if (!writeFile(file, scenario::format(*explored->counterexample))) return BadInput;
     }
     std::cout << (args.json ? campaign::toJson(*explored, file) + "\n" : campaign::describe(*explored, file));
@@ -357,7 +358,7 @@ int listScenarios(const std::string& chosen) {
     for (const auto& entry : std::filesystem::directory_iterator(folder, error)) {
         if (entry.path().extension() == ".scenario") files.push_back(entry.path().string());
     }
-    if (error) return refuse(folder + ": " + error.message() + "; name the folder with --scenarios");
+    if (error) return refuse(folder + ": " + error.message() + "; specify the directory with --scenarios");
     std::sort(files.begin(), files.end());
     for (const auto& file : files) {
         const auto parsed = readScenario(file);
@@ -393,81 +394,87 @@ int list(const std::string& what, const std::string& folder) {
 
 int dispatch(int argc, char** argv) {
     const PrintableFilter output(std::cout);
-    CLI::App app{"Runs Quorumscope's ensembles under virtual time, without a window.", Program};
+    CLI::App app{"Runs Quorumscope's deterministic simulator from the command line.", Program};
     app.set_version_flag("--version", "quorumscope-sim " QS_VERSION);
     app.require_subcommand(1);
-    app.footer("Exit codes: 0 ok, 1 an expectation failed, 2 bad input or a write error, 3 a check found a violation.");
+    app.footer("Exit codes: 0 success, 1 expectation failed, 2 invalid input or write error, 3 invariant violated.");
     std::string mutant;
 
     RunOptions runOptions;
     auto* runCommand = app.add_subcommand("run", "Run a scenario file");
-    runCommand->add_option("FILE", runOptions.file, "the .scenario file")->required();
-    runCommand->add_option("--seed", runOptions.seed, "instead of the file's seed")->check(refuseNoSeed, "", "");
-    runCommand->add_option("--set", runOptions.settings, "NAME=VALUE: instead of that parameter's value in the file");
-    runCommand->add_option("--branch", runOptions.branch, "only this future of the scenario");
-    runCommand->add_option("--trace", runOptions.trace, "write the trace stream there");
-    runCommand->add_option("--trace-json", runOptions.traceJson, "write the trace there, one JSON object a line");
-    runCommand->add_option("--transcript", runOptions.transcript, "write what happened, in words, there");
+    runCommand->add_option("FILE", runOptions.file, "The .scenario file to run")->required();
+    runCommand->add_option("--seed", runOptions.seed, "Override the scenario's seed")->check(refuseNoSeed, "", "");
+    runCommand->add_option("--set", runOptions.settings, "Override a scenario parameter (NAME=VALUE)");
+    runCommand->add_option("--branch", runOptions.branch, "Run only this branch of the scenario");
+    runCommand->add_option("--trace", runOptions.trace, "Write the binary trace to this file");
+    runCommand->add_option("--trace-json", runOptions.traceJson, "Write the trace to this file as JSON Lines");
+    runCommand->add_option("--transcript", runOptions.transcript, "Write a human-readable transcript to this file");
 
     RecordedOptions recorded;
-    auto* traceCommand = app.add_subcommand("trace", "Print a trace file, a line a record");
-    auto* checkCommand = app.add_subcommand("check", "Judge a trace file by all checks; exit 3 on a violation");
+    auto* traceCommand = app.add_subcommand("trace", "Print a trace file, one record per line");
+    auto* checkCommand =
+        app.add_subcommand("check", "Check a trace file against all invariants; exit 3 on a violation");
     for (auto* command : {traceCommand, checkCommand})
-        command->add_option("FILE", recorded.file, "what run --trace, or quorumscope --headless --trace, wrote")
+        command->add_option("FILE", recorded.file, "A trace written by run --trace or quorumscope --headless --trace")
             ->required();
-    traceCommand->add_flag("--json", recorded.json, "JSON objects instead of words");
+    traceCommand->add_flag("--json", recorded.json, "Print JSON Lines instead of text");
 
     std::string inputs;
     auto* replayCommand =
-        app.add_subcommand("replay", "Play what reached a server process; exit 3 where it does something else now");
-    replayCommand->add_option("FILE", inputs, "what quorumscope-replica --inputs wrote")->required();
+        app.add_subcommand("replay", "Replay a server's recorded inputs; exit 3 if its behavior diverges");
+    replayCommand->add_option("FILE", inputs, "A file written by quorumscope-replica --record-inputs")->required();
 
     SwarmArguments swarmArguments;
     std::vector<std::string> protocols{"zab", "paxos", "eventual"};
-    auto* swarmCommand = app.add_subcommand("swarm", "Random faults and client load, one run a seed");
-    swarmCommand->add_option("--seeds", swarmArguments.seeds, "A..B")->capture_default_str();
-    swarmCommand->add_option("--replicas", swarmArguments.options.replicas, "voters")
+    auto* swarmCommand = app.add_subcommand("fuzz", "Inject random faults under client load, one run per seed");
+    swarmCommand->add_option("--seeds", swarmArguments.seeds, "Range of seeds (A..B)")->capture_default_str();
+    swarmCommand->add_option("--replicas", swarmArguments.options.replicas, "Number of voters")
         ->check(CLI::Range(1, 9))
         ->capture_default_str();
-    swarmCommand->add_option("--protocol", swarmArguments.protocol, "what the replicas run")
+    swarmCommand->add_option("--protocol", swarmArguments.protocol, "Protocol to test")
         ->check(CLI::IsMember(protocols))
         ->capture_default_str();
     swarmCommand->add_flag("--recipes", swarmArguments.options.recipes,
-                           "clients that run recipes: no old token is taken, and no name given twice");
+                           "Run recipe clients and check for stale fencing tokens and duplicate names");
     swarmCommand->add_option("--out", swarmArguments.out,
-                             "folder for the scenarios of failing seeds; the first three are shrunk");
-    swarmCommand->add_flag("--hash", swarmArguments.options.hash, "a hash of the whole trace of every seed");
-    swarmCommand->add_flag("--json", swarmArguments.json, "one JSON object instead of words");
+                             "Save failing seeds as scenarios in this directory; the first three are shrunk");
+    swarmCommand->add_flag("--hash", swarmArguments.options.hash, "Print a hash of each seed's trace");
+    swarmCommand->add_flag("--json", swarmArguments.json, "Print JSON instead of text");
 
     OperatorsArguments operatorsArguments;
     auto* operatorsCommand =
-        app.add_subcommand("operators", "Random acts of operators: disks that move, servers that run alone");
-    operatorsCommand->add_option("--seeds", operatorsArguments.seeds, "A..B")->capture_default_str();
-    operatorsCommand->add_flag("--log", operatorsArguments.options.log, "what happened, with its times");
-    operatorsCommand->add_flag("--json", operatorsArguments.json, "one JSON object instead of words");
+        app.add_subcommand("fuzz-ops", "Fuzz operator actions, such as swapping disks or running a server standalone");
+    operatorsCommand->add_option("--seeds", operatorsArguments.seeds, "Range of seeds (A..B)")->capture_default_str();
+    operatorsCommand->add_flag("--log", operatorsArguments.options.log, "Print a timestamped event log");
+    operatorsCommand->add_flag("--json", operatorsArguments.json, "Print JSON instead of text");
 
     ExploreArguments exploreArguments;
-    auto* exploreCommand = app.add_subcommand("explore", "All futures from where a scenario ends, up to a depth");
-    exploreCommand->add_option("--scenario", exploreArguments.file, "where to begin, and its bounds")->required();
-    exploreCommand->add_option("--depth", exploreArguments.options.depth, "events from there")->capture_default_str();
-    exploreCommand->add_option("--states", exploreArguments.options.states, "give up beyond so many distinct states")
+    auto* exploreCommand =
+        app.add_subcommand("model-check", "Explore all executions from a scenario's final state, up to a given depth");
+    exploreCommand
+        ->add_option("--scenario", exploreArguments.file, "The scenario that defines the initial state and the bounds")
+        ->required();
+    exploreCommand->add_option("--depth", exploreArguments.options.depth, "Maximum number of events per execution")
+        ->capture_default_str();
+    exploreCommand->add_option("--states", exploreArguments.options.states, "Stop after this many distinct states")
         ->check(CLI::Range(1, 2'000'000'000))
         ->capture_default_str();
-    exploreCommand->add_option("--set", exploreArguments.settings, "NAME=VALUE: instead of that bound in the file");
-    exploreCommand->add_option("--out", exploreArguments.out, "folder for the scenario that leads to a violation");
-    exploreCommand->add_flag("--json", exploreArguments.json, "one JSON object instead of words");
+    exploreCommand->add_option("--set", exploreArguments.settings, "Override a bound in the scenario (NAME=VALUE)");
+    exploreCommand->add_option("--out", exploreArguments.out, "Save the counterexample scenario in this directory");
+    exploreCommand->add_flag("--json", exploreArguments.json, "Print JSON instead of text");
     exploreCommand->footer(
-        "Bounds are params of the scenario, 0 where it names none: crashes, resets, transactions, timeouts (initLimit, "
-        "leaderTick, syncLimit, redial) and resends. It may lead the way with deliver KIND A->B, fire TIMER N, disk N "
-        "sync, kill N, restart N, reset A<->B, client NAME at N, `expect leader` and `expect converged`.");
+        "Bounds are scenario parameters and default to 0: crashes, resets, transactions, timeouts (initLimit, "
+        "leaderTick, syncLimit, redial) and resends. The scenario can set up the initial state with deliver KIND A->B, "
+        "fire TIMER N, disk N sync, kill N, restart N, reset A<->B, client NAME at N, `expect leader` and `expect "
+        "converged`.");
 
     CompareArguments compareArguments;
-    auto* compareCommand = app.add_subcommand("compare", "Two to four systems under the same load and the same faults");
-    compareCommand->add_option("FILE", compareArguments.file, "the .comparison file")->required();
+    auto* compareCommand =
+        app.add_subcommand("compare", "Compare two to four systems under the same workload and faults");
+    compareCommand->add_option("FILE", compareArguments.file, "The .comparison file to run")->required();
     compareCommand->add_option("--history", compareArguments.history,
-                               "write what the clients of each system saw to files that begin so, as Jepsen's checkers "
-                               "take it");
-    compareCommand->add_flag("--json", compareArguments.json, "one JSON object instead of words");
+                               "Write each system's client history in Jepsen format to files with this prefix");
+    compareCommand->add_flag("--json", compareArguments.json, "Print JSON instead of text");
 
     std::string what;
     std::string folder;
@@ -475,11 +482,11 @@ int dispatch(int argc, char** argv) {
 #ifdef QS_MUTANTS
     kinds.emplace_back("mutants");
     for (auto* command : {runCommand, replayCommand, swarmCommand, operatorsCommand, exploreCommand})
-        command->add_option("--mutant", mutant, "switch this bug on");
+        command->add_option("--mutant", mutant, "Enable this injected bug");
 #endif
-    auto* listCommand = app.add_subcommand("list", "List what there is");
-    listCommand->add_option("WHAT", what, "what to list")->required()->check(CLI::IsMember(kinds));
-    listCommand->add_option("--scenarios", folder, "folder of scenario files; those shipped");
+    auto* listCommand = app.add_subcommand("list", "List the available scenarios or checks");
+    listCommand->add_option("WHAT", what, "What to list")->required()->check(CLI::IsMember(kinds));
+    listCommand->add_option("--scenarios", folder, "Scenario directory (default: the built-in scenarios)");
 
     try {
         app.parse(argc, argv);
@@ -488,7 +495,7 @@ int dispatch(int argc, char** argv) {
     } catch (const CLI::ParseError& error) {
         return refuse(error.what());
     }
-    if (!activateMutant(mutant)) return refuse("--mutant: there is no mutant " + mutant);
+    if (!activateMutant(mutant)) return refuse("--mutant: no such mutant: " + mutant);
     if (*runCommand) return run(runOptions);
     if (*traceCommand) return printTrace(recorded);
     if (*checkCommand) return judgeTrace(recorded);

@@ -42,8 +42,8 @@ std::string fromHundredths(std::int64_t hundredths) {
 
 /// Reason why an ensemble of this protocol with this number of voters cannot reach the goal; empty: it can.
 std::string outOfReach(const Goal& goal, int voters, Protocol protocol) {
-    if (goal.protocol != protocol) return "another protocol";
-    if (goal.voters != 0 && goal.voters != voters) return fmt::format("it takes {} voters", goal.voters);
+    if (goal.protocol != protocol) return "requires a different protocol";
+    if (goal.voters != 0 && goal.voters != voters) return fmt::format("requires {} voters", goal.voters);
     return std::string(goal.outOfReach);
 }
 
@@ -60,7 +60,7 @@ std::string goalsText(const GoalCounts& counts, int voters, Protocol protocol) {
         } else if (why.empty()) {
             missed += fmt::format("  {} not reached: {}\n", idOf(goal), goal.words);
         } else {
-            missed += fmt::format("  {} out of reach: {} ({})\n", idOf(goal), goal.words, why);
+            missed += fmt::format("  {} unreachable: {} ({})\n", idOf(goal), goal.words, why);
         }
     }
     return "  goals reached:" + reached + "\n" + missed;
@@ -71,18 +71,20 @@ std::string totalsText(const Totals& t, Protocol protocol) {
         fmt::format("trace records: {}; virtual hours: {}", t.records, fromHundredths(t.simulated.us / 36'000'000));
     if (protocol == Protocol::Paxos)
         return fmt::format(
-            "  values handed over: {}; ballots: {}; values chosen: {}; "
-            "runs in which every learner knew the result: {}\n  faults: {}; {}\n",
+            "  values submitted: {}; ballots: {}; values chosen: {}; runs in which all learners learned the result: "
+            "{}\n"
+            "  faults: {}; {}\n",
             t.operations, t.epochs, t.committed, t.acknowledged, t.faults, size);
     if (protocol == Protocol::Eventual)
         return fmt::format(
-            "  client requests: {} answered of {} asked, {} of unknown outcome\n"
-            "  writes on the disk of their server: {}; faults: {}; {}\n",
+            "  client requests: {} of {} succeeded, {} with unknown outcome\n"
+            "  writes persisted locally: {}; faults: {}; {}\n",
             t.acknowledged, t.operations, t.lost, t.committed, t.faults, size);
     return fmt::format(
-        "  client writes: {} acknowledged of {} asked, {} of unknown outcome\n  transactions committed: {}; {}\n"
-        "  faults: {} ({} outside the model); epochs after the first: {}; changes of leader: {}; "
-        "synchronisations: {} DIFF, {} TRUNC, {} SNAP\n",
+        "  client writes: {} of {} acknowledged, {} with unknown outcome\n"
+        "  transactions committed: {}; {}\n"
+        "  faults: {} ({} outside the fault model); epoch changes: {}; leader changes: {}; syncs: {} DIFF, {} TRUNC, "
+        "{} SNAP\n",
         t.acknowledged, t.operations, t.lost, t.committed, size, t.faults, t.outside, t.epochs, t.leaderChanges,
         syncsOf(t, trace::SyncMode::Diff), syncsOf(t, trace::SyncMode::Trunc), syncsOf(t, trace::SyncMode::Snap));
 }
@@ -102,19 +104,19 @@ std::string fileNameOf(const SeedResult& failure) {
 
 std::string describe(const SwarmResult& r, const std::string& replay) {
     const Totals& t = r.totals;
-    std::string out = fmt::format("{} seeds, {} of them invalid, {} with a violation\n", r.seeds, r.invalidSeeds.size(),
-                                  r.failures.size());
+    std::string out =
+        fmt::format("{} seeds, {} invalid, {} with a violation\n", r.seeds, r.invalidSeeds.size(), r.failures.size());
     out += totalsText(t, r.protocol);
     for (const trace::CheckStatus& c : allChecks(r))
         out += fmt::format("  {} {}: {} (evaluated {}, premise true {}, violations {})\n", c.id, c.name,
                            scenario::stateWord(c), c.evaluated, c.premiseTrue, c.violations);
     if (r.protocol == Protocol::Zab)
-        out += fmt::format("  histories of registers: {} judged, {} undecided\n", t.registers, t.undecidedRegisters);
+        out += fmt::format("  register histories: {} checked, {} inconclusive\n", t.registers, t.undecidedRegisters);
     if (r.protocol != Protocol::Eventual) out += goalsText(t.goals, r.replicas, r.protocol);
     for (const auto& [seed, hash] : r.traceHashes)
         out += fmt::format("  seed {} trace 0x{:016x}\n", seed, hash);
     for (const std::uint64_t seed : r.invalidSeeds)
-        out += fmt::format("INVALID seed {}: too little happened\n", seed);
+        out += fmt::format("INVALID seed {}: too little activity\n", seed);
     return out + failuresText(r.failures, replay);
 }
 
@@ -214,8 +216,8 @@ std::string toJson(const OperatorsResult& r, const std::string& replay, double c
 
 std::string describe(const explorer::Exploration& e, const std::string& file) {
     const explorer::SearchCounts& s = e.search;
-    std::string out = fmt::format("depth {}, {}, {} transitions\n{} s of CPU, {} states a second\n", s.depth,
-                                  s.complete ? "complete" : "not complete", s.transitions,
+    std::string out = fmt::format("depth {}, {}, {} transitions\n{} s CPU time, {} states per second\n", s.depth,
+                                  s.complete ? "complete" : "incomplete", s.transitions,
                                   fromHundredths(static_cast<std::int64_t>(e.cpuSeconds * 100)),
                                   static_cast<std::uint64_t>(perSecond(e)));
     const std::string states = fmt::format("{} distinct states\n", s.states);
@@ -224,9 +226,9 @@ std::string describe(const explorer::Exploration& e, const std::string& file) {
     for (const std::string& command : e.commands)
         out += "    " + command + "\n";
     if (e.counterexample)
-        out += e.labFound.empty() ? "the Lab does not come to it by these events\n"
-                                  : "the Lab breaks " + e.labFound + "\n";
-    if (!file.empty()) out += "written: " + file + "\n";
+        out += e.labFound.empty() ? "these events do not reproduce the violation in the simulator\n"
+                                  : "reproduced in the simulator: " + e.labFound + "\n";
+    if (!file.empty()) out += "saved to " + file + "\n";
     return out + states;
 }
 
@@ -237,7 +239,7 @@ std::string toJson(const explorer::Exploration& e, const std::string& file) {
         violation = {{"check", s.violation->check},
                      {"text", s.violation->text},
                      {"events", e.events},
-                     {"lab", e.labFound},
+                     {"simulator", e.labFound},
                      {"scenario", file.empty() ? nlohmann::json() : nlohmann::json(file)}};
     }
     const nlohmann::json out = {{"states", s.states},         {"transitions", s.transitions},

@@ -154,8 +154,8 @@ OldReads oldReadsIn(const History& history) {
 }
 
 std::string_view toString(Consistency v) {
-    static constexpr std::string_view Names[] = {"none", "per session", "per session, perhaps sequential", "sequential",
-                                                 "linearizable"};
+    static constexpr std::string_view Names[] = {"none", "per session", "per session, possibly sequential",
+                                                 "sequential", "linearizable"};
     return enumName(v, Names);
 }
 

@@ -28,10 +28,10 @@ public:
             steps += '\n';
         }
         if (m_out.systems.size() < 2 || m_out.systems.size() > MostSystems)
-            return Error{m_file, "a comparison has two to four lines that begin with system"};
+            return Error{m_file, "a comparison needs two to four `system` lines"};
         for (const SystemPlan& system : m_out.systems)
             if (system.lab.membership().all() != m_out.systems.front().lab.membership().all())
-                return Error{m_file, "all systems have the same number of nodes"};
+                return Error{m_file, "all systems must have the same number of nodes"};
         const auto parsed = scenario::parse(steps, m_file, {}, true);
         if (!parsed) return parsed.error();
         m_out.name = parsed->name;
@@ -50,16 +50,16 @@ private:
         if (in.error()) return false;
         const command::Token first = in.peek();
         if (in.take("load")) {
-            if (m_hasLoad) in.fail(first, "a comparison has one load");
+            if (m_hasLoad) in.fail(first, "a comparison can have only one `load` line");
             m_hasLoad = true;
             m_out.load = readWorkload(in);
-            if (m_out.load.until <= m_out.load.from) in.fail(first, "the load ends before it begins");
+            if (m_out.load.until <= m_out.load.from) in.fail(first, "until= must be later than from=");
         } else if (in.take("system")) {
             readSystem(in);
         } else if (in.take("ensemble")) {
-            in.fail(first, "a comparison has systems in place of an ensemble");
+            in.fail(first, "a comparison uses `system` lines instead of `ensemble`");
         } else if (in.take("branch")) {
-            in.fail(first, "a comparison has no branches: each system has one future");
+            in.fail(first, "a comparison cannot have branches");
         } else {
             return false;
         }
@@ -74,26 +74,27 @@ private:
         if (in.error()) return;
         out.syncsReads = read && read->text == "read=sync";
         if (out.lab.protocol == Protocol::Paxos) {
-            in.failHere("Paxos chooses one value and serves no clients: compare zab and eventual");
+            in.failHere("Paxos cannot be compared because it serves no clients; use zab or eventual");
         } else if (read && !out.syncsReads) {
-            in.fail(*read, "read takes sync, found " + command::quote(read->text));
+            in.fail(*read, "expected read=sync, found " + command::quote(read->text));
         } else if (out.syncsReads && out.lab.protocol != Protocol::Zab) {
-            in.fail(*read, "only zab has a sync that a read can wait for");
+            in.fail(*read, "read=sync is supported only by zab");
         }
     }
 
     bool takeStep(const scenario::Step& step) {
         if (const auto* delay = std::get_if<scenario::Delay>(&step.action)) {
             const VirtualTime next = delay->absolute ? delay->time : m_out.end + delay->time;
-            if (next < m_out.end) return refuse(step, "this time is before that of the step above");
+            if (next < m_out.end) return refuse(step, "this time is earlier than the previous step");
             if (next > sim::bounds::LongestRun)
-                return refuse(step, "a run lasts at most " + formatDuration(sim::bounds::LongestRun));
+                return refuse(step, "a run cannot be longer than " + formatDuration(sim::bounds::LongestRun));
             m_out.end = next;
         } else if (const auto* command = std::get_if<scenario::Do>(&step.action)) {
             for (int i = 0; i < command->times; ++i)
                 m_out.script.push_back({m_out.end, command->text});
         } else if (!std::holds_alternative<scenario::Say>(step.action)) {
-            return refuse(step, "a comparison has commands, times and texts alone: no system waits for another");
+            return refuse(step,
+                          "a comparison supports only commands, times and `say`, because all systems run on one clock");
         }
         if (requests() <= MaxRequests) return true;
         return refuse(

@@ -1,12 +1,12 @@
-// Plan of a comparison, and its text form: two to four systems, one workload, and one list of commands for all.
+// The plan of a comparison and its text format: two to four systems, one workload, and one shared command list.
 //
-//   comparison = scenario TEXT                   the name, as in a scenario file (resources/scenarios/GRAMMAR.md)
-//                [ question TEXT ]               what the comparison answers
-//                system PROTOCOL SETTING...      two to four lines, as `ensemble` lines; equally many nodes each.
-//                                                read=sync: see SystemPlan
-//                [ load SETTING... ]             see Workload
-//                step...                         COMMAND | at TIME [COMMAND] | after TIME [COMMAND] | wait TIME | say
-//                TEXT
+//   comparison = scenario TEXT               the name, as in a scenario file (resources/scenarios/GRAMMAR.md)
+//                [ question TEXT ]           the question that the comparison answers
+//                system PROTOCOL SETTING...  two to four lines, like `ensemble` lines, with equal node counts;
+//                                            see SystemPlan for read=sync
+//                [ load SETTING... ]         see Workload
+//                step...
+//   step       = COMMAND | at TIME [COMMAND] | after TIME [COMMAND] | wait TIME | say TEXT
 #pragma once
 
 #include <string>

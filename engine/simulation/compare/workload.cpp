@@ -41,7 +41,8 @@ Workload readWorkload(scenario::LineReader& in) {
             in.fail(t, "expected rate=, reads=, keys=, deadline=, from= or until=, found " + command::quote(t.text));
         }
     }
-    if (!in.error() && out.from <= ClientsBegin) in.failHere("the load begins after " + formatDuration(ClientsBegin));
+    if (!in.error() && out.from <= ClientsBegin)
+        in.failHere("from= must be later than " + formatDuration(ClientsBegin));
     return out;
 }
 
@@ -63,8 +64,8 @@ std::vector<Order> ordersOf(const Workload& load, int servers, std::uint64_t see
             {ClientsBegin, fmt::format("client first: create {} 0", pathOf(static_cast<std::uint32_t>(key)))});
     const std::string patience = formatDuration(load.deadline);
     for (int n = 1; n <= servers; ++n) {
-        out.push_back({ClientsBegin, fmt::format("client reader{0} at {0} readonly patience {1}", n, patience)});
-        out.push_back({ClientsBegin, fmt::format("client writer{0} at {0} patience {1}", n, patience)});
+        out.push_back({ClientsBegin, fmt::format("client reader{0} at {0} readonly send-timeout {1}", n, patience)});
+        out.push_back({ClientsBegin, fmt::format("client writer{0} at {0} send-timeout {1}", n, patience)});
     }
     Rng rng(seed ^ 0x10adULL);
     const std::int64_t pause = SecondUs / load.rate;

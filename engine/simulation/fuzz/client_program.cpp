@@ -239,7 +239,7 @@ void ClientProgram::asked(VirtualTime now) {
 
 std::string ClientProgram::answered(const client::NamedAnswer& answer, std::set<std::string>& granted) {
     const auto it = m_asked.find(answer.request);
-    if (it == m_asked.end()) return "client " + m_name + " was answered a request twice, or one it never made";
+    if (it == m_asked.end()) return "client " + m_name + " received a duplicate or unsolicited response";
     const Asked asked = it->second;
     m_asked.erase(it);
     m_last = asked;
@@ -268,9 +268,8 @@ std::string ClientProgram::answered(const client::NamedAnswer& answer, std::set<
         if (refusedForSession(answer.error)) return "";
         // The create of the counter may have failed; then a later set finds no znode, which is no loss.
         if (asked.kind == Kind::Counter && !m_counterExists && answer.error == tree::ErrorCode::NoNode) return "";
-        return fmt::format(
-            "client {}, request {} about {}: answered {}, which contradicts what was acknowledged before", m_name,
-            answer.request, asked.path, answer.error);
+        return fmt::format("client {}, request {} on {}: the result {} contradicts an earlier acknowledged write",
+                           m_name, answer.request, asked.path, answer.error);
     }
     ++m_writesOk;
     return settle(asked, answer, granted);
@@ -286,7 +285,7 @@ std::string ClientProgram::settle(const Asked& asked, const client::NamedAnswer&
             m_held[asked.path] = {true, asked.data, 0, false, false};
             break;
         case Kind::Sequential:
-            if (!granted.insert(answer.path).second) return answer.path + " was granted to two sequential creates";
+            if (!granted.insert(answer.path).second) return answer.path + " was returned by two sequential creates";
             m_held[answer.path] = {true, asked.data, 0, false, false};
             break;
         case Kind::Set:
@@ -304,7 +303,7 @@ std::string ClientProgram::settle(const Asked& asked, const client::NamedAnswer&
             m_held[asked.path] = {true, asked.data, 1, false, false};
             break;
         case Kind::Refused:
-            return asked.path + " was created by a multi that had to fail";
+            return asked.path + " was created by a multi that should have failed";
         default:  // answered() handles the other kinds.
             break;
     }
@@ -317,23 +316,24 @@ std::optional<ClientProgram::Loss> ClientProgram::judge(const tree::Tree& tree) 
     for (const auto& [path, held] : m_held) {
         if (held.unknown) continue;
         const tree::Znode* znode = tree.find(path);
-        if (held.exists && !znode) return Loss{path, true, "the acknowledged write of " + path + " is lost"};
-        if (!held.exists && znode) return Loss{path, false, path + " is back after its acknowledged delete"};
+        if (held.exists && !znode) return Loss{path, true, "the acknowledged write to " + path + " was lost"};
+        if (!held.exists && znode) return Loss{path, false, path + " reappeared after an acknowledged delete"};
         if (!znode) continue;
         const std::string data(*znode->data);
         if (data == held.data && znode->version == held.version) continue;
         return Loss{path, true,
-                    fmt::format(R"({} holds "{}" version {}, acknowledged was "{}" version {})", path, data,
-                                znode->version, held.data, held.version)};
+                    fmt::format(R"({} contains "{}" at version {}, but "{}" at version {} was acknowledged)", path,
+                                data, znode->version, held.data, held.version)};
     }
     const std::string path = "/" + m_name + "-counter";
     const tree::Znode* counter = tree.find(path);
-    if (m_counterExists && !counter) return Loss{path, true, "the acknowledged write of " + path + " is lost"};
+    if (m_counterExists && !counter) return Loss{path, true, "the acknowledged write to " + path + " was lost"};
     const std::uint64_t value = counter ? numberOf(*counter) : 0;
     if (!counter || (value >= m_counterOk && value <= m_counter)) return std::nullopt;
-    return Loss{path, true,
-                fmt::format("{} holds {}, where {} was acknowledged and {} the last one asked", path, value,
-                            m_counterOk, m_counter)};
+    return Loss{
+        path, true,
+        fmt::format("{} contains {}, but the last acknowledged value was {} and the last submitted value was {}", path,
+                    value, m_counterOk, m_counter)};
 }
 
 }  // namespace qs::campaign

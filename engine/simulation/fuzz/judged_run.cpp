@@ -58,7 +58,7 @@ void JudgedRun::collect() {
 
 std::string JudgedRun::scenarioText() const {
     scenario::Scenario s;
-    s.name.text = "swarm seed " + std::to_string(m_result.seed) + (over() ? ": " + m_result.violated : "");
+    s.name.text = "fuzz seed " + std::to_string(m_result.seed) + (over() ? ": " + m_result.violated : "");
     s.config = m_config;
     s.steps.add(scenario::By{trace::CommandSource::Campaign});
     VirtualTime last;

@@ -57,20 +57,20 @@ constexpr std::int64_t DrillEndMs = 11000;
 }  // namespace
 
 MetaChecks::MetaChecks() {
-    m_statuses = {{"M-01", "Same seed, same trace", "A seed that runs twice writes the same trace, byte for byte."},
-                  {"M-05", "Shrinking keeps the violation",
-                   "The scenario that a failing run is shrunk to breaks the same property."}};
+    m_statuses = {{"M-01", "Same seed, same trace", "Running a seed twice produces byte-identical traces."},
+                  {"M-05", "Shrinking preserves the violation",
+                   "A shrunk scenario violates the same invariant as the original run."}};
 }
 
 std::optional<std::string> MetaChecks::ranTwice(std::uint64_t first, std::uint64_t second) {
-    return judge(m_statuses[0], true, first == second, "the seed was run twice, and the traces differ");
+    return judge(m_statuses[0], true, first == second, "two runs of the same seed produced different traces");
 }
 
 std::optional<std::string> MetaChecks::wasShrunk(const scenario::Scenario& failing, const scenario::Scenario& shrunk,
                                                  const std::string& check) {
     const bool premise = breaks(failing, check);
     return judge(m_statuses[1], premise, !premise || breaks(shrunk, check),
-                 "a run that breaks " + check + " was shrunk to one that does not");
+                 "a run that violates " + check + " was shrunk to one that does not");
 }
 
 std::optional<std::string> MetaChecks::shrinkDrill(std::uint64_t seed) {

@@ -117,8 +117,8 @@ private:
         if (allKnow()) {
             ++m_result.totals.acknowledged;
         } else {
-            violation("liveness", "not every learner, or not the proposer, knows what is chosen " +
-                                      toString(patience()) + " after the faults: " + m_lab.status());
+            violation("liveness", "the proposer or a learner had not learned the chosen value " + toString(patience()) +
+                                      " after the faults were cleared: " + m_lab.status());
         }
     }
 

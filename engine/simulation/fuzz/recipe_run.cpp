@@ -60,11 +60,12 @@ private:
     void onWritten(const trace::FileWritten& e) {
         const std::string& client = m_lab.tables().text(e.client);
         if (e.refused) {
-            if (e.token == firstInLine()) violation("lock", "the fence refuses " + client + ", which holds the lock");
+            if (e.token == firstInLine())
+                violation("lock", "the fenced resource rejected " + client + ", which holds the lock");
             return;
         }
         ++m_result.totals.acknowledged;
-        if (e.token < m_newest) violation("lock", client + " writes with an old token over a newer one");
+        if (e.token < m_newest) violation("lock", client + " wrote with a stale fencing token");
         m_newest = std::max(m_newest, e.token);
     }
 
@@ -86,7 +87,7 @@ private:
         m_known[client] = what;
         if (e.recipe != Recipe::Names) return;
         const std::string number = what.substr(what.find('-') + 1);
-        if (!m_numbers.insert(number).second) violation("names", "the name " + number + " is given twice");
+        if (!m_numbers.insert(number).second) violation("names", "the name " + number + " was assigned twice");
     }
 
     // --- The run ---------------------------------------------------------------------------------------------------
@@ -143,13 +144,15 @@ private:
     /// The first thing that is not yet as it must be without faults; empty: there is none. ada publishes for bob and
     /// cem. dan and eve look up fay, gus and ida.
     std::string disagreement() {
-        if (!m_lab.converged()) return "the servers hold different data: " + m_lab.status();
+        if (!m_lab.converged()) return "the servers have different data: " + m_lab.status();
         for (const char* reader : {"bob", "cem"})
             if (m_known[reader] != "end") return std::string(reader) + " has the value " + m_known[reader];
         for (const char* consumer : {"dan", "eve"})
-            if (m_known[consumer] != "fay gus ida") return std::string(consumer) + " knows of " + m_known[consumer];
-        if (m_numbers.size() != std::size_t{3} * NamesOfEach) return "names given: " + std::to_string(m_numbers.size());
-        return m_lab.lockHolder().empty() ? "nobody holds the lock" : "";
+            if (m_known[consumer] != "fay gus ida")
+                return std::string(consumer) + " sees these instances: " + m_known[consumer];
+        if (m_numbers.size() != std::size_t{3} * NamesOfEach)
+            return "unexpected number of names assigned: " + std::to_string(m_numbers.size());
+        return m_lab.lockHolder().empty() ? "no client holds the lock" : "";
     }
 
     check::CommittedOrder m_order;

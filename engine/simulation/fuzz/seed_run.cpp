@@ -139,7 +139,7 @@ private:
             m_clients.emplace_back("c" + std::to_string(i + 1), others);
             const bool readOnly = m_config.readOnly && i + 1 == Clients;
             execute("client " + m_clients.back().name() + " at " + at + (readOnly ? " readonly" : "") +
-                    (m_rudeClients ? " rude" : ""));
+                    (m_rudeClients ? " misbehaving" : ""));
         }
     }
 
@@ -346,9 +346,8 @@ private:
         while (!over() && !converged() && m_lab.now() < deadline)
             advance(VirtualTime::ofMs(200));
         if (converged()) return;
-        violation("liveness",
-                  fmt::format("not converged {} after the core was healed: {}; requests without an answer: {}",
-                              patience(), m_lab.status(), m_lab.pendingClientRequests()));
+        violation("liveness", fmt::format("no convergence {} after the core was healed: {}; pending requests: {}",
+                                          patience(), m_lab.status(), m_lab.pendingClientRequests()));
     }
 
     bool allWrote() const {
@@ -385,7 +384,7 @@ private:
         }
         for (const ClientProgram& client : m_clients) {
             if (!client.lastOk())
-                violation("liveness", "client " + client.name() + " cannot write although the core is healed");
+                violation("liveness", "client " + client.name() + " cannot write after the core was healed");
         }
     }
 
@@ -404,8 +403,7 @@ private:
         m_result.totals.registers = verdict.judged;
         m_result.totals.undecidedRegisters = verdict.undecided;
         if (verdict.broken.empty()) return;
-        violation("linearizability",
-                  "no order of what was asked of " + verdict.broken + " explains all answers about it");
+        violation("linearizability", "the history of " + verdict.broken + " is not linearizable");
     }
 
     void addLastSteps(scenario::Steps& steps) const override {

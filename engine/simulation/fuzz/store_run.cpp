@@ -105,7 +105,7 @@ private:
         const VirtualTime end = m_lab.now() + VirtualTime{12 * limits.tick.us + 30 * limits.connectTimeout.us};
         while (!over() && m_lab.now() < end)
             advance(VirtualTime::ofMs(100));
-        if (!m_lab.converged()) violation("liveness", "the servers hold different data: " + m_lab.status());
+        if (!m_lab.converged()) violation("liveness", "the servers have different data: " + m_lab.status());
     }
 };
 

@@ -47,7 +47,7 @@ Result<Exploration> exploreZab(const scenario::Scenario& scenario, const Explore
     events.insert(events.end(), path.begin(), path.end());
     model.beginAt(start, {});
     out.counterexample =
-        scheduleOf(model, events, out.search.violation->check + ", found by exploring " + scenario.name.text);
+        scheduleOf(model, events, out.search.violation->check + ", found by model checking " + scenario.name.text);
     out.labFound = checksThatSpeak(*out.counterexample);
     return out;
 }
@@ -61,12 +61,13 @@ Result<std::size_t> paxosValues(const scenario::Scenario& scenario) {
     if (values == 0) return Error{scenario.file, "param values: expected a number from 1 to 4, found " + text};
     const PaxosRules& rules = scenario.config.paxos.rules;
     if (!rules.proposers.intersect(rules.acceptors).empty())
-        return Error{scenario.file, "the explorer takes proposers and acceptors on nodes of their own"};
+        return Error{scenario.file, "the model checker requires proposers and acceptors to be on separate nodes"};
     if (!PaxosModel::fits(rules, values))
-        return Error{scenario.file, "the explorer has no room for so many acceptors, proposers and values"};
+        return Error{scenario.file, "too many acceptors, proposers or values for the model checker"};
     if (!std::ranges::all_of(
             scenario.steps, [](const scenario::Step& s) { return std::holds_alternative<scenario::Verify>(s.action); }))
-        return Error{scenario.file, "the explorer begins Paxos at its start, so the only step it takes is verify"};
+        return Error{scenario.file,
+                     "Paxos is model-checked from its initial state, so `verify` is the only step allowed"};
     return values;
 }
 
@@ -101,7 +102,7 @@ Result<Exploration> explorePaxos(const scenario::Scenario& scenario, const Explo
     if (!out.search.violation) return out;
     out.commands = model.commands(path);
     out.counterexample = paxosSchedule(scenario, out.commands,
-                                       out.search.violation->check + ", found by exploring " + scenario.name.text);
+                                       out.search.violation->check + ", found by model checking " + scenario.name.text);
     out.labFound = checksThatSpeak(*out.counterexample);
     return out;
 }
@@ -110,7 +111,7 @@ Result<Exploration> explorePaxos(const scenario::Scenario& scenario, const Explo
 
 Result<Exploration> explore(const scenario::Scenario& scenario, const ExploreOptions& options) {
     if (scenario.config.protocol == Protocol::Eventual)
-        return Error{scenario.file, "the explorer knows ZAB and Paxos, not the AP store"};
+        return Error{scenario.file, "the model checker supports ZAB and Paxos, but not the AP store"};
     return scenario.config.protocol == Protocol::Paxos ? explorePaxos(scenario, options)
                                                        : exploreZab(scenario, options);
 }

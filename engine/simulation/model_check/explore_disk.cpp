@@ -66,17 +66,18 @@ void ExploreDisk::broke(const char* check, std::string text) {
 
 void ExploreDisk::judgePromises(Epoch accepted, Epoch current) {
     const DurableLog& now = m_durable;
-    if (now.acceptedEpoch < accepted || now.currentEpoch < current) broke("Z-13", "an epoch on a disk decreases");
-    if (now.currentEpoch > now.acceptedEpoch) broke("Z-13", "currentEpoch on a disk is above acceptedEpoch");
+    if (now.acceptedEpoch < accepted || now.currentEpoch < current) broke("Z-13", "a persisted epoch decreased");
+    if (now.currentEpoch > now.acceptedEpoch) broke("Z-13", "the persisted currentEpoch is greater than acceptedEpoch");
     const Epoch logged = now.txns.empty() ? Epoch{} : m_histories->zxid(now.txns.back()).epoch();
-    if (logged > now.acceptedEpoch) broke("Z-13", "a disk holds a transaction of an epoch it has not accepted");
+    if (logged > now.acceptedEpoch)
+        broke("Z-13", "a disk contains a transaction from an epoch later than its acceptedEpoch");
 }
 
 void ExploreDisk::becomeTxn(TxnName txn) {
     const Epoch current = m_durable.currentEpoch;
     const bool joined = current > Epoch{} && current == m_durable.acceptedEpoch;
     if (joined && m_histories->zxid(txn).epoch() < current)
-        broke("Z-12", "a disk gets a transaction after the epoch whose history it belongs to");
+        broke("Z-12", "a transaction from an earlier epoch was persisted after currentEpoch");
     auto& txns = m_durable.txns;
     const bool follows = m_histories->previous(txn) == (txns.empty() ? 0 : txns.back());
     if (follows && m_durable.sound == txns.size()) ++m_durable.sound;

@@ -73,21 +73,21 @@ void ExploreGhost::onRemoved(NodeId node, TxnName txn, const std::vector<const D
     const auto ordered = m_ordered.find(node);
     const bool before = ordered != m_ordered.end() && !histories.isPrefix(txn, ordered->second);
     if (before && membership.isQuorum(holders(txn, disks))) return;
-    broke("Z-15", fmt::format("node {} removes {} from its disk, and it is committed", node, histories.zxid(txn)));
+    broke("Z-15", fmt::format("node {} removed committed transaction {} from its disk", node, histories.zxid(txn)));
 }
 
 void ExploreGhost::onServing(NodeId node, const BeganServing& e, const Histories& histories) {
     const auto initial = m_initial.find(e.epoch);
     if (initial == m_initial.end() || histories.isPrefix(initial->second, e.history)) return;
     broke("Z-09",
-          fmt::format("node {} serves in epoch {} without the history that the epoch began with", node, e.epoch));
+          fmt::format("node {} started serving in epoch {} without the epoch's initial history", node, e.epoch));
 }
 
 void ExploreGhost::onDelivered(NodeId node, const std::vector<TxnName>& txns) {
     const auto [mine, other] = std::mismatch(txns.begin(), txns.end(), m_order.begin(), m_order.end());
     if (mine != txns.end() && other != m_order.end()) {
-        broke("Z-03",
-              fmt::format("node {} delivers as number {} what another node did not", node, mine - txns.begin() + 1));
+        broke("Z-03", fmt::format("node {} delivered a different transaction than another node at position {}", node,
+                                  mine - txns.begin() + 1));
     } else if (txns.size() > m_order.size()) {
         m_order = txns;
     }
@@ -98,13 +98,14 @@ void ExploreGhost::judgeDurable(NodeId node, TxnName txn, const std::vector<cons
     if (txn == 0) return;  // an empty history is durable everywhere
     const NodeSet durable = holders(txn, disks);
     if (!membership.isQuorum(durable))
-        broke("Z-11", fmt::format("node {} commits {}, and {} of {} disks hold it", node, histories.zxid(txn),
+        broke("Z-11", fmt::format("node {} committed {}, but only {} of {} disks have it", node, histories.zxid(txn),
                                   durable.size(), disks.size()));
 }
 
 void ExploreGhost::judgeComplete(TxnName must, Epoch epoch, TxnName initial, const Histories& histories) {
     if (histories.isPrefix(must, initial)) return;
-    broke("Z-08", fmt::format("epoch {} began without {}, which was committed before it", epoch, histories.zxid(must)));
+    broke("Z-08",
+          fmt::format("epoch {} started without previously committed transaction {}", epoch, histories.zxid(must)));
 }
 
 /// Extends the committed history to `end`. Ignores an `end` that does not continue that history: Z-08 reports it.

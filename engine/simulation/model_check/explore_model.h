@@ -1,15 +1,15 @@
-// All futures of a ZAB ensemble, as a model for Search. It runs the production state machines of zab/ on storage/,
-// without clocks and without node/ and sim/. Quorum connections are FIFO channels that break as a whole. The election
-// channel keeps only the newest vote. Each sync of a disk is an event, so that a crash can fall between any two. Every
-// armed timer can run out.
+// A model of a ZAB ensemble for Search. It runs the production state machines in zab/ on top of storage/, without
+// clocks, node/ or sim/. Quorum connections are FIFO channels that break as a whole. The election channel keeps only
+// the newest vote. Each fsync is an event, so a crash can occur between any two. Any armed timer can fire.
 //
-// The model is coarser than the Lab:
-// - A dial is answered at once. No replica can tell how long an answer takes.
-// - A leader's tick never finds a learner silent, since there is no time. A broken connection has the same effect.
-// - A crash keeps the page cache: the power never fails.
+// The model is coarser than the simulator:
+// - Connection attempts complete immediately. A replica cannot observe how long they take.
+// - A leader's tick never times out a learner, because there is no time. A broken connection has the same effect.
+// - A crash preserves the page cache. There are no power failures.
 //
-// A state is a row of indices into tables (see explore_tables.h). With Caching::Off, for the tests, the model repeats
-// each step on a copy of the replica and computes each fingerprint anew; the states are the same.
+// A state is an array of indices into intern tables (see InternTable). With Caching::Off, which is for tests, the model
+// recomputes every step and fingerprint and reaches the same states.
+
 #pragma once
 
 #include <array>

@@ -189,7 +189,7 @@ void ExploreNode::judgeAck(Zxid zxid) {
     if (m_config.membership.observers.contains(m_config.self)) return;
     const bool isDurable = zxid.counter() == 0 ? m_disk.durable().currentEpoch >= zxid.epoch()
                                                : m_disk.durable().find(zxid, *m_histories) != 0;
-    if (!isDurable) broke({"Z-12", "a voter acknowledges " + toString(zxid) + ", which its disk does not hold"});
+    if (!isDurable) broke({"Z-12", "a voter acknowledged " + toString(zxid) + " before persisting it"});
 }
 
 void ExploreNode::observe(const trace::Emitted& emitted, NodeOutputs& out) {

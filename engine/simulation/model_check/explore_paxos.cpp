@@ -273,7 +273,7 @@ std::set<paxos::Value> PaxosModel::chosen(const State& state) const {
 std::optional<Broken> PaxosModel::violated(const State& state) const {
     const std::set<paxos::Value> all = chosen(state);
     if (all.size() < 2) return std::nullopt;
-    return Broken{"P-01", *all.begin() + " and " + *all.rbegin() + " are chosen"};
+    return Broken{"P-01", *all.begin() + " and " + *all.rbegin() + " were both chosen"};
 }
 
 paxos::Candidates PaxosModel::canStillWin(const State& state) const {

@@ -34,10 +34,10 @@ public:
         ExplorePlan& plan = m_plan;
         plan.voters = m_scenario.config.voters;
         if (m_scenario.config.protocol != Protocol::Zab)
-            return Error{m_scenario.file, "the explorer knows only the protocol zab"};
+            return Error{m_scenario.file, "the model checker requires the zab protocol here"};
         if (plan.voters > static_cast<int>(ZabModel::MostVoters) || m_scenario.config.observers > 0)
-            return Error{m_scenario.file, "the explorer takes 1 to 5 replicas and no observers"};
-        if (!m_scenario.branches.empty()) return Error{m_scenario.file, "the explorer takes no branches"};
+            return Error{m_scenario.file, "the model checker supports 1 to 5 replicas and no observers"};
+        if (!m_scenario.branches.empty()) return Error{m_scenario.file, "the model checker does not support branches"};
         for (const scenario::Parameter& p : m_scenario.parameters)
             bound(p);
         for (const scenario::Step& step : m_scenario.steps) {
@@ -59,7 +59,7 @@ private:
         const auto known = std::ranges::find(Bounds, p.name, [](const auto& b) { return b.first; });
         const auto value = scenario::parseNumber(p.value, 0, MostOfABound);
         if (known == Bounds.end()) {
-            fail("the explorer knows no bound " + p.name + ", but crashes, resets, transactions, timeouts and resends");
+            fail("unknown bound " + p.name + "; expected crashes, resets, transactions, timeouts or resends");
         } else if (!value) {
             fail("param " + p.name + ": expected a number up to 100, found " + p.value);
         } else {
@@ -75,8 +75,8 @@ private:
     }
     void refuse() {
         fail(
-            "the explorer takes commands on single messages, disks, timers and processes, `expect leader` and "
-            "`expect converged`; not this");
+            "unsupported step: the model checker accepts only commands for a single message, disk, timer or process, "
+            "`expect leader` and `expect converged`");
     }
 
     void take(const scenario::Do& step) {
@@ -115,12 +115,12 @@ private:
         const NodeId to = one(m.to);
         if (m_error) return;
         if (!m.kind || m.bothWays || m.zxid || !m.path.empty() || m.sent != 0)
-            return fail("expected deliver KIND A->B: which message, and which way");
+            return fail("expected deliver KIND A->B, with a message kind and one direction");
         const bool vote = *m.kind == trace::MessageKind::Notification;
         const ExploreEvent event{vote ? Kind::DeliverVote : Kind::DeliverPacket, from, to};
         if (!vote && isPossible(event) && m_model.firstKind(m_state, from, to) != *m.kind)
             return fail(
-                fmt::format("the first message from {} to {} is a {}", from, to, m_model.firstKind(m_state, from, to)));
+                fmt::format("the next message from {} to {} is {}", from, to, m_model.firstKind(m_state, from, to)));
         perform(event);
     }
 
@@ -136,7 +136,7 @@ private:
     NodeId node(const command::NodeSelector& s) {
         if (s.kind == command::NodeSelector::Kind::Leader && leader()) return leader();
         if (s.kind != command::NodeSelector::Kind::Node || s.node.value > m_plan.voters)
-            fail("expected the number of a node, or leader where one serves");
+            fail("expected a node number, or `leader` while a leader is serving");
         return s.node;
     }
     NodeId leader() const {
@@ -152,10 +152,12 @@ private:
     }
     void perform(const ExploreEvent& event) {
         if (m_error) return;
-        if (!isPossible(event)) return fail("that cannot happen here; nodes: " + m_model.status(m_state));
+        if (!isPossible(event))
+            return fail("this event is not possible in the current state: " + m_model.status(m_state));
         m_state = m_model.apply(m_state, event);
         m_plan.events.push_back(event);
-        if (const auto broken = m_model.violated(m_state)) fail(broken->check + " is violated before exploring begins");
+        if (const auto broken = m_model.violated(m_state))
+            fail(broken->check + " is violated before the search starts");
     }
 
     /// Lets the ensemble work without faults until `done`: messages first, then syncs, finalizeWait and redial.
@@ -178,7 +180,7 @@ private:
     void calmUntilLeader(const scenario::ExpectLeader& s) {
         if (s.none || !s.except.empty()) return refuse();
         calm([this] { return static_cast<bool>(leader()); });
-        if (!leader()) fail("no leader comes out of it; nodes: " + m_model.status(m_state));
+        if (!leader()) fail("no leader was elected: " + m_model.status(m_state));
         if (!s.as.empty()) m_names.insert_or_assign(s.as, leader());
     }
 

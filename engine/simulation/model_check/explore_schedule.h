@@ -1,16 +1,17 @@
-// Connects scenarios with the explorer. A scenario says where exploring begins and how far it may go; a counterexample
-// becomes a scenario by which the Lab repeats it event by event.
+// Converts between scenarios and the model checker. A scenario defines the initial state and the bounds of the search.
+// A counterexample becomes a scenario that the simulator replays event by event.
 //
-// The explorer uses these parts of a scenario:
-//   ensemble zab replicas=1..5            other settings are for the Lab only; observers are refused
+// The model checker uses these parts of a scenario:
+//   ensemble zab replicas=1..5            other settings apply only to the simulator; observers are not supported
 //   param crashes=N | resets=N | transactions=N | timeouts=N | resends=N
-//                                         limits on events after the last step; default 0
+//                                         limits on events after the last step; the default is 0
 //   deliver KIND A->B, fire TIMER N, disk N sync, kill N, restart N, reset A<->B, client NAME at N
 //                                         exactly that event, which must be possible at this point
-//   expect leader [as NAME]               messages, syncs, finalizeWait and redial, in that order of preference, until
-//                                         a leader serves
+//   expect leader [as NAME]               runs messages, fsyncs, finalizeWait and redial, in that order of priority,
+//                                         until a leader is serving
 //   expect converged                      the same, until no such event is possible
-// It ignores what only the Lab needs: hold, disk N hold, wait, at, by, say, verify.
+// It ignores the steps that only the simulator needs: hold, disk N hold, wait, at, by, say and verify.
+
 #pragma once
 
 #include <string>

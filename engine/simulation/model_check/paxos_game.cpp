@@ -300,7 +300,7 @@ std::optional<Broken> PaxosGame::violated(const State& state) const {
     for (const Vote& vote : state.votes)
         if (m_rules.isQuorum(vote.acceptors)) chosen.insert(vote.proposal.value);
     if (chosen.size() < 2) return std::nullopt;
-    return Broken{"P-01", *chosen.begin() + " and " + *chosen.rbegin() + " are chosen"};
+    return Broken{"P-01", *chosen.begin() + " and " + *chosen.rbegin() + " were both chosen"};
 }
 
 }  // namespace qs::explorer

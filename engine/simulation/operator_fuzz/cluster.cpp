@@ -81,7 +81,7 @@ void Cluster::isolate(NodeId id) {
 }
 
 void Cluster::losePower() {
-    record(Act::PowerFailed, "power fails everywhere");
+    record(Act::PowerFailed, "power failed on all servers");
     for (auto& [id, s] : m_servers)
         s.losePower();
 }

@@ -100,9 +100,10 @@ void OperatorActions::runStandalone() {
     }
     m_cluster.reserved().insert(id);
     m_cluster.at(id).crash();
-    m_cluster.log(fmt::format("server {} runs alone", id));
+    m_cluster.log(fmt::format("server {} started standalone", id));
     startStandalone(id, static_cast<int>(m_rng.between(1, 3)), [this, id, dark] {
-        m_cluster.record(dark ? Act::RanAloneInTheDark : Act::RanAlone, fmt::format("server {} is a member again", id));
+        m_cluster.record(dark ? Act::RanAloneInTheDark : Act::RanAlone,
+                         fmt::format("server {} rejoined the ensemble", id));
         finish();
         if (dark) return m_cluster.startAll(m_rng.chance(1, 2) ? 10 : 2000);
         m_cluster.startSoon(id, 500);
@@ -147,13 +148,13 @@ void OperatorActions::insertForeignDisk(bool hasEnsembleId) {
     fs::rename(disk, own);
     makeDisk(disk, other);
     m_cluster.record(Act::Stranger,
-                     fmt::format("server {} gets a disk of another ensemble, from epoch {} on", id, other.first));
+                     fmt::format("server {} got a disk from another ensemble, starting at epoch {}", id, other.first));
     m_cluster.at(id).start();
     m_cluster.after(100, 4000, [this, id, disk, own] {
         m_cluster.at(id).crash();
         fs::remove_all(disk);
         fs::rename(own, disk);
-        m_cluster.record(Act::OwnDiskBack, fmt::format("server {} gets its own disk back", id));
+        m_cluster.record(Act::OwnDiskBack, fmt::format("server {} got its original disk back", id));
         finish();
         m_cluster.startSoon(id, 500);
     });
@@ -181,7 +182,7 @@ void OperatorActions::exchangeDisks() {
         fs::rename(first, between);
         fs::rename(second, first);
         fs::rename(between, second);
-        m_cluster.record(Act::Exchange, "servers " + toString(a) + " and " + toString(b) + " exchange their disks");
+        m_cluster.record(Act::Exchange, "servers " + toString(a) + " and " + toString(b) + " swapped disks");
     }
     finish();
     m_cluster.startAll(2000);
@@ -205,7 +206,7 @@ void OperatorActions::restoreBackup() {
         if (fs::exists(disk)) {
             fs::copy(disk, copy, fs::copy_options::recursive);
             m_backups.insert(id);
-            m_cluster.log(fmt::format("server {}: its disk is copied", id));
+            m_cluster.log(fmt::format("server {} was backed up", id));
         }
         finish();
         return m_cluster.startSoon(id, 500);
@@ -216,7 +217,7 @@ void OperatorActions::restoreBackup() {
         fs::remove_all(disk);
         fs::rename(copy, disk);
         m_backups.erase(id);
-        m_cluster.record(Act::Backup, fmt::format("server {} gets an earlier copy of its disk", id));
+        m_cluster.record(Act::Backup, fmt::format("server {} was restored from a backup", id));
         finish();
         m_cluster.startSoon(id, 500);
     });
@@ -279,11 +280,12 @@ void OperatorActions::removeLog() {
         const std::string& gone = logs[m_rng.below(logs.size() - 1)].second;
         const auto rest = endOf(s.disk(), gone, copy);
         const std::string outcome =
-            rest ? "it reads up to " + toString(rest->last) : m_cluster.withRelativePaths(rest.error().message());
-        m_cluster.record(Act::LogRemoved, fmt::format("server {} lacks {}: {}", s.id(), gone, outcome));
+            rest ? "recovered up to " + toString(rest->last) : m_cluster.withRelativePaths(rest.error().message());
+        m_cluster.record(Act::LogRemoved, fmt::format("server {} is missing {}: {}", s.id(), gone, outcome));
         m_history.exercised(Promise::Noticed);
         if (rest && !(endOf(s.disk(), {}, copy).value() == *rest))
-            m_history.broken(Promise::Noticed, fmt::format("without {} server {} reads another history", gone, s.id()));
+            m_history.broken(Promise::Noticed,
+                             fmt::format("without {}, server {} recovered a different history", gone, s.id()));
     }
     finish();
     m_cluster.startSoon(s.id(), 500);
@@ -349,7 +351,7 @@ void OperatorActions::reconfigureAndRevert() {
             return leader && leader->peer().core().proposedEnsemble();
         };
         const auto fail = [this, here, there] {
-            m_cluster.record(Act::ThereAndBack, "on the way to an earlier configuration");
+            m_cluster.record(Act::ThereAndBack, "reverting to an earlier configuration");
             m_cluster.losePower();
             m_cluster.network().heal();
             restartSeparately(here.voters.intersect(there.voters));
@@ -398,7 +400,7 @@ void OperatorActions::sendOversizedTxn() {
             m_cluster.at(id).send(request);
         }
         m_cluster.at(id).send(tree::CloseSessionRequest{});
-        m_cluster.record(Act::LongTxn, "a session with a long list of ephemerals ends");
+        m_cluster.record(Act::LongTxn, "closed a session with many ephemeral znodes");
     } else {
         for (int i = 0; i < 10; ++i)
             m_cluster.at(id).send(codec::AuthRequest{0, "digest", tree::Data("user" + std::to_string(i) + ":secret")});
@@ -406,7 +408,7 @@ void OperatorActions::sendOversizedTxn() {
         for (int i = 0; i < 10; ++i)
             request.parts.push_back(tree::CreateRequest{m_cluster.uniquePath("m"), {}, {{tree::AllPerms, "auth", ""}}});
         m_cluster.at(id).send(request);
-        m_cluster.record(Act::LongTxn, "a multi asks for long access lists");
+        m_cluster.record(Act::LongTxn, "sent a multi that expands to large ACLs");
     }
     m_cluster.after(20, 300, [this] { finish(); });
 }
@@ -417,8 +419,8 @@ void OperatorActions::isolateNextLeader() {
         const NodeId id = m_cluster.leader()->id();
         m_cluster.isolate(id);
         for (int i = 0; i < 150; ++i)
-            m_cluster.write(id, "vain");
-        m_cluster.log(fmt::format("server {} gets writes that nobody else has", id));
+            m_cluster.write(id, "solo");
+        m_cluster.log(fmt::format("server {} logged writes that no other server has", id));
         m_cluster.after(50, 100, [this, id] {
             for (auto& [other, s] : m_cluster.servers())
                 s.crash();
@@ -434,8 +436,7 @@ void OperatorActions::onSynchronizing(NodeId leader) {
     if (leader != m_leaderToIsolate) return;
     cancelIsolation();
     m_cluster.scheduler().later({}, [this, leader] {
-        m_cluster.record(Act::LedInVain,
-                         fmt::format("server {} is cut off while it synchronises its learners", leader));
+        m_cluster.record(Act::LedInVain, fmt::format("server {} was isolated while syncing its learners", leader));
         m_cluster.isolate(leader);
     });
 }

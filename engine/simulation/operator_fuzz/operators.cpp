@@ -28,7 +28,7 @@ OperatorsResult runOperators(const OperatorsOptions& options) {
         if ((seed - options.first) % SeedsARepeat == 0 && options.stopAt.empty() && one.violated.empty() &&
             runOperatorsSeed(seed, {}).hash != one.hash) {
             one.violated = "repeats";
-            one.text = "a second run of the seed differs";
+            one.text = "two runs of the same seed produced different results";
         }
         if (!one.violated.empty()) out.failures.push_back(std::move(one));
         if (seed == UINT64_MAX || (!options.stopAt.empty() && !out.failures.empty())) break;

@@ -33,15 +33,15 @@ private:
     }
     void onStartFailed(const FileServer& s, const std::string& error) override {
         m_history.broken(Promise::Starts,
-                         fmt::format("server {} refuses to start: {}", s.id(), m_cluster.withRelativePaths(error)));
+                         fmt::format("server {} failed to start: {}", s.id(), m_cluster.withRelativePaths(error)));
     }
     void onConfiguration(const zab::Ensemble& ensemble) override { m_actions.onConfiguration(ensemble.membership); }
     void onConfigSavedInDataDir(const FileServer& s) override {
         m_cluster.record(Act::ListKeptInside,
-                         fmt::format("server {} keeps its configuration in the data directory", s.id()));
+                         fmt::format("server {} saved its configuration in the data directory", s.id()));
     }
     void onUnsyncedDataLost(const FileServer& s) override {
-        m_cluster.record(Act::Forgot, fmt::format("server {} lacks some of what it had not synced", s.id()));
+        m_cluster.record(Act::Forgot, fmt::format("server {} lost unsynced data", s.id()));
     }
 
     void setUp();
@@ -70,27 +70,28 @@ void OperatorsRun::onEvent(const FileServer& s, const trace::Emitted& emitted) {
         m_cluster.log("server " + toString(s.id()) + ": " + emitted.text->english);
     if (const auto* role = std::get_if<trace::RoleChanged>(&emitted.event)) {
         if (role->role == trace::Role::Leading && role->phase == trace::Phase::Broadcast)
-            m_cluster.log(fmt::format("server {} {} from {} on", s.id(),
-                                      s.isStandalone() ? "serves alone" : "leads epoch " + toString(role->epoch),
-                                      role->lastZxid));
+            m_cluster.log(
+                fmt::format("server {} {}, starting at {}", s.id(),
+                            s.isStandalone() ? "is serving standalone" : "is leading epoch " + toString(role->epoch),
+                            role->lastZxid));
         if (role->role == trace::Role::Leading && role->phase == trace::Phase::Synchronization)
             m_actions.onSynchronizing(s.id());
     }
     const bool commits = std::holds_alternative<trace::Committed>(emitted.event) && !s.isStandalone();
     if (commits && std::holds_alternative<tree::ReconfigTxn>(emitted.txn->body))
-        m_cluster.record(Act::Reconfigured, "configuration " + toString(emitted.txn->zxid) + " is committed");
+        m_cluster.record(Act::Reconfigured, "configuration " + toString(emitted.txn->zxid) + " was committed");
     if (!s.isStandalone()) m_history.observe(s, emitted);
 }
 
 void OperatorsRun::onExited(const FileServer& s, std::optional<zab::StartAgain::With> restart) {
     const std::string name = "server " + toString(s.id());
     if (!restart) {
-        m_cluster.record(Act::ListLost, name + " ends: it cannot keep its configuration");
+        m_cluster.record(Act::ListLost, name + " exited because it could not save its configuration");
         m_cluster.startSoon(s.id(), 2000);
     } else if (*restart == zab::StartAgain::With::WholeHistory) {
-        m_cluster.record(Act::ReadAgain, name + " starts again with all of its log");
+        m_cluster.record(Act::ReadAgain, name + " restarted with its full log");
     } else {
-        m_cluster.record(Act::TookBack, name + " takes back what it held before it ran alone");
+        m_cluster.record(Act::TookBack, name + " restored its data from before it ran standalone");
     }
 }
 
@@ -104,7 +105,7 @@ void OperatorsRun::setUp() {
         left.byZooKeeper = true;
         for (const NodeId id : m_cluster.initialMembers().nodes())
             makeDisk(m_cluster.at(id).disk(), left);
-        m_cluster.record(Act::Inherited, "the first members have disks that ZooKeeper left");
+        m_cluster.record(Act::Inherited, "the initial members have ZooKeeper data directories");
     }
     const std::uint64_t fixed = m_rng.below(4);
     for (auto& [id, s] : m_cluster.servers()) {
@@ -116,7 +117,7 @@ void OperatorsRun::setUp() {
             m_cluster.reserved().insert(id);
             m_actions.startStandalone(id, static_cast<int>(m_rng.between(1, 3)), [this, id = id] {
                 m_cluster.reserved().erase(id);
-                m_cluster.record(Act::Newcomer, fmt::format("server {} was a server of its own", id));
+                m_cluster.record(Act::Newcomer, fmt::format("server {} previously ran standalone", id));
                 m_cluster.startSoon(id, 2000);
             });
         } else {
@@ -160,7 +161,7 @@ void OperatorsRun::injectFault() {
     } else if (m_cluster.reserved().contains(id)) {
         return;
     } else if (what < 9) {
-        m_cluster.log(fmt::format("server {} crashes", id));
+        m_cluster.log(fmt::format("server {} crashed", id));
         m_cluster.at(id).crash();
     } else {
         m_cluster.network().cut(id, other);
@@ -202,12 +203,12 @@ void OperatorsRun::recover() {
     if (isOver()) return;
     m_history.exercised(Promise::Serves);
     if (!allServe()) return checkFinalState();
-    m_cluster.log("all members serve");
+    m_cluster.log("all members are serving");
     const std::size_t before = m_history.committed();
     m_cluster.write(m_cluster.leader()->id(), "last");
     m_scheduler.runUntil(m_scheduler.now() + VirtualTime::ofMs(500), over);
     if (isOver()) return;
-    if (m_history.committed() == before) m_history.broken(Promise::Serves, "a write in the end is not committed");
+    if (m_history.committed() == before) m_history.broken(Promise::Serves, "the final write was not committed");
     checkFinalState();
 }
 
@@ -222,9 +223,10 @@ void OperatorsRun::logStates() {
         if (!s.isRunning() || s.isStandalone()) continue;
         const zab::Core& core = s.peer().core();
         const std::string proposed = core.proposedEnsemble() ? ", proposed " + describe(*core.proposedEnsemble()) : "";
-        m_cluster.log(fmt::format("server {}: epoch {}, promised {}, last {}, in force {}{}", id, core.currentEpoch(),
-                                  core.acceptedEpoch(), core.history().lastZxid(), describe(*core.ensemble()),
-                                  proposed));
+        m_cluster.log(
+            fmt::format("server {}: currentEpoch {}, acceptedEpoch {}, last zxid {}, active configuration {}{}", id,
+                        core.currentEpoch(), core.acceptedEpoch(), core.history().lastZxid(),
+                        describe(*core.ensemble()), proposed));
     }
 }
 
@@ -233,11 +235,11 @@ void OperatorsRun::checkFinalState() {
         logStates();
         std::string who;
         for (const auto& [id, s] : m_cluster.servers())
-            who += " " + toString(id) + (s.isServing() ? " serves" : s.isRunning() ? " does not serve" : " is down");
+            who += " " + toString(id) + (s.isServing() ? " (serving)" : s.isRunning() ? " (not serving)" : " (down)");
         const FileServer* leader = m_cluster.leader();
         const std::string what =
-            leader ? "a member does not serve under server " + toString(leader->id()) : "nobody leads";
-        return m_history.broken(Promise::Serves, what + " in the end:" + who);
+            leader ? "a member is not serving under leader " + toString(leader->id()) : "there is no leader";
+        return m_history.broken(Promise::Serves, what + " after recovery; servers:" + who);
     }
     for (const NodeId id : m_cluster.leader()->peer().core().membership().all().nodes())
         if (!m_history.holdsAll(m_cluster.at(id), Promise::Whole)) return;

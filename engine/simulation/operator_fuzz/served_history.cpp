@@ -19,8 +19,8 @@ void ServedHistory::serve(Zxid zxid, const Served& served) {
     if (it->second == served) return;
     const bool sameTxn = it->second.content == served.content;
     broken(Promise::Agreed,
-           fmt::format("{} {}, on servers {} and {}", sameTxn ? "two trees after" : "two transactions are", zxid,
-                       it->second.by, served.by));
+           fmt::format("{} {} on servers {} and {}", sameTxn ? "different trees after" : "different transactions at",
+                       zxid, it->second.by, served.by));
 }
 
 void ServedHistory::owe(const tree::Txn& txn) {
@@ -50,11 +50,11 @@ bool ServedHistory::holdsAll(const FileServer& s, Promise promise) {
     for (const auto& [path, zxid] : m_owed) {
         const tree::Znode* znode = tree.find(path);
         if (znode && znode->czxid == zxid) continue;
-        if (++lost == 1) first = path + " of " + toString(zxid);
+        if (++lost == 1) first = path + " at " + toString(zxid);
     }
     if (lost == 0) return true;
-    broken(promise,
-           fmt::format("server {} lacks {} of {} committed writes, first {}", s.id(), lost, m_owed.size(), first));
+    broken(promise, fmt::format("server {} is missing {} of {} committed writes, starting with {}", s.id(), lost,
+                                m_owed.size(), first));
     return false;
 }
 

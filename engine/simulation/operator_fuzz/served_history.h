@@ -16,12 +16,12 @@ struct PromiseWords {
     const char* words;
 };
 inline constexpr std::array<PromiseWords, 6> Promises{{
-    {"O-01", "every later leader holds each write that the ensemble has committed"},
-    {"O-02", "the same zxid stands for the same transaction and the same tree on all servers that serve"},
-    {"O-03", "in the end each member holds all committed writes"},
-    {"O-04", "after the faults all members serve, without endless elections, and a write succeeds"},
-    {"O-05", "no server refuses its own disk"},
-    {"O-06", "a start without one of its older logs is refused, or reads the same history"},
+    {"O-01", "every new leader has all committed writes"},
+    {"O-02", "all serving servers have the same transaction and tree at each zxid"},
+    {"O-03", "every member eventually has all committed writes"},
+    {"O-04", "after the faults end, the election completes, all members serve and a write succeeds"},
+    {"O-05", "every server can start from its own disk"},
+    {"O-06", "if an older log is missing, the server fails to start or recovers the same history"},
 }};
 
 class ServedHistory {

@@ -58,7 +58,7 @@ private:
                 number("replicas", c.voters, bounds::Voters) || number("observers", c.observers, bounds::Observers) ||
                 number("initLimit", c.initLimit, bounds::Limit) || number("syncLimit", c.syncLimit, bounds::Limit) ||
                 number("snapCount", c.snapCount, bounds::Transactions) ||
-                number("window", c.committedWindow, bounds::Transactions) ||
+                number("commitLogCount", c.committedWindow, bounds::Transactions) ||
                 number("startCounter", c.startCounter, bounds::StartCounter) ||
                 number("firstSequence", c.firstSequence, bounds::FirstSequence) ||
                 limited("tick", c.tick, bounds::Tick) ||
@@ -69,11 +69,11 @@ private:
             if (known) continue;
             m_in.failExpected(m_token,
                               "replicas=, observers=, seed=, latency=, fsync=, tick=, initLimit=, syncLimit=, "
-                              "snapCount=, window=, startCounter=, firstSequence=, finalizeWait=, readonly=, "
+                              "snapCount=, commitLogCount=, startCounter=, firstSequence=, finalizeWait=, readonly=, "
                               "variant=, weights= or groups=");
         }
         const std::string problem = c.membership().problem().english;
-        if (!problem.empty()) m_in.failHere("weights and groups do not fit: " + problem);
+        if (!problem.empty()) m_in.failHere("invalid weights or groups: " + problem);
     }
 
     void readPaxos() {
@@ -88,16 +88,17 @@ private:
                 number("learners", learners, bounds::Learners) || number("replicas", replicas, bounds::Voters) ||
                 limited("retry", c.paxos.retry, bounds::Period) ||
                 word("backoff", "none, fixed or random", parseBackoff, c.paxos.backoff) ||
-                word("variant", "none, notes, forgetful or half", parseVariant, c.variant);
+                word("variant", "none, ignore-accepted, forgetful or half", parseVariant, c.variant);
             if (known) continue;
             m_in.failExpected(m_token,
                               "proposers=, acceptors=, learners=, replicas=, backoff=, retry=, variant=, seed=, "
                               "latency= or fsync=");
         }
         if (!hasVariant(Protocol::Paxos, c.variant))
-            return m_in.failHere(fmt::format("paxos has no variant {}", c.variant));
+            return m_in.failHere(fmt::format("paxos does not support variant {}", c.variant));
         if (replicas > 0 && (proposers > 0 || acceptors > 0 || learners >= 0))
-            return m_in.failHere("replicas= puts every role on each node, so it stands without the single roles");
+            return m_in.failHere(
+                "replicas= gives each node every role and cannot be combined with proposers=, acceptors= or learners=");
         const int usual = c.variant == ProtocolVariant::Half ? 4 : 3;
         c.paxos.rules = replicas > 0
                             ? PaxosRules::together(replicas)
@@ -116,16 +117,17 @@ private:
             const bool known =
                 number("replicas", c.voters, bounds::Voters) || number("r", rules.reads, bounds::Voters) ||
                 number("w", rules.writes, bounds::Voters) || number("snapCount", c.snapCount, bounds::Transactions) ||
-                limited("entropy", c.eventual.entropy, bounds::Period) ||
+                limited("antiEntropy", c.eventual.entropy, bounds::Period) ||
                 limited("grace", c.eventual.grace, bounds::Grace) || flag("handoff", "on", "off", c.eventual.handoff) ||
                 flag("conflicts", "newest", "siblings", keepsNewest);
             if (known) continue;
-            m_in.failExpected(m_token,
-                              "replicas=, r=, w=, conflicts=, entropy=, grace=, handoff=, seed=, latency=, fsync= "
-                              "or snapCount=");
+            m_in.failExpected(
+                m_token,
+                "replicas=, r=, w=, conflicts=, antiEntropy=, grace=, handoff=, seed=, latency=, fsync= or snapCount=");
         }
         rules.keepsSiblings = !keepsNewest;
-        if (std::max(rules.reads, rules.writes) > c.voters) m_in.failHere("r and w are at most the number of replicas");
+        if (std::max(rules.reads, rules.writes) > c.voters)
+            m_in.failHere("r and w cannot exceed the number of replicas");
     }
 
     std::string value(std::string_view key) const { return m_token.text.substr(key.size() + 1); }
@@ -177,7 +179,7 @@ private:
         if (!LineReader::hasKey(m_token, key)) return false;
         const auto found = read(value(key));
         out = found.value_or(T{});
-        if (!found) m_in.failExpected(m_token, fmt::format("something like {}", example));
+        if (!found) m_in.failExpected(m_token, fmt::format("a value such as {}", example));
         return true;
     }
 
@@ -263,7 +265,7 @@ std::string ensembleLine(const sim::LabConfig& c) {
     }
     if (c.protocol == Protocol::Eventual) {
         const StoreRules& rules = c.eventual.rules;
-        out += fmt::format("replicas={} {} entropy={}", c.voters, shared, formatDuration(c.eventual.entropy));
+        out += fmt::format("replicas={} {} antiEntropy={}", c.voters, shared, formatDuration(c.eventual.entropy));
         if (c.eventual.grace.us > 0) out += " grace=" + formatDuration(c.eventual.grace);
         if (!c.eventual.handoff) out += " handoff=off";
         if (rules.keepsSiblings) out += " conflicts=siblings";
@@ -273,7 +275,7 @@ std::string ensembleLine(const sim::LabConfig& c) {
     }
     out += fmt::format("replicas={} observers={} {} tick={} initLimit={} syncLimit={} snapCount={}", c.voters,
                        c.observers, shared, formatDuration(c.tick), c.initLimit, c.syncLimit, c.snapCount);
-    if (c.committedWindow != usual.committedWindow) out += fmt::format(" window={}", c.committedWindow);
+    if (c.committedWindow != usual.committedWindow) out += fmt::format(" commitLogCount={}", c.committedWindow);
     if (c.startCounter != usual.startCounter) out += fmt::format(" startCounter={}", c.startCounter);
     if (c.firstSequence != usual.firstSequence) out += fmt::format(" firstSequence={}", c.firstSequence);
     if (c.finalizeWait != usual.finalizeWait) out += " finalizeWait=" + formatDuration(c.finalizeWait);

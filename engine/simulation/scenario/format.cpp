@@ -79,14 +79,14 @@ std::string text(const Action& action, const std::string& indent) {
             [](const ExpectLeader& s) { return text(s); },
             [](const ExpectCommitted& s) { return "expect committed" + path(s.path) + within(s.within); },
             [](const ExpectAnswer& s) {
-                return "expect answer " + s.client + " " + s.answer + data(s.data) + path(s.path) + within(s.within);
+                return "expect response " + s.client + " " + s.answer + data(s.data) + path(s.path) + within(s.within);
             },
-            [](const ExpectAnswers& s) { return "expect answers " + s.client + " " + s.answer + within(s.within); },
+            [](const ExpectAnswers& s) { return "expect responses " + s.client + " " + s.answer + within(s.within); },
             [](const ExpectRole& s) {
                 return "expect role " + s.node + " " + wordFor(RoleWords, s.role) + within(s.within);
             },
             [](const ExpectZnode& s) {
-                return std::string(s.present ? "expect present" : "expect discarded") + path(s.path) + data(s.data) +
+                return std::string(s.present ? "expect present" : "expect absent") + path(s.path) + data(s.data) +
                        " on " + s.node + within(s.within);
             },
             [](const ExpectSync& s) {

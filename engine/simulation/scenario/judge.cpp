@@ -12,7 +12,7 @@ namespace qs::scenario {
 namespace {
 
 std::string answerWord(const client::NamedAnswer& a) {
-    if (a.connectionLoss) return "lost";
+    if (a.connectionLoss) return "ConnectionLoss";
     if (a.withdrawn) return "refused";
     return a.error == tree::ErrorCode::Ok ? "ok" : tree::toString(a.error);
 }
@@ -23,7 +23,7 @@ concept Deed = std::same_as<S, Delay> || std::same_as<S, Do> || std::same_as<S, 
     std::same_as<S, Say> || std::same_as<S, Ask> || std::same_as<S, Task> || std::same_as<S, Explain>;
 
 std::string answerText(const client::NamedAnswer& a) {
-    return fmt::format("client {} was answered {} to its request {}", a.client, answerWord(a), a.request);
+    return fmt::format("client {} received {} for request {}", a.client, answerWord(a), a.request);
 }
 
 }  // namespace
@@ -128,7 +128,7 @@ public:
     }
 
     static std::string onlyAccepts(const std::string& node) {
-        return node + " does not ask what is chosen: it only accepts";
+        return node + " is only an acceptor and does not learn the chosen value";
     }
 
     /// The reason for which none of the step's nodes can ever do what it waits for, as their roles in Paxos do not;
@@ -142,7 +142,7 @@ public:
         const std::vector<NodeId> nodes = nodesOf(s.node);
         if (nodes.empty() || std::ranges::any_of(nodes, [&](NodeId n) { return able.contains(n); })) return {};
         const std::string name = rules.nameOf(nodes.front());
-        return learns ? onlyAccepts(name) : name + " is no acceptor";
+        return learns ? onlyAccepts(name) : name + " is not an acceptor";
     }
 
     Result<bool> operator()(const On& s) {
@@ -160,7 +160,7 @@ public:
         if (!leader || !m_witness.serving(leader)) return false;
         if (!s.except.empty()) {
             const auto excluded = nodesOf(s.except);
-            if (excluded.empty()) return failed("not " + s.except + ": there are no such nodes");
+            if (excluded.empty()) return failed("not " + s.except + ": no such nodes");
             if (std::find(excluded.begin(), excluded.end(), leader) != excluded.end()) return false;
         }
         if (!s.as.empty()) m_judge.m_names.insert_or_assign(s.as, leader);
@@ -176,16 +176,14 @@ public:
         answers.pop_front();
         if (answerWord(answer) != s.answer) return failed(answerText(answer) + ", expected " + s.answer);
         if (!s.path.empty() && answer.path != s.path)
-            return failed(
-                fmt::format(R"({} with the path "{}", expected "{}")", answerText(answer), answer.path, s.path));
+            return failed(fmt::format(R"({} with path "{}", expected "{}")", answerText(answer), answer.path, s.path));
         if (s.data && answer.data != *s.data)
-            return failed(
-                fmt::format(R"({} with the data "{}", expected "{}")", answerText(answer), answer.data, *s.data));
+            return failed(fmt::format(R"({} with data "{}", expected "{}")", answerText(answer), answer.data, *s.data));
         return true;
     }
 
     Result<bool> operator()(const ExpectAnswers& s) {
-        if (!m_judge.m_observed.hasAsked(s.client)) return failed("client " + s.client + " has asked nothing");
+        if (!m_judge.m_observed.hasAsked(s.client)) return failed("client " + s.client + " has not sent any requests");
         auto& answers = m_judge.m_observed.answers(s.client);
         for (; !answers.empty(); answers.pop_front()) {
             if (answerWord(answers.front()) != s.answer)
@@ -226,7 +224,7 @@ public:
 
     Result<bool> operator()(const ExpectChosen& s) {
         if (!s.value.empty()) return m_judge.m_observed.isChosen(s.value);
-        if (m_judge.m_observed.isAnyChosen()) return failed("a value is chosen");
+        if (m_judge.m_observed.isAnyChosen()) return failed("a value was chosen");
         return true;
     }
 
@@ -251,7 +249,7 @@ public:
         for (const trace::CheckStatus& c : m_checks) {
             const bool asked = s.checks.empty() || std::find(s.checks.begin(), s.checks.end(), c.id) != s.checks.end();
             if (asked && c.violations > 0 && !m_judge.m_expected.contains(c.id))
-                return failed(std::string(c.id) + " found a violation");
+                return failed(std::string(c.id) + " was violated");
         }
         return true;
     }
@@ -295,42 +293,48 @@ std::string Judge::missing(const Action& action, const Witness& witness) const {
         [](const Deed auto&) { return std::string(); },
         [](const Verify&) { return std::string(); },
         [](const On& s) {
-            const std::string about = s.kind ? std::string(toString(*s.kind)) : s.path.empty() ? "so far" : s.path;
-            return fmt::format("no {} {} at {}", wordFor(EventWords, s.what), about, s.node);
+            const std::string about = s.kind ? std::string(toString(*s.kind)) : s.path;
+            return fmt::format("no `{}` event{} on node {}", wordFor(EventWords, s.what),
+                               about.empty() ? "" : " for " + about, s.node);
         },
-        [](const ExpectLeader& s) { return std::string(s.none ? "there still is a leader" : "no such leader"); },
+        [](const ExpectLeader& s) {
+            return std::string(s.none ? "there is still a leader" : "there is no matching leader");
+        },
         [](const ExpectCommitted& s) { return s.path + " was not committed"; },
-        [](const ExpectAnswer& s) { return fmt::format("client {} was not answered", s.client); },
+        [](const ExpectAnswer& s) { return fmt::format("client {} received no response", s.client); },
         [&](const ExpectAnswers& s) {
-            return fmt::format("client {} still waits for {} answers", s.client, m_observed.pending(s.client));
+            return fmt::format("client {} still has {} pending requests", s.client, m_observed.pending(s.client));
         },
         [](const ExpectRole& s) { return fmt::format("node {} is not {}", s.node, wordFor(RoleWords, s.role)); },
         [](const ExpectZnode& s) {
-            if (!s.present) return fmt::format("{} is still there, or not served, on node {}", s.path, s.node);
+            if (!s.present)
+                return fmt::format("{} still exists on node {}, or the node is not serving", s.path, s.node);
             if (s.data) return fmt::format("{} does not have the data \"{}\" on node {}", s.path, *s.data, s.node);
-            return fmt::format("{} is not there on node {}", s.path, s.node);
+            return fmt::format("{} does not exist on node {}", s.path, s.node);
         },
         [](const ExpectSync& s) {
-            return fmt::format("node {} was not brought up to date by {}", s.node, wordFor(SyncWords, s.mode));
+            return fmt::format("node {} did not sync with {}", s.node, wordFor(SyncWords, s.mode));
         },
         [&](const ExpectFired& s) {
-            return fmt::format("{} watches fired on {}, not {},", m_observed.fired(s.path), s.path, s.times);
+            return fmt::format("{} watches fired on {} instead of {}", m_observed.fired(s.path), s.path, s.times);
         },
-        [](const ExpectConverged&) { return std::string("not converged"); },
-        [](const ExpectEpoch& s) { return fmt::format("nobody leads epoch {}", s.epoch); },
+        [](const ExpectConverged&) { return std::string("the ensemble has not converged"); },
+        [](const ExpectEpoch& s) { return fmt::format("epoch {} has no leader", s.epoch); },
         [](const ExpectChosen& s) { return s.value + " was not chosen"; },
-        [](const ExpectLearned& s) { return fmt::format("node {} does not know that {} is chosen", s.node, s.value); },
-        [&](const ExpectBallots&) { return fmt::format("only {} ballots began", m_observed.ballots()); },
-        [](const WaitClient& s) { return fmt::format("no client {} has connected", s.client); },
-        [](const ExpectViolation& s) { return s.check + " found no violation"; },
+        [](const ExpectLearned& s) {
+            return fmt::format("node {} has not learned that {} was chosen", s.node, s.value);
+        },
+        [&](const ExpectBallots&) { return fmt::format("only {} ballots were started", m_observed.ballots()); },
+        [](const WaitClient& s) { return fmt::format("client {} has not connected", s.client); },
+        [](const ExpectViolation& s) { return s.check + " was not violated"; },
     };
     std::string text = std::visit(expectation, action);
-    if (!text.empty()) text += fmt::format(" within {}; ", formatDuration(patienceOf(action)));
+    if (!text.empty()) text += fmt::format(" after {}; ", formatDuration(patienceOf(action)));
     if (isOneOf<WaitClient>(action)) {
         const std::string clients = fmt::format("{}", fmt::join(witness.clients(), ", "));
-        text += fmt::format("connected: {}; ", clients.empty() ? "nobody" : clients);
+        text += fmt::format("connected clients: {}; ", clients.empty() ? "none" : clients);
     }
-    return text + "now: " + witness.status();
+    return text + "current state: " + witness.status();
 }
 
 }  // namespace qs::scenario

@@ -22,25 +22,26 @@ public:
     const char* problem(const Action& action) {
         if (const auto* ask = std::get_if<Ask>(&action)) return asked(*ask);
         if (const auto* task = std::get_if<Task>(&action)) {
-            if (!m_open || std::exchange(m_hasTask, true)) return "a page has one task, after its question";
-            return task->commands.empty() ? "expected the commands that do the task, indented below it" : nullptr;
+            if (!m_open || std::exchange(m_hasTask, true))
+                return "a page can have only one `task`, which must follow its `ask`";
+            return task->commands.empty() ? "expected the task's commands, indented below it" : nullptr;
         }
         m_isShown = m_isShown || isExpectation(action);
         if (!isOneOf<Explain>(action)) return nullptr;
-        if (!std::exchange(m_open, false)) return "an explanation belongs to a question: expected ask before it";
-        return m_isShown ? nullptr : "the run must show the answer: expected an `expect` between ask and explain";
+        if (!std::exchange(m_open, false)) return "`explain` must follow an `ask`";
+        return m_isShown ? nullptr : "expected an `expect` between `ask` and `explain` to demonstrate the answer";
     }
     bool isOpen() const { return m_open; }
 
 private:
     const char* asked(const Ask& ask) {
-        if (m_open) return "the question before this one has no explanation: expected explain";
+        if (m_open) return "the previous question has no `explain`";
         m_open = true;
         m_hasTask = false;
         m_isShown = false;
         const auto right = std::ranges::count_if(ask.choices, &Choice::isRight);
         const bool good = right == 1 && ask.choices.size() >= 2 && ask.choices.size() <= MostChoices;
-        return good ? nullptr : "expected 2 to 4 choices, indented below the question, one of them right";
+        return good ? nullptr : "expected 2 to 4 choices indented below the question, exactly one of them `right`";
     }
 
     bool m_open = false;  ///< a question was asked, and not explained yet
@@ -58,9 +59,9 @@ std::optional<Error> lessonProblem(const Scenario& scenario) {
         if (const char* problem = form.problem(step.action)) return at(step, problem);
         if (!isOneOf<Ask>(step.action)) continue;
         last = &step;
-        if (!scenario.branches.empty()) return at(step, "a lesson has no branches");
+        if (!scenario.branches.empty()) return at(step, "a lesson cannot have branches");
     }
-    if (form.isOpen()) return at(*last, "this question has no explanation: expected explain after it");
+    if (form.isOpen()) return at(*last, "this question has no `explain`");
     return std::nullopt;
 }
 

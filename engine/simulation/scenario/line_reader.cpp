@@ -65,7 +65,7 @@ LineReader::LineReader(std::string_view line, int number, const command::Binding
       m_endColumn(static_cast<int>(line.size()) + 1),
       m_expansion(expansion) {
     if (const auto bad = firstBadUtf8(line)) {
-        failAt(static_cast<int>(*bad) + 1, "expected UTF-8 text, found a byte that is none");
+        failAt(static_cast<int>(*bad) + 1, "invalid UTF-8");
         return;
     }
     auto tokens = command::tokenize(line, true);
@@ -123,7 +123,7 @@ void LineReader::failExpected(const Token& found, std::string_view what) {
 }
 
 void LineReader::failValue(const Token& found, std::string_view key, std::string_view what) {
-    fail(found, fmt::format("{} takes {}, found {}", key, what, command::quote(found.text.substr(key.size() + 1))));
+    fail(found, fmt::format("{} must be {}, found {}", key, what, command::quote(found.text.substr(key.size() + 1))));
 }
 
 void LineReader::failHere(const std::string& text) {
@@ -204,12 +204,12 @@ std::string LineReader::nodes() {
     if (!any || (!atEnd() && !peek().quoted && peek().text != "not" && isSet(peek()))) more("a node");
     if (take("not")) {
         words += " not";
-        more("the nodes to leave out");
+        more("the nodes to exclude");
     }
     if (error()) return words;
     const auto parsed = command::parseSelection(words, m_names);
     if (!parsed) {
-        failExpected(first, "nodes (1 to 63, leader, followers, all, any, a bound name ...)");
+        failExpected(first, "nodes (1 to 63, leader, followers, all, any or a bound name)");
     } else if (m_ensemble) {
         expectKnown(command::foreignWord(m_ensemble->protocol, *parsed), from);
         if (const std::string problem = missingNode(*m_ensemble, *parsed); !problem.empty()) fail(first, problem);
@@ -218,9 +218,9 @@ std::string LineReader::nodes() {
 }
 
 MessageKind LineReader::messageKind() {
-    const Token t = next("a kind of message such as PROPOSAL");
+    const Token t = next("a message type such as PROPOSAL");
     const auto kind = parseMessageKind(t.text);
-    if (!kind || *kind == MessageKind::End) failExpected(t, "a kind of message such as PROPOSAL");
+    if (!kind || *kind == MessageKind::End) failExpected(t, "a message type such as PROPOSAL");
     expectKnown(command::WordKind::Message, t);
     return kind.value_or(MessageKind::Proposal);
 }
@@ -234,15 +234,15 @@ std::string LineReader::name() {
 }
 
 std::string LineReader::client() {
-    const Token t = next("the name of a client");
-    if (!command::isClientName(t.text)) failExpected(t, "a client name of letters, digits, _ and -");
+    const Token t = next("a client name");
+    if (!command::isClientName(t.text)) failExpected(t, "a client name containing only letters, digits, _ and -");
     return t.text;
 }
 
 std::string LineReader::answer() {
-    constexpr const char* Words = "ok, lost, refused or the name of an error such as NoNode";
+    constexpr const char* Words = "ok, ConnectionLoss, refused or an error name such as NoNode";
     const Token t = next(Words);
-    if (t.text != "lost" && t.text != "refused" && !tree::errorNamed(t.text)) failExpected(t, Words);
+    if (t.text != "ConnectionLoss" && t.text != "refused" && !tree::errorNamed(t.text)) failExpected(t, Words);
     return t.text;
 }
 
@@ -288,7 +288,7 @@ std::string LineReader::valueOf(std::string_view key) {
     std::string value = t.text.substr(key.size() + 1);
     if (key == "path" && !value.starts_with('/')) failExpected(t, expected);
     if (!t.quoted && value.find('"') != std::string::npos) {
-        fail(t, "quotes go around the whole word: \"" + std::string(key) + "=a b\"");
+        fail(t, "quote the whole setting, as in \"" + std::string(key) + "=a b\"");
     }
     return value;
 }

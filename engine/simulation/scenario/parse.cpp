@@ -60,8 +60,7 @@ public:
             return Error{fmt::format("{}:{}:1", m_out.file, m_line + 1),
                          "expected at least one step, found the end of the file"};
         for (const auto& [name, value] : m_settings) {
-            if (!isParameter(name))
-                return Error{m_out.file, "there is no parameter " + command::quote(name) + " to set"};
+            if (!isParameter(name)) return Error{m_out.file, "cannot set unknown parameter " + command::quote(name)};
         }
         if (const auto problem = lessonProblem(m_out)) return inFile(*problem);
         return std::move(m_out);
@@ -79,7 +78,7 @@ private:
             m_blocks.pop_back();
         if (m_blocks.empty()) {
             m_branch = 0;
-            if (m_indent > 1) return in.failHere("an indented line belongs under `on` or `branch`");
+            if (m_indent > 1) return in.failHere("an indented line must be inside an `on` or `branch` block");
         }
         if (!partOfLesson(in)) statement(in, in.next("a step"));
         in.expectEnd();
@@ -98,9 +97,9 @@ private:
         if (verb.text == "branch") return branch(in, verb);
         if (verb.text == "wait" && in.take("client")) return add(in, WaitClient{in.client(), within(in)});
         if (verb.text == "wait") return add(in, Delay{false, in.duration()});
-        if (verb.text == "say") return add(in, Say{sentence(in, "a sentence in quotes")});
+        if (verb.text == "say") return add(in, Say{sentence(in, "quoted text")});
         if (verb.text == "ask" || verb.text == "task") return openLesson(in, verb.text == "ask");
-        if (verb.text == "explain") return add(in, Explain{sentence(in, "a sentence in quotes")});
+        if (verb.text == "explain") return add(in, Explain{sentence(in, "quoted text")});
         if (verb.text == "step") {
             return add(in, HandleEvents{in.atEnd() ? 1 : in.number("a number of events", 1, MostEvents)});
         }
@@ -110,7 +109,7 @@ private:
         if (verb.text == "expect") return expect(in);
         if (verb.text == "on") return on(in);
         if (verb.text == "repeat") {
-            const auto times = static_cast<int>(in.number("a number of times", 1, MostRepeats));
+            const auto times = static_cast<int>(in.number("a repeat count", 1, MostRepeats));
             Do repeated{in.commandText(), times};
             in.expand(verb, repeated.text.size() * static_cast<std::uint64_t>(times - 1));
             return add(in, std::move(repeated));
@@ -140,7 +139,7 @@ private:
             return true;
         }
         Choice choice{sentence(in, "an answer in quotes")};
-        if (!right && !in.take("because")) in.failHere("expected because, and why this is wrong");
+        if (!right && !in.take("because")) in.failHere("expected `because` and an explanation");
         if (!right) choice.because = sentence(in, "a reason in quotes");
         ask->choices.push_back(std::move(choice));
         return true;
@@ -168,24 +167,25 @@ private:
     static BilingualText sentence(LineReader& in, const std::string& expected) {
         const Token first = in.peek();
         BilingualText out = words(in, expected);
-        if (out.text.empty()) in.fail(first, "expected " + expected + ", found an empty one");
+        if (out.text.empty()) in.fail(first, "expected " + expected + ", found an empty string");
         return out;
     }
 
     // --- Header ----------------------------------------------------------------------------------------------------
 
     void header(LineReader& in, const Token& verb) {
-        if (!m_out.name.text.empty()) return in.fail(verb, "a scenario has one name");
+        if (!m_out.name.text.empty()) return in.fail(verb, "a scenario can have only one name");
         m_out.name = words(in, "a name in quotes");
     }
 
     void question(LineReader& in, const Token& verb) {
-        if (!m_out.question.text.empty()) return in.fail(verb, "a scenario has one question");
+        if (!m_out.question.text.empty()) return in.fail(verb, "a scenario can have only one question");
         m_out.question = words(in, "a question in quotes");
     }
 
     void ensemble(LineReader& in, const Token& verb) {
-        if (m_ensemble || !m_out.steps.empty()) return in.fail(verb, "one ensemble, before the first step");
+        if (m_ensemble || !m_out.steps.empty())
+            return in.fail(verb, "`ensemble` must appear only once, before the first step");
         m_ensemble = true;
         readEnsemble(in, m_out.config);
     }
@@ -199,24 +199,24 @@ private:
         const auto equals = t.text.find('=');
         const std::string name = t.text.substr(0, equals);
         const bool good = equals != std::string::npos && !name.empty() && std::ranges::all_of(name, isParameterChar);
-        if (!good) return in.failExpected(t, "NAME=VALUE, a name of letters and digits");
-        if (isParameter(name)) return in.fail(t, "there is a parameter " + command::quote(name) + " already");
+        if (!good) return in.failExpected(t, "NAME=VALUE with an alphanumeric name");
+        if (isParameter(name)) return in.fail(t, "parameter " + command::quote(name) + " is already defined");
         if (m_out.parameters.size() == MaxParameters)
-            return in.fail(t, fmt::format("a scenario has at most {} parameters", MaxParameters));
+            return in.fail(t, fmt::format("a scenario can have at most {} parameters", MaxParameters));
         const auto set = m_settings.find(name);
         const std::string value = set == m_settings.end() ? t.text.substr(equals + 1) : set->second;
-        if (value.find('$') != std::string::npos) return in.fail(t, "a value holds no $");
+        if (value.find('$') != std::string::npos) return in.fail(t, "a parameter value cannot contain $");
         m_out.parameters.push_back({name, value});
     }
 
     void branch(LineReader& in, const Token& verb) {
         const Token first = in.peek();
-        const BilingualText name = words(in, "the name of the branch");
-        if (!m_blocks.empty()) return in.fail(verb, "a branch begins at the margin");
+        const BilingualText name = words(in, "a branch name");
+        if (!m_blocks.empty()) return in.fail(verb, "`branch` must not be indented");
         if (std::ranges::count(m_out.branches, name.text, &BilingualText::text) > 0)
-            return in.fail(first, "there is a branch " + command::quote(name.text) + " already");
+            return in.fail(first, "branch " + command::quote(name.text) + " is already defined");
         if (m_out.branches.size() == MaxBranches)
-            return in.fail(verb, fmt::format("a scenario has at most {} branches", MaxBranches));
+            return in.fail(verb, fmt::format("a scenario can have at most {} branches", MaxBranches));
         in.expand(verb, m_size);
         m_out.branches.push_back(name);
         m_branch = m_out.branches.size();
@@ -240,7 +240,7 @@ private:
         const Token detail = in.peek();
         if (out.what <= On::What::Sent) aboutTxn(in, out);
         if (sent && out.kind && !out.path.empty() && !isAboutTxn(*out.kind))
-            in.fail(detail, fmt::format("{} tells no path", *out.kind));
+            in.fail(detail, fmt::format("{} messages cannot be matched by path", *out.kind));
         out.within = within(in);
         add(in, out);
         m_blocks.push_back(m_indent);
@@ -266,12 +266,13 @@ private:
                                                    {Protocol::Eventual, {check::checksOf(Protocol::Eventual), "A-02"}}};
         const Protocol protocol = m_out.config.protocol;
         const Known& known = all.at(protocol);
-        const Token t = in.next("the id of a check such as Z-01");
+        const Token t = in.next("a check ID such as Z-01");
         if (t.text == "agreement") return known.agreement;
         if (t.text == "linearizable" && protocol == Protocol::Zab) return "S-01";
         const auto is = [&](const trace::CheckStatus& c) { return c.id == t.text; };
         if (std::ranges::none_of(known.checks, is))
-            in.failExpected(t, fmt::format("the id of a check such as {} (list checks)", known.checks.front().id));
+            in.failExpected(
+                t, fmt::format("a check ID such as {} (see `quorumscope-sim list checks`)", known.checks.front().id));
         return t.text;
     }
 
@@ -283,17 +284,17 @@ private:
     }
 
     void expect(LineReader& in) {
-        const Token what = in.next("what to expect");
+        const Token what = in.next("a condition");
         const bool isNegative = what.text == "no" || what.text == "nothing";
         in.expectKnown(command::WordKind::Expectation, isNegative ? in.peek() : what);
         if (what.text == "leader" || what.text == "no") return expectLeader(in, what.text == "no");
         if (what.text == "chosen" || what.text == "nothing" || what.text == "learned" || what.text == "ballots")
             return expectPaxos(in, what.text);
-        if (what.text == "present" || what.text == "discarded") return expectZnode(in, what.text == "present");
-        if (what.text == "answer") return expectAnswer(in);
+        if (what.text == "present" || what.text == "absent") return expectZnode(in, what.text == "present");
+        if (what.text == "response") return expectAnswer(in);
         // The arguments of a braced initializer are evaluated from left to right.
         if (what.text == "committed") return add(in, ExpectCommitted{in.valueOf("path"), within(in)});
-        if (what.text == "answers") return add(in, ExpectAnswers{in.client(), in.answer(), within(in)});
+        if (what.text == "responses") return add(in, ExpectAnswers{in.client(), in.answer(), within(in)});
         if (what.text == "sync") return add(in, ExpectSync{in.nodes(), in.word(SyncWords), within(in)});
         if (what.text == "converged") return add(in, ExpectConverged{within(in)});
         if (what.text == "violation") return add(in, ExpectViolation{checkId(in), within(in)});
@@ -303,12 +304,12 @@ private:
             add(in, ExpectRole{node, in.word(RoleWords), within(in)});
         } else if (what.text == "fired") {
             add(in,
-                ExpectFired{in.valueOf("path"), static_cast<int>(in.number("how often", 0, MostRepeats)), within(in)});
+                ExpectFired{in.valueOf("path"), static_cast<int>(in.number("a count", 0, MostRepeats)), within(in)});
         } else if (what.text == "epoch") {
             add(in, ExpectEpoch{static_cast<std::uint32_t>(in.number("an epoch", 1, UINT32_MAX)), within(in)});
         } else {
             in.failExpected(what,
-                            "leader, no leader, committed, answer, answers, role, present, discarded, sync, fired, "
+                            "leader, no leader, committed, response, responses, role, present, absent, sync, fired, "
                             "converged, epoch, chosen, nothing chosen, learned, ballots or violation");
         }
     }

@@ -226,7 +226,8 @@ void Runner::tell(const BilingualText& words) {
 
 Runner::Progress Runner::attempt(const Delay& s) {
     const VirtualTime due = s.absolute ? s.time : m_stepStart + s.time;
-    if (due > sim::bounds::LongestRun) return fail("a run lasts at most " + formatDuration(sim::bounds::LongestRun));
+    if (due > sim::bounds::LongestRun)
+        return fail("a run cannot be longer than " + formatDuration(sim::bounds::LongestRun));
     if (s.absolute && m_stepStart > due) return fail("at " + formatDuration(due) + " is in the past");
     // Events due at the end of the delay come first: a replay of the recorded commands must find the same order.
     const auto next = m_lab.nextEventAt();
@@ -268,7 +269,7 @@ Runner::Progress Runner::attempt(const HandleEvents& s) {
         return Progress::Done;
     }
     if (m_lab.eventsHandled() - m_stepStartEvents >= s.events) return Progress::Done;
-    return m_lab.nextEventAt() ? Progress::Waiting : fail("nothing is pending");
+    return m_lab.nextEventAt() ? Progress::Waiting : fail("no events are pending");
 }
 
 Runner::Progress Runner::attempt(const By& s) {
@@ -278,7 +279,7 @@ Runner::Progress Runner::attempt(const By& s) {
 
 Runner::Progress Runner::attempt(const Say& s) {
     tell(s.words);
-    m_transcript.line(m_lab.now(), "says: " + s.words.text);
+    m_transcript.line(m_lab.now(), "narration: " + s.words.text);
     return Progress::Done;
 }
 
@@ -315,8 +316,8 @@ Runner::Progress Runner::attempt(const Ask& s) {
     // Resolve the task now. It often refers to the leader, which the student may crash before answering.
     if (const auto* task = remaining().size() > 1 ? std::get_if<Task>(&remaining()[1].action) : nullptr)
         m_lesson.resolveTask(*task, m_judge.names(), m_lab);
-    m_transcript.line(m_lab.now(), "asks: " + s.question.text);
-    m_transcript.line(m_lab.now(), "right: " + std::ranges::find_if(s.choices, &Choice::isRight)->words.text);
+    m_transcript.line(m_lab.now(), "question: " + s.question.text);
+    m_transcript.line(m_lab.now(), "answer: " + std::ranges::find_if(s.choices, &Choice::isRight)->words.text);
     return m_lesson.waitAt(LessonPlace::Stage::Asked) ? Progress::Waiting : Progress::Done;
 }
 
@@ -325,12 +326,12 @@ Runner::Progress Runner::attempt(const Task& s) {
     if (const auto error = m_lesson.resolveTask(s, m_judge.names(), m_lab)) return fail(error->message());
     if (m_lesson.hasStudent()) return m_lesson.waitForTask(m_lab) ? Progress::Waiting : Progress::Done;
     const bool done = std::ranges::all_of(s.commands, [this](const std::string& text) { return execute(text); });
-    if (done && !m_lesson.missing(m_lab).empty()) return fail("nobody would notice that this task is done");
+    if (done && !m_lesson.missing(m_lab).empty()) return fail("the task's own commands do not complete it");
     return Progress::Done;
 }
 
 Runner::Progress Runner::attempt(const Explain& s) {
-    m_transcript.line(m_lab.now(), "explains: " + s.words.text);
+    m_transcript.line(m_lab.now(), "explanation: " + s.words.text);
     return m_lesson.waitAt(LessonPlace::Stage::Explained) ? Progress::Waiting : Progress::Done;
 }
 
@@ -354,7 +355,7 @@ void Runner::goOn() {
     finishStep();
     if (before == LessonPlace::Stage::Asked) return;
     if (m_lesson.leavePage(remaining())) return skipToQuestion();
-    fail("the ensemble is not as the next page expects it, because of a fault after the explanation");
+    fail("a fault injected after the explanation left the ensemble in the wrong state for the next page");
 }
 
 void Runner::doTask() {
@@ -370,7 +371,7 @@ void Runner::noteDeed(const command::Command& command) {
     const auto* request = std::get_if<command::ClientRequest>(&command);
     if (request && m_lesson.missing(m_lab).size() == missingBefore) m_judge.setAside(request->client);
     if (!m_lesson.allows(command, remaining())) {
-        fail(command::format(command) + ": this page asks for something else");
+        fail(command::format(command) + ": this command is not part of the current task");
     } else if (place().stage == LessonPlace::Stage::Task && !m_lesson.waitForTask(m_lab)) {
         finishStep();
     }

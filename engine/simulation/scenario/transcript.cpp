@@ -27,7 +27,7 @@ void Transcript::line(VirtualTime at, const std::string& text) {
 }
 
 void Transcript::stepDone() {
-    if (m_leftOut > 0) m_text += fmt::format("({} more of these kinds left out)\n", m_leftOut);
+    if (m_leftOut > 0) m_text += fmt::format("({} similar records omitted)\n", m_leftOut);
     m_leftOut = 0;
     m_lines.clear();
 }

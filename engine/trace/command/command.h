@@ -1,124 +1,122 @@
-// The command language: every action on an ensemble is a value with a text form. The window, the console, standard
-// input and scenario files share these values, their parser and their formatter. The trace records each command as the
-// cause of its effects.
+// The command language. Every action on an ensemble is a value with a text form. The GUI, the console, standard input
+// and scenario files share these values, their parser and their formatter. The trace records each command as the cause
+// of its effects.
 //
-// A * marks faults outside the fault model (verification.md 3): they can lose committed transactions.
+// Faults marked with * are outside the fault model (verification.md 3) and can lose committed transactions.
 //
-// Processes and computers
-//   kill NODES            end the process, as in a crash; its connections break
-//   restart NODES         start dead nodes from their disks
-//   freeze NODES          stop the process without closing its connections (SIGSTOP)
-//   thaw NODES            let a frozen process go on
-//   poweroff NODES        switch the computer off: its peers are not told, and unsynced writes may be lost
-//   slow NODES TIME       let the node spend TIME on each event; `slow NODES ok` ends this
-//   skew NODES TIME       set the wall clock ahead by TIME (-TIME: behind; 0ms: right)
-//   drift NODES N         run the clocks at N thousandths of the true speed, 500 to 2000
-//   fire TIMER NODES      let an armed timer run out now: notification, finalizeWait, initLimit, leaderTick, syncLimit,
-//                         redial, sessionTick, containers or readOnlyWait; with Paxos repeat, backoff or ask
-//   hold timers NODES     let timers that run out wait until they are fired or released
-//   release timers NODES  end that hold; timers that ran out meanwhile fire now
+// Processes and machines
+//   kill NODES            crash the process, which closes its connections
+//   restart NODES         start crashed nodes from their disks
+//   freeze NODES          suspend the process without closing its connections (SIGSTOP)
+//   thaw NODES            resume a frozen process
+//   poweroff NODES        power off the machine; peers are not notified, and unsynced writes may be lost
+//   slow NODES TIME       make each event take TIME to process; `slow NODES ok` clears the fault
+//   skew NODES TIME       offset the wall clock by TIME, which may be negative; 0ms clears the fault
+//   drift NODES N         run the clocks at N per mille of real speed, from 500 to 2000
+//   fire TIMER NODES      fire a running timer now: notification, finalizeWait, initLimit, leaderTick, syncLimit,
+//                         redial, sessionTick, containers or readOnlyWait; for Paxos, repeat, backoff or ask
+//   hold timers NODES     defer expired timers until they are fired or released
+//   release timers NODES  stop holding timers and fire those that have expired
 //
 // Links and messages
-//   cut LINK              hold all bytes of that direction silently
-//   heal LINK | heal all  end cuts; `all` also ends every hold, delay and clog
+//   cut LINK              silently block all traffic in that direction
+//   heal LINK | heal all  restore cut links; `all` also clears every hold, delay and clog
 //   hold [KIND] LINK [zxid=Z] [path=P]
-//                         hold matching messages, also those under way, and all messages behind them
+//                         hold matching messages, including those in flight, and all messages queued behind them
 //   release [KIND] LINK [zxid=Z] [path=P] | release all
-//                         end the hold that has exactly this selection; `all` ends all holds, also of timers
+//                         remove the hold with exactly this selector; `all` removes all holds, including timer holds
 //   deliver [KIND] LINK [sent=N]
-//                         deliver the first message of each connection now, if it is held and matches; sent=N: only the
-//                         message whose MessageSent record has the number N in the trace, be it held or not
+//                         deliver the first message of each connection if it is held and matches; with sent=N, deliver
+//                         only the message whose MessageSent record has sequence number N, even if it is not held
 //   drop [KIND] LINK [zxid=Z] [path=P] [sent=N]
-//                         * lose matching messages, under way or held; losing a NOTIFICATION is inside the fault model
+//                         * drop matching in-flight or held messages; dropping a NOTIFICATION is within the fault model
 //   duplicate [KIND] LINK [zxid=Z] [path=P] [sent=N]
-//                         * repeat matching messages, under way or held, behind all others (fault model: as for drop)
+//                         * queue a copy of matching in-flight or held messages; the same exception applies as for drop
 //   delay LINK TIME [exp | pareto] | delay LINK ok
-//                         add TIME to the latency of each message, or a random time with that mean and distribution
-//   clog LINK TIME        let no message of that direction arrive before TIME has passed
-//   reset LINK [after N]  break the quorum connections between these nodes, with the loss of all messages under way on
-//                         them; after N: once N more messages of that direction have arrived
+//                         delay each message by TIME, or by a random time with that mean and distribution
+//   clog LINK TIME        block all messages in that direction for TIME
+//   reset LINK [after N]  reset the quorum connections between these nodes and drop their in-flight messages; with
+//                         `after N`, wait until N more messages have arrived in that direction
 //   reset client NAME [after N]
-//                         break the client's connection; after N: once N more bytes have passed. `drop client NAME` is
-//                         the same command
+//                         reset the client's connection, optionally after N more bytes; `drop client NAME` is an alias
 //   cut client NAME [at NODES]
-//                         hold all bytes between the client and these nodes, or all nodes, silently. A client that
-//                         comes back is cut off, too
+//                         silently block all traffic between the client and these nodes (default: all nodes); the
+//                         fault persists when the client reconnects
 //   heal client NAME [at NODES]
-//                         end that; `heal all` ends every cut and delay of clients, too
+//                         restore the client's links; `heal all` also clears every client cut and delay
 //   delay client NAME TIME | delay client NAME ok
-//                         let what the client sends arrive later by TIME, and what it gets, too
+//                         delay the client's traffic by TIME in each direction
 //
 // Disks
-//   disk NODES full       let each creation of a file and each append fail
-//   disk NODES nofiles    let no file be created
-//   disk NODES failing    let every sync fail
+//   disk NODES full       fail every file creation and append
+//   disk NODES nofiles    fail every file creation
+//   disk NODES failing    fail every sync
 //   disk NODES short      split each write into two operations
-//   disk NODES lying      * let syncs return success without effect
-//   disk NODES slow N     let each sync take N times as long
-//   disk NODES hold       let each sync wait for `disk NODES sync`
-//   disk NODES crash N    end the process after N more file operations
-//   disk NODES poweroff N switch the computer off after N more file operations
-//   disk NODES ok         end all faults above, also a crash or poweroff still to come
+//   disk NODES lying      * make syncs report success without persisting anything
+//   disk NODES slow N     make each sync take N times as long
+//   disk NODES hold       block each sync until `disk NODES sync`
+//   disk NODES crash N    crash the process after N more file operations
+//   disk NODES poweroff N power off the machine after N more file operations
+//   disk NODES ok         clear all of the above, including a scheduled crash or power failure
 //   disk NODES rot [zxid=Z]
-//                         flip a bit in the log of a dead node, in the record Z if given (outside the fault model if
-//                         the next start does not detect it)
-//   disk NODES garbage    fill a sector of a dead node's log or snapshot with noise
+//                         flip a bit in a crashed node's log, in record Z if given (outside the fault model if the
+//                         next startup does not detect it)
+//   disk NODES garbage    fill a sector of a crashed node's log or snapshot with random bytes
 //   disk NODES misdirected
-//                         copy a sector of a dead node's log or snapshot over another sector of the same file
-//   disk NODES vanish     * remove a file of a dead node
-//   disk NODES tail       * make the last log record of a dead node look like an interrupted write
-//   disk NODES wipe       * give a dead node a new, empty disk
-//   disk NODE swap NODE   * exchange the disks of two dead nodes
+//                         copy a sector of a crashed node's log or snapshot over another sector of the same file
+//   disk NODES vanish     * delete one of a crashed node's files
+//   disk NODES tail       * make a crashed node's last log record look like a torn write
+//   disk NODES wipe       * replace a crashed node's disk with an empty one
+//   disk NODE swap NODE   * swap the disks of two crashed nodes
 //
 // Clients
-//   conn N open NODE      open connection N, of an outside client, to a node
+//   conn N open NODE      open connection N from an external client to a node
 //   conn N send HEX       send bytes on connection N
 //   conn N close
-//   name conn N NAME      give the outside client of connection N a name, which its session keeps; `reset client NAME`
-//                         takes it, too
-//   client NAME at NODES [chroot PATH] [readonly] [rude] [patience TIME]
-//                         start a client of this program, which tries these nodes in turn; readonly: it accepts a
-//                         server that has no leader and serves only reads; rude: see client::ClientConfig::rude;
-//                         patience: it withdraws a request that it could not send within TIME. The same command
-//                         a second time changes nothing
+//   name conn N NAME      name the external client on connection N; the name stays with its session and can be used in
+//                         commands such as `reset client NAME`
+//   client NAME at NODES [chroot PATH] [readonly] [misbehaving] [send-timeout TIME]
+//                         start a built-in client that tries these nodes in order; repeating the command has no effect.
+//                         readonly: allow read-only servers. misbehaving: see client::ClientConfig. send-timeout:
+//                         cancel a request that cannot be sent within TIME
 //   client NAME: create [-e] [-s] [-c] [-t MS] PATH [DATA [ACL]] | set PATH DATA [VERSION] | delete PATH [VERSION] |
 //                get [-w] PATH | exists [-w] PATH | ls [-w] PATH | sync PATH | close | multi PART; PART... |
 //                setacl PATH ACL [VERSION] | getacl PATH | auth digest USER:PASSWORD | auth hashed USER:HASH |
 //                addwatch [-r] PATH | removewatches PATH
 //
 //   kill client NAME | freeze client NAME | thaw client NAME
-//                         the same for the process of a client of this program. When a client is killed its connection
-//                         ends, and its session lives on until its timeout
+//                         crash, suspend or resume a built-in client. A killed client's connection closes, but its
+//                         session remains until it expires
 //
 // Recipes
 //   recipe RECIPE PATH [clients=N] [SETTING...]
-//                         let N clients of this program run a recipe below the znode PATH. Given again, the command
-//                         changes what it names. RECIPE is one of these, each with its settings:
+//                         run a recipe with N built-in clients under the znode PATH. Repeating the command updates the
+//                         given settings. The recipes and their settings are:
 //     lock [wake=next|all] [fence=on|off]
-//                         at first 4 clients share a lock. wake: whether a release wakes the next in line alone, or all
-//                         that wait. fence: whether the file to which the holder writes refuses older tokens
+//                         clients (default 4) share a lock. wake: whether a release wakes the next waiter or all
+//                         waiters. fence: whether the shared resource rejects stale fencing tokens
 //     election [wake=next|all]
-//                         at first 4 clients elect one of them, which leads until it resigns or its session ends
-//     registry            at first 5 clients: two look services up, and each other one offers a service
+//                         clients (default 4) elect a leader, which leads until it resigns or its session ends
+//     registry            two clients look up services, and the rest register one each (default 5 in total)
 //     config [value=VALUE]
-//                         at first 4 clients: one publishes the value, and the others read it
-//     names [each=N]      at first 4 clients take unique names, N each (1)
-//   release lock          let the holder give the lock back, and wait for it again
-//   release client NAME   the same for the leader of an election, or for any holder
+//                         one client publishes the value, and the rest read it (default 4 in total)
+//     names [each=N]      clients (default 4) each allocate N unique names (default 1)
+//   release lock          make the holder release the lock and queue for it again
+//   release client NAME   do the same for a named lock holder or election leader
 //   kill holder | freeze holder
 //                         kill or freeze the client that holds the lock
 //
 // Paxos
-//   propose NODES VALUE   hand a value of at most 100 bytes to proposers
+//   propose NODES VALUE   submit a value of at most 100 bytes to proposers
 //
 // PART   create [-e] [-s] PATH [DATA] | set PATH DATA [VERSION] | delete PATH [VERSION] | check PATH [VERSION]
-// flags  -e ephemeral, -s sequential, -c container, -t TTL of MS milliseconds, -w with a watch, -r recursive
+// flags  -e ephemeral, -s sequential, -c container, -t TTL of MS milliseconds, -w set a watch, -r recursive
 // DATA   a word or "quoted text"
-// ACL    SCHEME:ID:PERMS, several joined by commas; PERMS are letters of cdrwa
-// NODES  [any] SET [not SET]; `any` takes the first node of the set that the command can act on
-// SET    a node number, a name bound by a scenario, leader, followers, follower (the first), observers, minority (the
-//        leader and further voters, as long as the rest is a quorum), majority (the voters outside the minority), all
-//        or *, or several joined by commas; with Paxos also proposers, acceptors, learners, P1, A2 and L1
+// ACL    a comma-separated list of SCHEME:ID:PERMS, where PERMS is a subset of cdrwa
+// NODES  [any] SET [not SET]; `any` selects the first node in the set to which the command applies
+// SET    a node number, a name bound by a scenario, leader, followers, follower (the first one), observers, minority
+//        (the leader and as many voters as still leave a quorum), majority (the remaining voters), all or *, or a
+//        comma-separated list of these; for Paxos, also proposers, acceptors, learners, P1, A2 and L1
 // LINK   SET->SET, or SET<->SET for both directions
 #pragma once
 

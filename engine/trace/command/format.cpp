@@ -129,8 +129,8 @@ std::string startText(const ClientStart& s) {
     std::string out = fmt::format("client {} at {}", s.name, text(s.nodes));
     if (!s.chroot.empty()) out += " chroot " + quoteIfNeeded(s.chroot);
     if (s.readOnly) out += " readonly";
-    if (s.rude) out += " rude";
-    if (s.patience.us != 0) out += " patience " + formatDuration(s.patience);
+    if (s.rude) out += " misbehaving";
+    if (s.patience.us != 0) out += " send-timeout " + formatDuration(s.patience);
     return out;
 }
 

@@ -44,8 +44,8 @@ Command Parser::client() {
         out.chroot = chroot.text;
     }
     out.readOnly = take("readonly");
-    out.rude = take("rude");
-    if (take("patience")) out.patience = duration();
+    out.rude = take("misbehaving");
+    if (take("send-timeout")) out.patience = duration();
     return out;
 }
 

@@ -41,7 +41,7 @@ constexpr Row Table[] = {
     {Zab | Store, WordKind::Event, "serving snapshot"},
     {Paxos, WordKind::Event, "promised accepted chosen learned"},
     {Zab, WordKind::Expectation, "leader committed epoch sync fired"},
-    {Zab | Store, WordKind::Expectation, "answer answers present discarded converged"},
+    {Zab | Store, WordKind::Expectation, "response responses present absent converged"},
     {Paxos, WordKind::Expectation, "chosen learned ballots"},
     {Zab, WordKind::Role, "looking leading observing"},
     {Zab | Store, WordKind::Role, "following"},

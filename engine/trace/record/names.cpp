@@ -45,12 +45,12 @@ std::string_view toString(SyncMode v) {
 }
 
 std::string_view toString(CommandSource v) {
-    static constexpr std::string_view Names[] = {"user", "scenario", "outside client", "campaign"};
+    static constexpr std::string_view Names[] = {"user", "scenario", "external client", "campaign"};
     return enumName(v, Names);
 }
 
 std::string_view toString(DropReason v) {
-    static constexpr std::string_view Names[] = {"connection broken", "receiver down", "superseded",
+    static constexpr std::string_view Names[] = {"connection reset", "receiver down", "superseded",
                                                  "dropped by a command"};
     return enumName(v, Names);
 }
@@ -84,8 +84,8 @@ Phrase phraseOf(Refusal v) {
 }
 
 std::string_view toString(GivenUp v) {
-    static constexpr std::string_view Names[] = {"it may or may not be done", "this node does not answer",
-                                                 "this node reaches no quorum", "this node has no leader yet"};
+    static constexpr std::string_view Names[] = {"the outcome is unknown", "the node is not responding",
+                                                 "the node has no quorum", "the node has no leader yet"};
     return enumName(v, Names);
 }
 

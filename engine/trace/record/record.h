@@ -367,7 +367,7 @@ struct SessionExpired {
 };
 QS_FIELDS(SessionExpired, session);
 
-// --- More events of drivers and replicas ---------------------------------------------------------------------------
+// --- Other driver and replica events -------------------------------------------------------------------------------
 
 /// A client run by this program received a reply. Clients of other programs leave no such record.
 struct AnswerArrived {
@@ -511,7 +511,7 @@ struct Noted {
 };
 QS_FIELDS(Noted, text);
 
-// --- Events of Paxos -----------------------------------------------------------------------------------------------
+// --- Paxos events --------------------------------------------------------------------------------------------------
 
 /// Proposer: a client has handed it a value.
 struct ValueOffered {
@@ -572,7 +572,7 @@ struct VotesRead {
     bool isFaulty;  ///< the accepted proposal cannot be read
 };
 QS_FIELDS(VotesRead, promised, accepted, value, isFaulty);
-// --- Families of events --------------------------------------------------------------------------------------------
+// --- Event families ------------------------------------------------------------------------------------------------
 
 /// A family of events, as a list of types.
 template <class... Events>

@@ -40,7 +40,7 @@ public:
     }
     std::string_view text() {
         const auto length = integer<std::uint32_t>();
-        if (ok() && length > m_bytes.size() - m_at) refuse("a length beyond the end of the stream");
+        if (ok() && length > m_bytes.size() - m_at) refuse("length exceeds the remaining stream");
         return ok() ? take(length) : std::string_view();
     }
 
@@ -48,7 +48,7 @@ public:
     void seal(std::size_t begin) {
         const std::uint32_t expected = sealOf(m_bytes.substr(begin, m_at - begin));
         const auto found = integer<std::uint32_t>();
-        if (VerifiesSeals && found != expected) refuse("damaged: the checksum is another", begin);
+        if (VerifiesSeals && found != expected) refuse("checksum mismatch", begin);
     }
 
     /// Reports a problem with the value that was read last.
@@ -63,7 +63,7 @@ public:
 
 private:
     std::string_view take(std::size_t count) {
-        if (count > m_bytes.size() - m_at) refuse("the stream ends in the middle of a value");
+        if (count > m_bytes.size() - m_at) refuse("unexpected end of stream");
         if (!ok()) return {};
         m_at += count;
         return m_bytes.substr(m_at - count, count);
@@ -94,26 +94,26 @@ public:
 
     void operator()(std::string_view, bool& v) {
         const auto bits = m_cursor.integer<std::uint8_t>();
-        if (bits > 1) m_cursor.refuse("neither true nor false");
+        if (bits > 1) m_cursor.refuse("invalid boolean");
         v = bits == 1;
     }
     void operator()(std::string_view, TextRef& v) { v.index = index(m_texts, "text"); }
     void operator()(std::string_view, TxnRef& v) { v.index = index(m_txns, "transaction"); }
     void operator()(std::string_view, VirtualTime& v) {
         v.us = m_cursor.integer<std::int64_t>();
-        if (v.us < -VirtualTime::never().us) m_cursor.refuse("no time");
+        if (v.us < -VirtualTime::never().us) m_cursor.refuse("invalid time");
     }
     /// A node must be a member of the ensemble. Only the fields `voteFor`, `leader` and `reporter` may be empty.
     void operator()(std::string_view name, NodeId& v) {
         v = NodeId::ofByte(m_cursor.integer<std::uint8_t>());
         if (!v && (name == "voteFor" || name == "leader" || name == "reporter")) return;
-        if (!isMember(v)) m_cursor.refuse("no node of this ensemble");
+        if (!isMember(v)) m_cursor.refuse("node is not a member of the ensemble");
     }
     template <class T>
     void operator()(std::string_view, T& v) {
         if constexpr (std::is_enum_v<T>) {
             v = static_cast<T>(m_cursor.integer<std::underlying_type_t<T>>());
-            if (!isKnown(v)) m_cursor.refuse("not one of the values of that field");
+            if (!isKnown(v)) m_cursor.refuse("invalid enum value");
         } else if constexpr (std::is_integral_v<T>) {
             v = m_cursor.integer<T>();
         } else {
@@ -126,7 +126,7 @@ public:
 private:
     std::uint32_t index(std::uint32_t count, const char* what) {
         const auto v = m_cursor.integer<std::uint32_t>();
-        if (v >= count) m_cursor.refuse(fmt::format("no such {} so far", what));
+        if (v >= count) m_cursor.refuse(fmt::format("reference to an undefined {}", what));
         return m_cursor.ok() ? v : 0;
     }
 
@@ -183,10 +183,10 @@ bool lacksTxn(const Event& event) {
 /// Reads the text that begins with the byte `kind`. `depth`: number of phrases around it.
 Text readText(Cursor& c, std::uint8_t kind, int depth = 0) {
     if (kind == 'T') return c.text();
-    if (kind != 'P') c.refuse("expected words (T) or a phrase (P)");
+    if (kind != 'P') c.refuse("expected literal text (T) or a phrase (P)");
     const auto phrase = phraseNamed(c.text());
-    if (!phrase) c.refuse("a phrase that this build does not know");
-    if (depth == DeepestText) c.refuse("a text with too many phrases inside each other");
+    if (!phrase) c.refuse("unknown phrase");
+    if (depth == DeepestText) c.refuse("phrases are nested too deeply");
     std::vector<Text> parts;
     while (c.ok() && parts.size() < placesOf(*phrase))
         parts.push_back(readText(c, c.integer<std::uint8_t>(), depth + 1));
@@ -196,12 +196,12 @@ Text readText(Cursor& c, std::uint8_t kind, int depth = 0) {
 TxnEntry readTxn(Cursor& c, std::uint32_t txns) {
     TxnEntry entry;
     entry.previous.index = c.integer<std::uint32_t>();
-    if (entry.previous.index >= txns) c.refuse("the transaction before it does not come before it");
+    if (entry.previous.index >= txns) c.refuse("transaction refers to an undefined predecessor");
     const auto digest = c.integer<std::uint64_t>();
     auto decoded = codec::decodeTxn(c.text());
     if (!c.ok()) return entry;
     if (!decoded) {
-        c.refuse("a transaction that cannot be read: " + decoded.error().message());
+        c.refuse("invalid transaction: " + decoded.error().message());
         return entry;
     }
     tree::Txn txn = std::move(decoded).value();
@@ -215,7 +215,7 @@ TreePtr readState(Cursor& c, Zxid zxid) {
     if (!c.ok()) return nullptr;
     auto tree = codec::decodeSnapshot(bytes, zxid);
     if (tree) return std::make_shared<const tree::Tree>(std::move(tree).value());
-    c.refuse("a tree that cannot be read: " + tree.error().message());
+    c.refuse("invalid snapshot: " + tree.error().message());
     return nullptr;
 }
 
@@ -223,19 +223,19 @@ TreePtr readState(Cursor& c, Zxid zxid) {
 Record readRecord(Cursor& c, FieldReader fieldReader, const Record& before) {
     Record r;
     r.seq = c.integer<std::uint64_t>();
-    if (r.seq != before.seq + 1) c.refuse("the records are not numbered 1, 2, 3 ...");
+    if (r.seq != before.seq + 1) c.refuse("record numbers are not consecutive");
     r.at.us = c.integer<std::int64_t>();
-    if (r.at < before.at || r.at.isNever()) c.refuse("a time before that of the record before");
+    if (r.at < before.at || r.at.isNever()) c.refuse("timestamp is invalid or earlier than the previous record");
     r.cause = c.integer<std::uint64_t>();
-    if (r.cause >= r.seq) c.refuse("a cause that does not come before its effect");
+    if (r.cause >= r.seq) c.refuse("cause does not precede its effect");
     const std::size_t nodeAt = c.at();
     r.node = NodeId::ofByte(c.integer<std::uint8_t>());
-    if (r.node && !fieldReader.isMember(r.node)) c.refuse("no node of this ensemble");
-    if (!choose(c.integer<std::uint8_t>(), r.event)) c.refuse("an event that this build does not know");
+    if (r.node && !fieldReader.isMember(r.node)) c.refuse("node is not a member of the ensemble");
+    if (!choose(c.integer<std::uint8_t>(), r.event)) c.refuse("unknown event type");
     if (!c.ok()) return r;
     visitFields(r.event, fieldReader);
-    if (!r.node && !mayBeNowhere(r)) c.refuse("an event of that kind happens at a node", nodeAt);
-    if (lacksTxn(r.event)) c.refuse("an event of that kind names a transaction", nodeAt + 1);
+    if (!r.node && !mayBeNowhere(r)) c.refuse("this event type requires a node", nodeAt);
+    if (lacksTxn(r.event)) c.refuse("this event type requires a transaction", nodeAt + 1);
     return r;
 }
 
@@ -248,13 +248,15 @@ void readMembership(Cursor& c, Membership& members) {
     };
     members.voters = set();
     members.observers = set();
-    if (c.ok() && members.voters.empty()) c.refuse("an ensemble without voters");
-    if (c.ok() && !members.voters.intersect(members.observers).empty()) c.refuse("a node both votes and observes");
+    if (c.ok() && members.voters.empty()) c.refuse("the ensemble has no voters");
+    if (c.ok() && !members.voters.intersect(members.observers).empty())
+        c.refuse("a node is both a voter and an observer");
     const auto weights = c.integer<std::uint32_t>();
     for (std::uint32_t i = 0; i < weights && c.ok(); ++i) {
         const NodeId node = NodeId::ofByte(c.integer<std::uint8_t>());
         const auto weight = c.integer<std::uint32_t>();
-        if (!node.canBeTraced() || !members.voters.contains(node)) c.refuse("the weight of no voter");
+        if (!node.canBeTraced() || !members.voters.contains(node))
+            c.refuse("weight assigned to a node that is not a voter");
         members.weights[node] = weight;
     }
     const auto groups = c.integer<std::uint32_t>();
@@ -266,12 +268,12 @@ void readMembership(Cursor& c, Membership& members) {
 void readLimits(Cursor& c, TimeLimits& limits) {
     const auto duration = [&] {
         const VirtualTime out{c.integer<std::int64_t>()};
-        if (out.us < 0 || out.us > LongestTime.us) c.refuse("no time that an ensemble may take");
+        if (out.us < 0 || out.us > LongestTime.us) c.refuse("duration out of range");
         return out;
     };
     const auto ticks = [&] {
         const auto out = c.integer<std::uint32_t>();
-        if (out > MostTicks) c.refuse("no limit in ticks");
+        if (out > MostTicks) c.refuse("tick limit out of range");
         return static_cast<int>(out);
     };
     limits.tick = duration();
@@ -287,7 +289,7 @@ void readRoles(Cursor& c, Setting& setting) {
     setting.paxos.learners = NodeSet{c.integer<std::uint64_t>()};
     const bool isPaxos = setting.protocol == Protocol::Paxos;
     const NodeSet members = isPaxos ? setting.membership.all() : NodeSet();
-    if (!setting.paxos.all().without(members).empty()) c.refuse("the role of no member");
+    if (!setting.paxos.all().without(members).empty()) c.refuse("role assigned to a node that is not a member");
     if (!isPaxos) return;
     setting.paxos.acceptors = setting.membership.voters;
     setting.paxos.variant = setting.variant;
@@ -296,10 +298,11 @@ void readRoles(Cursor& c, Setting& setting) {
 void readStoreRules(Cursor& c, Setting& setting) {
     for (int* servers : {&setting.store.reads, &setting.store.writes}) {
         *servers = c.integer<std::uint8_t>();
-        if (*servers < 1 || *servers > setting.membership.voters.size()) c.refuse("no number of servers for a request");
+        if (*servers < 1 || *servers > setting.membership.voters.size())
+            c.refuse("read or write quorum size out of range");
     }
     const auto siblings = c.integer<std::uint8_t>();
-    if (siblings > 1) c.refuse("no rule for siblings");
+    if (siblings > 1) c.refuse("invalid siblings flag");
     setting.store.keepsSiblings = siblings == 1;
 }
 
@@ -307,20 +310,20 @@ void readStoreRules(Cursor& c, Setting& setting) {
 
 Result<StreamReader> StreamReader::open(std::string_view bytes) {
     const std::string_view family = StreamMagic.substr(0, StreamMagic.size() - 1);
-    if (bytes.substr(0, family.size()) != family) return Error{"byte 0", "not a trace: it does not begin QSTRACE"};
+    if (bytes.substr(0, family.size()) != family) return Error{"byte 0", "not a trace file: missing QSTRACE signature"};
     if (bytes.substr(0, StreamMagic.size()) != StreamMagic)
-        return Error{fmt::format("byte {}", family.size()), "a trace of another version; this build reads version 7"};
+        return Error{fmt::format("byte {}", family.size()), "unsupported trace version; this build reads version 7"};
     Cursor c(bytes, StreamMagic.size());
     Setting setting;
     readMembership(c, setting.membership);
     readLimits(c, setting.limits);
     setting.startCounter = c.integer<std::uint32_t>();
     setting.firstSequence = c.integer<std::int32_t>();
-    if (setting.firstSequence < 0) c.refuse("no number that sequential znodes begin with");
+    if (setting.firstSequence < 0) c.refuse("negative initial sequence number");
     setting.protocol = static_cast<Protocol>(c.integer<std::uint8_t>());
-    if (!isKnown(setting.protocol)) c.refuse("no protocol");
+    if (!isKnown(setting.protocol)) c.refuse("unknown protocol");
     setting.variant = static_cast<ProtocolVariant>(c.integer<std::uint8_t>());
-    if (!isKnown(setting.variant)) c.refuse("no variant of a protocol");
+    if (!isKnown(setting.variant)) c.refuse("unknown protocol variant");
     readRoles(c, setting);
     readStoreRules(c, setting);
     c.seal(0);
@@ -351,7 +354,7 @@ Result<Batch> StreamReader::next(std::size_t limit) {
             m_txns += c.ok() ? 1 : 0;
         } else if (kind == 'S') {
             const bool fits = !batch.txns.empty() && !batch.txns.back().previous && !batch.txns.back().state;
-            if (!fits) c.refuse("a state that belongs to no transaction");
+            if (!fits) c.refuse("state section does not follow an initial transaction");
             TreePtr state = readState(c, fits ? batch.txns.back().txn->zxid : Zxid{});
             c.seal(m_at);
             if (c.ok()) batch.txns.back().state = std::move(state);

@@ -1,32 +1,30 @@
-// Writes a trace as a versioned little-endian stream; stream_reader.h reads it back. The same seed and commands give
-// the same bytes on every computer, with every compiler and build type, if they are written in the same batches.
+// Writes a trace as a versioned little-endian stream, which stream_reader.h reads. Given the same batch boundaries, the
+// same seed and commands produce identical bytes on every machine, compiler and build type.
 //
 //   stream  = header section*
-//   header  = "QSTRACE7" u64 voters u64 observers          bit n of a set: node n belongs to it
-//             u32 count (u8 node u32 weight)*              weights of the voters that have one set
-//             u32 count (u64 group)*                       groups of voters, as sets
+//   header  = "QSTRACE7" u64 voters u64 observers          node sets; bit n represents node n
+//             u32 count (u8 node u32 weight)*              explicit voter weights
+//             u32 count (u64 group)*                       voter groups, as node sets
 //             i64 tick u32 initLimit u32 syncLimit i64 finalizeWait i64 maxNotificationInterval i64 connectTimeout
 //             u32 startCounter i32 firstSequence u8 protocol u8 variant u64 proposers u64 learners
-//             seal                                         times in microseconds; protocol and variant as
-//                                                          in base/protocol.h; proposers and learners of Paxos, whose
-//                                                          acceptors are the voters
-//   section = text seal                                      next text (1, 2, 3 ...)
-//           | u8 'X' u32 previous u64 digest u32 length entry seal
-//                                                          next transaction (1, 2, 3 ...). previous: number of its
-//                                                          predecessor in the history; digest: digest of the leader's
-//                                                          tree after the transaction; entry: as codec/txn_record.h
-//                                                          writes it
-//           | u8 'S' u32 length snapshot seal              the tree after the transaction just before this section, as
-//                                                          codec/snapshot.h writes it. Only for a transaction without a
-//                                                          previous one, when the ensemble is older than its trace
-//           | u8 'R' u64 seq i64 us u64 cause u8 node u8 event fields seal
-//                                                          record; event: its place in the variant of record.h
-//   text    = u8 'T' u32 length bytes                        words as they are
-//           | u8 'P' u32 length name text*                   name of a phrase (base/phrases.h), and a text for each of
-//                                                          its places
-//   fields  = the event's fields in the order of QS_FIELDS: integers as wide as their type, enums as their underlying
-//             type, bool u8, nodes u8 (0: no node), times, other ids, zxids and references as the integer they hold
-//   seal    = u32 CRC-32 (as zlib's) of the header or section before it
+//             u8 readQuorum u8 writeQuorum u8 siblings crc
+//                                                          times are in microseconds; see base/protocol.h for protocol
+//                                                          and variant; the Paxos acceptors are the voters
+//   section = text crc                                     the next text, numbered from 1
+//           | u8 'X' u32 previous u64 digest u32 length entry crc
+//                                                          the next transaction, numbered from 1, with the index of its
+//                                                          predecessor and the digest of the leader's tree after it;
+//                                                          see codec/txn_record.h for the entry
+//           | u8 'S' u32 length snapshot crc               the tree after the preceding transaction (codec/snapshot.h);
+//                                                          only if that transaction has no predecessor because tracing
+//                                                          started after the ensemble did
+//           | u8 'R' u64 seq i64 us u64 cause u8 node u8 event fields crc
+//                                                          a record; event is the index in the Event variant (record.h)
+//   text    = u8 'T' u32 length bytes                      literal text
+//           | u8 'P' u32 length name text*                 a phrase name (base/phrases.h) and one text per placeholder
+//   fields  = the event's fields in QS_FIELDS order: integers at their native width, enums as their underlying type,
+//             bools and nodes as u8 (0 for no node), and times, other IDs, zxids and references as their integer value
+//   crc     = u32 CRC-32 (zlib) of the preceding header or section
 #pragma once
 
 #include <string>

@@ -1,6 +1,6 @@
 // Translatable text whose English patterns are written in the code that fills them in:
 //
-//     return tr("leads epoch %1", e.epoch);
+//     return tr("is leading epoch %1", e.epoch);
 //
 // Transcripts print a Description with english(), and the GUI translates it (app/model/store/text.h).
 // tests/tidy/translations.py extracts the patterns of tr() and trPlural() from this directory into the translation

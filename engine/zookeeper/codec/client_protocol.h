@@ -35,7 +35,7 @@
 //   18 removeWatches  ustring path, i32 watcherType                      -
 //   103 getEphemerals ustring prefix                                     vector ustring
 //   104 getAllChildrenNumber  ustring path                               i32
-//   102 sasl          buffer token                                       buffer token, null: there is no SASL here
+//   102 sasl          buffer token                                       buffer token (null; SASL is unsupported)
 //   107 whoAmI        -                                                  vector {ustring scheme, ustring user}
 //   16 reconfig       3 buffer: joining, leaving, newMembers;            buffer data, Stat
 //                     i64 fromVersion
@@ -44,8 +44,8 @@
 //   22 multiRead      parts                                              results
 //   -11 closeSession  -                                                  -
 //
-//   part, result      i32 opcode | bool done 0 | i32 err | record of the opcode; the end is -1 | bool done 1 | i32 -1
-//   result of an error: opcode -1, err and record are the code; parts that a failed write multi did not reach carry -2
+//   multi op, result  i32 opcode | bool done 0 | i32 err | record of the opcode; ends with -1 | bool done 1 | i32 -1
+//   error result      opcode -1, with the code in both err and the record; ops after a failed write have code -2
 #pragma once
 
 #include <cstdint>

@@ -35,12 +35,12 @@ Result<std::optional<ElectionGreeting>> readGreeting(std::string_view bytes, std
         return Out(out);
     }
     if (version != OneAddress && version != SeveralAddresses)
-        return Error{"byte 0", "a greeting of an unknown version of the election protocol"};
+        return Error{"byte 0", "unknown election protocol version in the handshake"};
     if (bytes.size() < 20) return Out();
     out.sid = r.i64();
     const std::int32_t length = r.i32();
     if (length < 1 || static_cast<std::size_t>(length) > LongestAddresses)
-        return Error{"byte 16", "a greeting with an address of impossible length"};
+        return Error{"byte 16", "invalid address length in the handshake"};
     if (r.remaining() < static_cast<std::size_t>(length)) return Out();
     used = 20 + static_cast<std::size_t>(length);
     out.addresses = std::string(bytes.substr(20, static_cast<std::size_t>(length)));
@@ -67,7 +67,7 @@ Result<ElectionNotification> decodeNotification(std::string_view payload) {
     out.leader = r.i64();
     out.zxid = r.i64();
     out.round = r.i64();
-    if (r.ok() && (state < 0 || state > 3)) r.refuse("no such state of a server");
+    if (r.ok() && (state < 0 || state > 3)) r.refuse("invalid server state");
     out.state = static_cast<ServerState>(state);
     out.peerEpoch = payload.size() > WithoutEpoch ? r.i64() : out.zxid >> 32;
     if (r.ok() && r.remaining() > 0) {

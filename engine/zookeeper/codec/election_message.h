@@ -1,11 +1,11 @@
-// Messages on the election port: the greeting of the server that dials, then frames with one notification each.
+// Messages on the election port: a handshake from the connecting server, followed by one frame per notification.
 // Source: ZooKeeper 3.8 QuorumCnxManager, FastLeaderElection; zookeeper-protocol.md 4.1, 4.2.
 //
-//   greeting      i64 -65536 (one address) or -65535 (several, "|" between them), i64 sid, i32 n (1..2048), n bytes
-//                 "host:port"; or, before 3.5, only i64 sid
+//   handshake     i64 -65536 (one address) or -65535 (several, separated by "|"), i64 sid, i32 n (1..2048), n bytes
+//                 "host:port"; before 3.5, only i64 sid
 //   frame         i32 length (1..524288), notification
 //   notification  i32 state, i64 leader, i64 zxid, i64 round [, i64 peerEpoch [, i32 version 2, i32 n, n bytes text
-//                 [, i64 id of the ensemble]]]; the id is ours, and Apache's servers ignore it
+//                 [, i64 ensemble ID]]]; the ensemble ID is our extension, which Apache ZooKeeper ignores
 #pragma once
 
 #include <cstdint>

@@ -2,7 +2,7 @@
 // Source: ZooKeeper 3.8.6 NIOServerCnxn.readLength, command/FourLetterCommands; zookeeper-protocol.md 2, 8.
 //
 //   frame   i32 length (0..1048575), payload of that length
-//   word    4 bytes of ASCII as the first bytes of a fresh connection: "ruok", "srvr" ...; after "stmk" an i64
+//   word    4 ASCII bytes at the start of a new connection, such as "ruok" or "srvr"; "stmk" is followed by an i64
 #pragma once
 
 #include <cstddef>

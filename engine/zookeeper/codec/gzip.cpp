@@ -9,7 +9,7 @@ namespace qs::codec {
 Result<std::string> unpacked(std::string_view file) {
     constexpr std::size_t LeastBytes = 18;     // header and trailer of a member
     constexpr std::size_t MostPerByte = 1032;  // the greatest ratio of the compression
-    const Error damaged{{}, "not a whole gzip file"};
+    const Error damaged{{}, "corrupt or truncated gzip file"};
     if (file.size() < LeastBytes) return damaged;
     std::size_t size = 0;  // the last four bytes, the lowest first
     for (int i = 1; i <= 4; ++i)

@@ -101,7 +101,7 @@ Error Reader::error(const char* what) const {
 
 std::string_view Reader::take(std::size_t bytes) {
     if (!ok() || bytes > remaining()) {
-        fail("the record ends too early");
+        fail("unexpected end of record");
         return {};
     }
     const std::string_view out = m_bytes.substr(m_at, bytes);
@@ -141,20 +141,20 @@ std::size_t Reader::length(const char* what, bool& null) {
 
 std::string Reader::string() {
     bool null = false;
-    const std::size_t n = length("a string's length does not fit the record", null);
-    if (null) fail("a string is null");
+    const std::size_t n = length("invalid string length", null);
+    if (null) fail("unexpected null string");
     return std::string(take(n));
 }
 
 std::string Reader::stringOrNull() {
     bool null = false;
-    const std::size_t n = length("a string's length does not fit the record", null);
+    const std::size_t n = length("invalid string length", null);
     return std::string(take(n));
 }
 
 tree::Data Reader::buffer() {
     bool null = false;
-    const std::size_t n = length("a buffer's length does not fit the record", null);
+    const std::size_t n = length("invalid buffer length", null);
     const std::string_view bytes = take(n);
     return null || !ok() ? nullptr : tree::Data(bytes);
 }
@@ -164,7 +164,7 @@ std::size_t Reader::count(std::size_t minimum, bool& null) {
     null = ok() && n == -1;
     if (!ok() || null) return 0;
     if (n < 0 || static_cast<std::size_t>(n) > remaining() / minimum) {
-        fail("a vector's count does not fit the record");
+        fail("invalid vector length");
         return 0;
     }
     // A decoded element takes up to eight times as much memory as an encoded one.
@@ -182,7 +182,7 @@ std::vector<std::string> Reader::strings() {
     std::vector<std::string> out;
     for (std::size_t n = count(EmptyString, null); n > 0 && ok(); --n)
         out.push_back(string());
-    if (null) fail("a vector of strings is null");
+    if (null) fail("unexpected null string vector");
     return out;
 }
 

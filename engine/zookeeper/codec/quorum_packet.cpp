@@ -65,7 +65,7 @@ std::optional<RawPacket> PacketReader::next() {
     RawPacket out;
     const std::int32_t type = r.i32();
     if (r.ok() && !isType(type)) {
-        fail(m_taken, fmt::format("no such packet: type {}", type));
+        fail(m_taken, fmt::format("unknown packet type {}", type));
         return std::nullopt;
     }
     out.type = static_cast<PacketType>(type);
@@ -73,13 +73,13 @@ std::optional<RawPacket> PacketReader::next() {
     Reader ahead = r;
     const std::int32_t length = ahead.i32();
     if (ahead.ok() && (length < -1 || length > static_cast<std::int64_t>(m_longest))) {
-        fail(m_taken + r.offset(), fmt::format("data of impossible length: {}", length));
+        fail(m_taken + r.offset(), fmt::format("invalid data length {}", length));
         return std::nullopt;
     }
     out.data = r.buffer();
     out.origin = r.identities();
     if (!r.ok()) {
-        if (left.size() > m_longest + Slack) fail(m_taken, "a packet without an end");
+        if (left.size() > m_longest + Slack) fail(m_taken, "packet exceeds the size limit");
         return std::nullopt;
     }
     m_taken += r.offset();
@@ -99,7 +99,7 @@ std::optional<tree::Tree> PacketReader::nextSnapshot() {
         } else if (!m_snapshot->problem().empty()) {
             fail(m_taken, m_snapshot->problem());
         } else {
-            if (left.size() > m_longest + Slack) fail(m_taken, "a snapshot with an item without an end");
+            if (left.size() > m_longest + Slack) fail(m_taken, "snapshot item exceeds the size limit");
             return std::nullopt;
         }
     }
@@ -108,7 +108,7 @@ std::optional<tree::Tree> PacketReader::nextSnapshot() {
     if (left.size() < 4 + Signature.size()) return std::nullopt;
     Reader r(left);
     if (r.string() != Signature) {
-        fail(m_taken, "a snapshot without its signature");
+        fail(m_taken, "missing snapshot signature");
         return std::nullopt;
     }
     m_taken += r.offset();

@@ -104,7 +104,7 @@ public:
         // znodes than its digest.
         if (has(DigestTrailerBytes + SealBytes)) skipSealed(DigestTrailerBytes);
         if (has(1)) skipSealed(ZxidTrailerBytes);
-        if (has(1)) fail("bytes behind the end of the snapshot", 0);
+        if (has(1)) fail("trailing data after the end of the snapshot", 0);
         if (m_file.error()) return *m_file.error();
         if (m_error) return *m_error;
         return m_tree.tree();
@@ -139,8 +139,8 @@ private:
     }
 
     void header(Reader& r) {
-        if (r.i32() != Magic && r.ok()) fail("not a snapshot: it does not begin with ZKSN", 0);
-        if (r.i32() != Version && r.ok()) fail("the snapshot is not of version 2", 0);
+        if (r.i32() != Magic && r.ok()) fail("not a snapshot: missing ZKSN signature", 0);
+        if (r.i32() != Version && r.ok()) fail("unsupported snapshot version; expected version 2", 0);
         r.i64();
     }
     void checkSeal() {
@@ -148,8 +148,8 @@ private:
         take([&](Reader& r) {
             const std::int64_t found = r.i64();
             const std::string mark = r.string();
-            if (r.ok() && found != expected) fail("wrong checksum", r.offset());
-            if (r.ok() && mark != EndMark) fail("no end mark behind the checksum", r.offset());
+            if (r.ok() && found != expected) fail("checksum mismatch", r.offset());
+            if (r.ok() && mark != EndMark) fail("missing end marker after the checksum", r.offset());
         });
     }
 
@@ -235,7 +235,7 @@ void TreeReader::takeZnode(Reader& r) {
     const auto acl = m_acls.find(aclKey);
     if (path.empty()) path = "/";
     // Characters are not checked: ZooKeeper 3.4 took some in names that later releases forbid.
-    if (tree::shapeProblem(path)) m_problem = "not a path: " + path;
+    if (tree::shapeProblem(path)) m_problem = "invalid path: " + path;
     if (!m_problem.empty()) return;
     node.acl = acl == m_acls.end() ? tree::unknownAcl() : acl->second;
     node.kind = tree::kindOf(node.owner, m_extendedTypes);

@@ -1,16 +1,15 @@
-// A tree as a snapshot file: sessions, ACL table and znodes under one checksum, then the digest under a second one.
+// The snapshot file format: sessions, the ACL table and znodes with one checksum, then the digest with a second one.
 // Source: ZooKeeper 3.8 FileSnap, SnapStream, DataTree.serialize; zookeeper-protocol.md 6.3, 3.4.
 //
 //   header    i32 "ZKSN", i32 version 2, i64 dbid -1                              16 bytes
 //   sessions  i32 count, { i64 id, i32 timeout in ms }
-//   ACLs      i32 count, { i64 key, vector ACL }; key -1 is world:anyone and not in the table
+//   ACLs      i32 count, { i64 key, vector ACL }; key -1 is world:anyone and is not in the table
 //   znodes    { ustring path ("" is the root), buffer data, i64 ACL key, StatPersisted }, parents first; ustring "/"
-//             The ACL of a znode that changed while ZooKeeper wrote the snapshot may be missing in the table. Then a
-//             transaction behind the snapshot creates the znode or sets its ACL; until it is applied, nobody may use
-//             it.
-//   seal      i64 Adler-32 of all bytes before, ustring "/"
-//   digest    i64 zxid, i32 digest version 2, i64 tree digest; with a second seal; both may be absent
-//   zxid      i64 last zxid of the tree, with a seal of its own; only ZooKeeper 3.9 writes it
+//             If a znode changed while ZooKeeper was writing the snapshot, its ACL may be missing from the table. A
+//             later transaction then creates the znode or sets its ACL. The znode is inaccessible until then.
+//   checksum  i64 Adler-32 of all preceding bytes, ustring "/"
+//   digest    optional: i64 zxid, i32 digest version 2, i64 tree digest, checksum
+//   zxid      ZooKeeper 3.9 only: i64 last zxid of the tree, checksum
 #pragma once
 
 #include <functional>

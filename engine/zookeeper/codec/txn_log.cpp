@@ -37,7 +37,7 @@ struct Slot {
 Slot slotAt(std::string_view rest) {
     Slot s;
     if (rest.size() < RecordHeadBytes) {
-        s.problem = "the record ends too early";
+        s.problem = "truncated record header";
         s.cut = true;
         return s;
     }
@@ -45,21 +45,21 @@ Slot slotAt(std::string_view rest) {
     s.checksum = static_cast<std::uint64_t>(r.i64());
     s.length = r.i32();
     if (s.length <= 0) {
-        s.problem = s.length == 0 ? "a record of no length" : "a negative length";
+        s.problem = s.length == 0 ? "zero-length record" : "negative record length";
         return s;
     }
     const auto length = static_cast<std::size_t>(s.length);
     if (rest.size() - RecordHeadBytes < length + 1) {
-        s.problem = "the record reaches beyond the end of the file";
+        s.problem = "record extends past the end of the file";
         s.cut = true;
         return s;
     }
     s.entry = rest.substr(RecordHeadBytes, length);
     s.end = RecordHeadBytes + length + 1;
     if (adler32Of(s.entry) != s.checksum) {
-        s.problem = "wrong checksum";
+        s.problem = "checksum mismatch";
     } else if (rest[s.end - 1] != EndOfRecord) {
-        s.problem = "no 'B' behind the record";
+        s.problem = "missing end-of-record marker 'B'";
     }
     return s;
 }
@@ -71,7 +71,7 @@ Result<tree::Txn> decodeOldCreate(std::string_view entry) {
     auto txn = decodeTxn(std::string(entry) + missing.bytes());
     const auto* create = txn ? std::get_if<tree::CreateTxn>(&txn->body) : nullptr;
     if (txn && (!create || create->parentCversion != tree::CreateTxn::OneMore || txn->treeDigest != 0))
-        return Error{{}, "not a create of ZooKeeper 3.3"};
+        return Error{{}, "not a ZooKeeper 3.3 create transaction"};
     return txn;
 }
 
@@ -84,7 +84,7 @@ Result<tree::Txn> decodeEntry(std::string_view entry, std::size_t& behind) {
     }
     Reader r(rest);
     behind = rest.empty() ? 0 : static_cast<std::uint32_t>(r.i32());
-    if (r.remaining() > 0) r.refuse("bytes behind the transaction");
+    if (r.remaining() > 0) r.refuse("trailing data after the transaction");
     if (txn && !r.ok()) return r.error("end of the entry");
     return txn;
 }
@@ -183,7 +183,7 @@ LogReader::LogReader(NextBytes file, bool mayBeTorn) : m_file(std::move(file)), 
         return;
     }
     if (mayBeTorn) m_file.toTheEnd();
-    end(mayBeTorn && isTornHeader(m_file.bytes(), header), "not the header of a transaction log, version 2");
+    end(mayBeTorn && isTornHeader(m_file.bytes(), header), "not a version 2 transaction log header");
 }
 
 std::optional<LogRecord> LogReader::next() {
@@ -224,7 +224,7 @@ bool LogReader::atEnd() {
     const bool lacksSector = sectorEnd(m_valid + RecordHeadBytes - 1) <= content;
     if (m_mayBeTorn && lacksSector) m_file.toTheEnd();
     end(m_mayBeTorn && lacksSector && !holdsRecord(m_file.bytes(), m_file.offset() - m_valid, Write::Later),
-        "a record of no length");
+        "zero-length record");
     return true;
 }
 

@@ -1,16 +1,16 @@
-// The transaction log: one file header, then records in zxid order, then zeros or nothing.
-// Source: ZooKeeper 3.8 FileTxnLog; zookeeper-protocol.md 6.2. Departs where ZooKeeper silently loses records: a
-// damaged record counts as the torn end of a log only if nothing was synced behind it (verification.md R25).
+// The transaction log format: a file header, records in zxid order, and optional zero padding.
+// Source: ZooKeeper 3.8 FileTxnLog; zookeeper-protocol.md 6.2. Unlike ZooKeeper, which can silently lose records, we
+// treat a corrupt record as a torn tail only if nothing was synced after it (verification.md R25).
 //
-//   header   i32 "ZKLG", i32 version 2, i64 before                                     16 bytes
+//   header   i32 "ZKLG", i32 version 2, i64 previous                                   16 bytes
 //   record   i64 Adler-32 of the entry, i32 length, entry (txn_record.h), 'B'          13 bytes + entry
 //
-// Ours tell more than ZooKeeper's, in places that ZooKeeper does not read:
-// - `before` is the complement of the zxid of the transaction before the first of the file. ZooKeeper has a dbid there,
-//   which is 0.
-// - Several records may be written at once and share one sync. All but the first of them have an i32 at the end of the
-//   entry: the number of bytes from the beginning of that write to the record. A write begins only once the one before
-//   it is synced. So the records behind a damage tell whether the damaged one was ever synced.
+// Our logs store extra information in places that ZooKeeper ignores:
+// - `previous` is the bitwise complement of the zxid that precedes the file's first transaction. ZooKeeper stores a
+//   dbid of 0 there.
+// - Several records can be written as a batch with one sync. Each entry after the first ends with an i32 that gives the
+//   record's offset within the batch. A batch starts only after the previous one is synced, so the records after a
+//   corrupt one reveal whether it was ever synced.
 #pragma once
 
 #include <optional>

@@ -61,7 +61,7 @@ void write(Writer& w, const tree::ReconfigTxn& b) {
 }
 tree::ReconfigTxn readReconfigTxn(Reader& r) {
     tree::SetDataTxn b = readSetDataTxn(r);
-    if (b.path != tree::ConfigPath) r.refuse("a reconfiguration of another znode");
+    if (b.path != tree::ConfigPath) r.refuse("reconfig transaction has the wrong path");
     return {std::move(b.data)};
 }
 
@@ -149,9 +149,9 @@ tree::MultiTxn readMultiTxn(Reader& r) {
         if (type == TxnType::Check) {
             part = tree::CheckTxn{.path = inner.string(), .version = inner.i32()};
         } else if (!readPart(inner, type, part)) {
-            r.refuse("a part of an unknown type");
+            r.refuse("unknown operation type in multi");
         }
-        if (!inner.ok() || inner.remaining() > 0) r.refuse("a part whose length is not that of its record");
+        if (!inner.ok() || inner.remaining() > 0) r.refuse("multi operation length does not match its record");
         b.parts.push_back(std::move(part));
     }
     return b;
@@ -221,7 +221,7 @@ Result<tree::Txn> decodeTxn(std::string_view entry, std::string_view* rest) {
     const std::int32_t type = r.i32();
     if (!r.ok()) return r.error("transaction header");
     if (!readBody(r, static_cast<TxnType>(type), txn.body))
-        return errorAtByte(typeAt, fmt::format("transaction type {} is unknown", type));
+        return errorAtByte(typeAt, fmt::format("unknown transaction type {}", type));
     const std::size_t tooMany = rest ? DigestBytes : 1;
     if (r.ok() && r.remaining() >= tooMany) {
         const std::size_t digestAt = r.offset();
@@ -230,7 +230,7 @@ Result<tree::Txn> decodeTxn(std::string_view entry, std::string_view* rest) {
         // A digest of another version follows a rule that is not known here, so it counts as absent.
         if (version != DigestVersion) txn.treeDigest = 0;
         if (r.ok() && r.remaining() >= tooMany)
-            return errorAtByte(r.offset(), fmt::format("bytes behind the digest at byte {}", digestAt));
+            return errorAtByte(r.offset(), fmt::format("trailing data after the digest at byte {}", digestAt));
     }
     if (!r.ok()) return r.error("transaction");
     if (rest) *rest = entry.substr(r.offset());

@@ -114,7 +114,7 @@ std::string_view withoutBrackets(std::string_view host) {
 Result<NodeId> parseServerId(std::string_view text) {
     const auto n = numberOf(text);
     if (n && *n >= 0 && *n <= NodeId::Max) return NodeId{static_cast<std::uint8_t>(*n)};
-    return expected(fmt::format("the id of a server from 0 to {}", NodeId::Max), text);
+    return expected(fmt::format("a server ID from 0 to {}", NodeId::Max), text);
 }
 
 Result<ServerLine> parseServerLine(NodeId id, std::string_view value) {
@@ -122,15 +122,14 @@ Result<ServerLine> parseServerLine(NodeId id, std::string_view value) {
     const auto parts = split(halves.front(), ':');
     if (halves.size() > 2 || parts.size() < 3 || parts.size() > 4)
         return expected("server.N=HOST:PORT:PORT[:participant|:observer][;[HOST:]PORT]", value);
-    if (value.find('|') != std::string_view::npos)
-        return Error{{}, "several addresses of one server are not served here"};
+    if (value.find('|') != std::string_view::npos) return Error{{}, "multiple addresses per server are not supported"};
     const std::string host(withoutBrackets(parts[0]));
-    if (!isHost(host)) return expected("the address of the server", host);
+    if (!isHost(host)) return expected("a host name or IP address", host);
     const auto quorum = parsePort(parts[1]);
     if (!quorum) return quorum.error();
     const auto election = parsePort(parts[2]);
     if (!election) return election.error();
-    if (*quorum == *election) return Error{{}, "the two ports of a server must differ"};
+    if (*quorum == *election) return Error{{}, "the quorum port and the election port must differ"};
     const std::string role = lowered(parts.size() == 4 ? parts[3] : "participant");
     if (role != "participant" && role != "observer") return expected("participant or observer", parts[3]);
     ServerLine out{id, {host, *quorum}, {host, *election}, role == "observer", {}};
@@ -163,7 +162,7 @@ std::string ServerList::take(std::string_view key, std::string_view value) {
     }
     const auto line = parseServerLine(*id, value);
     if (!line) return line.error().message();
-    return servers.emplace(*id, *line).second ? "" : "server " + toString(*id) + " stands here twice";
+    return servers.emplace(*id, *line).second ? "" : "server " + toString(*id) + " is listed twice";
 }
 
 Membership ServerList::membership() const {
@@ -196,7 +195,7 @@ Result<ServerList> parseServerList(std::string_view text) {
         const std::string line = fmt::format("line {}", p.line);
         if (p.key == "version") {
             const auto version = parseInteger<std::uint64_t>(p.value, 16);
-            if (!version) return Error{line, expected("a version in hex", p.value).text};
+            if (!version) return Error{line, expected("a hexadecimal version", p.value).text};
             out.version = *version;
         } else if (!ServerList::hasKey(p.key)) {
             return Error{line, expected("server.N, group.N or weight.N", p.key).text};

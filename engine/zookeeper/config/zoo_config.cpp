@@ -141,9 +141,7 @@ private:
         m_lines[std::string(bareKey(p.key))] = p.line;
         if (!ServerList::hasKey(p.key)) return;
         for (const int line : p.overrides)
-            m_out.warnings.push_back(
-                {m_file, line,
-                 fmt::format("{} has no effect here, because it stands again on line {}", p.key, p.line)});
+            m_out.warnings.push_back({m_file, line, fmt::format("{} is overridden on line {}", p.key, p.line)});
     }
     void fail(std::string text) {
         if (!m_error) m_error = Error{fmt::format("{}:{}", m_file, m_line), std::move(text)};
@@ -172,7 +170,7 @@ private:
     /// The number that was read from `p`, or `usual` if there is none: Apache goes on with the default, too, where the
     /// value of a system property is not a number.
     std::int64_t numberOr(std::int64_t usual, std::optional<std::int64_t> read, const Property& p) {
-        if (!read) warn(fmt::format("{}: \"{}\" cannot be taken, so it is {}", p.key, p.value, usual));
+        if (!read) warn(fmt::format("{}: invalid value \"{}\"; using {}", p.key, p.value, usual));
         return read.value_or(usual);
     }
     std::optional<std::uint16_t> port(std::string_view text) {
@@ -191,9 +189,9 @@ private:
         if (takeTime(key, p) || takeStore(key, p) || takeClients(key, p) || takeSwitch(key, p)) return;
         const bool protects = std::ranges::find(Protections, key) != std::end(Protections);
         if (protects && lowered(p.value) == "true")
-            return fail(p.key + ": this server has neither SASL nor TLS and would run without that protection");
+            return fail(p.key + ": SASL and TLS are not supported; remove this setting to run without that protection");
         const bool ignored = protects || std::ranges::find(Ignored, key) != std::end(Ignored);
-        warn(ignored ? p.key + " has no effect here" : p.key + " is not known here and has no effect");
+        warn(ignored ? p.key + " is not supported and is ignored" : p.key + " is an unknown key and is ignored");
     }
     bool takeMember(std::string_view key, const Property& p) {
         if (!ServerList::hasKey(key)) return false;
@@ -204,9 +202,10 @@ private:
     /// Reads the servers of the ensemble from the dynamicConfigFile.
     void takeDynamic() {
         m_line = m_dynamicFile->line;
-        if (!m_out.ensemble.servers.empty()) return fail("dynamicConfigFile: there are servers in this file, too");
+        if (!m_out.ensemble.servers.empty())
+            return fail("dynamicConfigFile cannot be combined with server entries in this file");
         const std::string& path = m_out.dynamicFile = m_dynamicFile->path;
-        const auto text = m_read ? m_read(path) : Error{path, "cannot be read from here"};
+        const auto text = m_read ? m_read(path) : Error{path, "cannot be loaded in this context"};
         if (!text) return fail("dynamicConfigFile: " + text.error().message());
         m_out.ensemble.version = parseInteger<std::uint64_t>(path.substr(path.rfind('.') + 1), 16).value_or(0);
         const std::string mainFile = std::exchange(m_file, path);
@@ -250,12 +249,14 @@ private:
             m_out.dataLogDir = p.value;
         } else if (key == "snapCount") {
             const std::int64_t count = numberOr(static_cast<std::int64_t>(m_out.snapCount), decoded(p.value), p);
-            if (count < LeastSnapCount) warn(fmt::format("{}: it is at least {}", p.key, LeastSnapCount));
+            if (count < LeastSnapCount)
+                warn(fmt::format("{}: value is too small; using the minimum of {}", p.key, LeastSnapCount));
             m_out.snapCount = static_cast<std::size_t>(std::max(count, LeastSnapCount));
         } else if (key == "autopurge.snapRetainCount") {
             const std::int64_t count = number(p, -MostInt, MostInt);
             m_retain = static_cast<std::size_t>(std::max<std::int64_t>(count, LeastRetained));
-            if (count < LeastRetained) warn(fmt::format("{}: at least {} are kept", p.key, LeastRetained));
+            if (count < LeastRetained)
+                warn(fmt::format("{}: value is too small; retaining {} snapshots", p.key, LeastRetained));
         } else if (key == "autopurge.purgeInterval") {
             m_purges = number(p, -MostInt, MostInt) > 0;
         } else if (key == "preAllocSize") {
@@ -327,9 +328,10 @@ private:
         }
         const bool asMeant = on ? isTrue || word == "yes" : isFalse || word == "no";
         const char* const offBut =
-            known->words == Words::OnlyYes ? "off: only yes turns it on" : "off: only true turns it on";
+            known->words == Words::OnlyYes ? "disabled; only \"yes\" enables it" : "disabled; only \"true\" enables it";
         if (!asMeant)
-            warn(fmt::format("{}: \"{}\" leaves it {}", p.key, p.value, on ? "on: only no turns it off" : offBut));
+            warn(fmt::format("{}: \"{}\" leaves it {}", p.key, p.value,
+                             on ? "enabled; only \"no\" disables it" : offBut));
         return true;
     }
 
@@ -339,7 +341,7 @@ private:
         if (m_purges) m_out.snapshotsToKeep = m_retain;
         if (m_clientPort) m_out.client = HostPort{m_clientAddress.value_or("0.0.0.0"), *m_clientPort};
         if (!m_clientPort && m_clientAddress)
-            return failAt("clientPortAddress", "clientPortAddress is set, and clientPort is not");
+            return failAt("clientPortAddress", "clientPortAddress is set but clientPort is not");
         const auto least = m_out.minSessionTimeoutMs.value_or(static_cast<std::int32_t>(m_out.tick.ms() * 2));
         const auto most = m_out.maxSessionTimeoutMs.value_or(static_cast<std::int32_t>(m_out.tick.ms() * 20));
         if (least > most) {
@@ -354,7 +356,7 @@ private:
         if (m_out.initLimit == 0) return failAt("initLimit", "initLimit is not set");
         if (m_out.syncLimit == 0) return failAt("syncLimit", "syncLimit is not set");
         const Membership membership = m_out.ensemble.membership();
-        if (membership.voters.empty()) return failWhole("no server is a participant");
+        if (membership.voters.empty()) return failWhole("at least one server must be a participant");
         if (const Text problem = membership.problem(); !problem.empty()) return failWhole(problem.english);
     }
 
@@ -392,11 +394,10 @@ Result<MyId> parseMyId(std::string_view text, const std::string& file) {
     text = trimmed(text.substr(0, end));
     if (const auto id = parseServerId(text)) {
         MyId out{*id, {}};
-        if (more) out.warning = Warning{file, 1, "only this line counts, and there are more"};
+        if (more) out.warning = Warning{file, 1, "only the first line is used; the rest is ignored"};
         return out;
     }
-    return Error{file, fmt::format("expected the id of this server, a number from 0 to {}, found \"{}\"", NodeId::Max,
-                                   text.substr(0, 40))};
+    return Error{file, fmt::format("expected a server ID from 0 to {}, found \"{}\"", NodeId::Max, text.substr(0, 40))};
 }
 
 }  // namespace qs::config

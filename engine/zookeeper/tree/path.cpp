@@ -106,15 +106,15 @@ std::string_view baseName(std::string_view path) {
 }
 
 const char* shapeProblem(std::string_view path) {
-    if (path.empty()) return "a path may not be empty";
+    if (path.empty()) return "a path must not be empty";
     if (path.front() != '/') return "a path must start with /";
     if (path.size() == 1) return nullptr;
     if (path.back() == '/') return "a path must not end with /";
     for (std::size_t start = 1; start <= path.size();) {
         const auto end = std::min(path.find('/', start), path.size());
         const std::string_view part = path.substr(start, end - start);
-        if (part.empty()) return "a path must not hold an empty name";
-        if (part == "." || part == "..") return "a path must not hold . or ..";
+        if (part.empty()) return "a path must not contain an empty component";
+        if (part == "." || part == "..") return "a path must not contain . or .. as a component";
         start = end + 1;
     }
     return nullptr;
@@ -123,7 +123,7 @@ const char* shapeProblem(std::string_view path) {
 const char* pathProblem(std::string_view path) {
     if (const char* problem = shapeProblem(path)) return problem;
     for (std::size_t i = 0; i < path.size();) {
-        if (forbidden(nextCodePoint(path, i))) return "a path holds a character that ZooKeeper forbids";
+        if (forbidden(nextCodePoint(path, i))) return "the path contains a character that ZooKeeper does not allow";
     }
     return nullptr;
 }

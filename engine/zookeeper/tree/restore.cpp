@@ -18,9 +18,9 @@ Result<Tree> Tree::Builder::build(Zxid lastZxid) && {
     std::string problem;
     Nodes& nodes = m_tree.m_nodes;
     nodes = std::move(m_nodes).build([&problem](std::string_view twice) {
-        if (problem.empty()) problem = "a znode stands here for the second time: " + std::string(twice);
+        if (problem.empty()) problem = "duplicate znode: " + std::string(twice);
     });
-    if (problem.empty() && !nodes.find("/")) problem = "there is no root";
+    if (problem.empty() && !nodes.find("/")) problem = "the root znode is missing";
     // One pass counts the children, because the children of one znode are neighbours in path order.
     std::string_view parent;
     std::int32_t children = 0;
@@ -42,7 +42,7 @@ Result<Tree> Tree::Builder::build(Zxid lastZxid) && {
         ++children;
         return true;
     });
-    if (problem.empty() && !count()) problem = "a znode has children but is missing: " + std::string(parent);
+    if (problem.empty() && !count()) problem = "missing parent znode: " + std::string(parent);
     if (!problem.empty()) return Error{{}, problem};
     for (const std::string& path : m_limits)
         m_tree.learnQuota(path);

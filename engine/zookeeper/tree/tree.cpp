@@ -316,7 +316,7 @@ void Tree::unindex(std::string_view path, const Znode& node) {
     if (node.kind == ZnodeKind::Container || node.kind == ZnodeKind::Ttl) m_mortals.erase(path);
 }
 
-// --- Kinds of transaction ------------------------------------------------------------------------------------------
+// --- Transaction types ---------------------------------------------------------------------------------------------
 
 namespace {
 
@@ -477,7 +477,7 @@ bool Tree::closeSession(const Txn& txn, const CloseSessionTxn& body, Progress& p
     return true;
 }
 
-// --- Quotas of a tree ----------------------------------------------------------------------------------------------
+// --- Quotas --------------------------------------------------------------------------------------------------------
 
 std::string Tree::quotaAbove(std::string_view path) const {
     if (m_quotas.empty()) return {};

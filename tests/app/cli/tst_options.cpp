@@ -34,7 +34,8 @@ private slots:
 
     void headless_ensemble_is_read() {
         const auto result = parsed(
-            u"--headless --world lab --replicas 5 --observers 2 --client-port 3000 --seed 42 --speed 0.5 --trace t"_s);
+            u"--headless --backend sim --replicas 5 --observers 2 --client-port 3000 --seed 42 "
+            u"--speed 0.5 --trace t"_s);
         const auto* options = std::get_if<Options>(&result);
         QVERIFY(options);
         QVERIFY(options->headless);
@@ -47,7 +48,7 @@ private slots:
     }
 
     void servers_are_read() {
-        const auto result = parsed(u"--headless --world local --data-dir /d --observers 1"_s);
+        const auto result = parsed(u"--headless --backend local --data-dir /d --observers 1"_s);
         const auto* options = std::get_if<Options>(&result);
         QVERIFY(options);
         QCOMPARE(options->dataDir, u"/d"_s);
@@ -102,64 +103,67 @@ private slots:
     }
 
     void repeatedOptionKeepsTheLastValueExceptForSet() {
-        const auto result = parsed(u"--world local --data-dir d --replicas 0 --replicas 09 --set a=1 --set [b,c]"_s);
+        const auto result = parsed(u"--backend local --data-dir d --replicas 0 --replicas 09 --set a=1 --set [b,c]"_s);
         QCOMPARE(std::get<Options>(result).replicas, 9);
         QCOMPARE(std::get<Options>(result).ownLines, (QStringList{u"a=1"_s, u"[b,c]"_s}));
     }
 
     void refused_data() {
         QTest::addColumn<QString>("line");
-        QTest::addColumn<QString>("names");
+        QTest::addColumn<QString>("expectedError");
         QTest::newRow("unknown option") << u"--frobnicate"_s << u"frobnicate"_s;
         QTest::newRow("single dash") << u"-headless"_s << u"eadless"_s;
         QTest::newRow("flag with a value") << u"--headless=false"_s << u"--headless"_s;
         QTest::newRow("connect with a seed") << u"--connect localhost:2181 --seed 2"_s << u"--seed"_s;
-        QTest::newRow("no address") << u"--listen everywhere"_s << u"'everywhere'"_s;
-        QTest::newRow("configured addresses") << u"--world local --configs /d --listen 0.0.0.0"_s << u"--listen"_s;
-        QTest::newRow("worksheet of nothing") << u"--worksheet o.pdf"_s << u"--worksheet"_s;
+        QTest::newRow("invalid address") << u"--listen everywhere"_s << u"'everywhere'"_s;
+        QTest::newRow("listen with configs") << u"--backend local --configs /d --listen 0.0.0.0"_s << u"--listen"_s;
+        QTest::newRow("worksheet without a lesson") << u"--worksheet o.pdf"_s << u"--worksheet"_s;
         QTest::newRow("no replicas") << u"--replicas 0"_s << u"--replicas"_s;
         QTest::newRow("too many replicas") << u"--replicas 10"_s << u"'10'"_s;
         QTest::newRow("replicas not a number") << u"--replicas three"_s << u"'three'"_s;
         QTest::newRow("negative seed") << u"--seed -4"_s << u"--seed"_s;
         QTest::newRow("unknown protocol") << u"--headless --protocol raft"_s << u"'raft'"_s;
-        QTest::newRow("protocol of a scenario") << u"a --protocol eventual"_s << u"--protocol"_s;
-        QTest::newRow("AP store as processes")
-            << u"--headless --protocol eventual --world local --data-dir d"_s << u"--world lab"_s;
+        QTest::newRow("protocol with a scenario") << u"a --protocol eventual"_s << u"--protocol"_s;
+        QTest::newRow("AP store on a local cluster")
+            << u"--headless --protocol eventual --backend local --data-dir d"_s << u"--backend sim"_s;
         QTest::newRow("AP store with observers") << u"--headless --protocol eventual --observers 1"_s << u"observers"_s;
         QTest::newRow("port 0") << u"--client-port 0"_s << u"--client-port"_s;
-        QTest::newRow("ports run over the end") << u"--client-port 65535"_s << u"65535"_s;
+        QTest::newRow("port range overflows") << u"--client-port 65535"_s << u"65535"_s;
         QTest::newRow("speed 0") << u"--speed 0"_s << u"--speed"_s;
         QTest::newRow("speed not a number") << u"--speed nan"_s << u"'nan'"_s;
-        QTest::newRow("other world") << u"--world mars"_s << u"'mars'"_s;
-        QTest::newRow("servers and a scenario") << u"--world local --data-dir d f.scenario"_s << u"a scenario"_s;
-        QTest::newRow("servers standing") << u"--world local --data-dir d --paused"_s << u"--paused"_s;
-        QTest::newRow("servers without a folder") << u"--headless --world local"_s << u"--data-dir"_s;
-        QTest::newRow("configurations of a lab") << u"--configs d"_s << u"--configs"_s;
-        QTest::newRow("two folders") << u"--world local --configs d --data-dir e"_s << u"--data-dir"_s;
-        QTest::newRow("how many they are") << u"--world local --configs d --replicas 3"_s << u"--replicas"_s;
-        QTest::newRow("seed of servers") << u"--headless --world local --data-dir d --seed 1"_s << u"--seed"_s;
-        QTest::newRow("speed of servers") << u"--headless --world local --data-dir d --speed 2"_s << u"--speed"_s;
-        QTest::newRow("data directory of a lab") << u"--data-dir /tmp/x"_s << u"--data-dir"_s;
+        QTest::newRow("unknown backend") << u"--backend mars"_s << u"'mars'"_s;
+        QTest::newRow("local cluster with a scenario")
+            << u"--backend local --data-dir d f.scenario"_s << u"a scenario"_s;
+        QTest::newRow("paused local cluster") << u"--backend local --data-dir d --paused"_s << u"--paused"_s;
+        QTest::newRow("local cluster without a directory") << u"--headless --backend local"_s << u"--data-dir"_s;
+        QTest::newRow("configs with the simulator") << u"--configs d"_s << u"--configs"_s;
+        QTest::newRow("two directories") << u"--backend local --configs d --data-dir e"_s << u"--data-dir"_s;
+        QTest::newRow("replicas with configs") << u"--backend local --configs d --replicas 3"_s << u"--replicas"_s;
+        QTest::newRow("seed with a local cluster")
+            << u"--headless --backend local --data-dir d --seed 1"_s << u"--seed"_s;
+        QTest::newRow("speed with a local cluster")
+            << u"--headless --backend local --data-dir d --speed 2"_s << u"--speed"_s;
+        QTest::newRow("data directory with the simulator") << u"--data-dir /tmp/x"_s << u"--data-dir"_s;
         QTest::newRow("two files") << u"a.scenario b.scenario"_s << u"b.scenario"_s;
         QTest::newRow("file and scenario") << u"a --scenario b"_s << u"not both"_s;
-        QTest::newRow("seed of a scenario") << u"a --seed 3"_s << u"--seed"_s;
-        QTest::newRow("standing without a window") << u"--headless --paused"_s << u"--paused"_s;
+        QTest::newRow("seed with a scenario") << u"a --seed 3"_s << u"--seed"_s;
+        QTest::newRow("paused and headless") << u"--headless --paused"_s << u"--paused"_s;
         QTest::newRow("screenshot without time") << u"--scenario a --screenshot o.png"_s << u"--at"_s;
-        QTest::newRow("screenshot of nothing") << u"--at 3s --screenshot o.png"_s << u"--scenario"_s;
+        QTest::newRow("screenshot without a scenario") << u"--at 3s --screenshot o.png"_s << u"--scenario"_s;
         QTest::newRow("time without unit") << u"--scenario a --at 3 --screenshot o.png"_s << u"'3'"_s;
         QTest::newRow("negative time") << u"--scenario a --at=-3s --screenshot o.png"_s << u"'-3s'"_s;
         QTest::newRow("tiny window") << u"--scenario a --at 3s --screenshot o.png --size 1x1"_s << u"'1x1'"_s;
         QTest::newRow("unknown theme") << u"--theme pink"_s << u"'pink'"_s;
         QTest::newRow("headless screenshot")
             << u"--headless --scenario a --at 3s --screenshot o.png"_s << u"--headless"_s;
-        QTest::newRow("trace of a window") << u"--trace t"_s << u"--trace"_s;
+        QTest::newRow("trace without headless") << u"--trace t"_s << u"--trace"_s;
         QTest::newRow("comparison without a report") << u"--headless compare a"_s << u"--report"_s;
         QTest::newRow("JUnit without a scenario") << u"--headless --junit o.xml"_s << u"--junit"_s;
-        QTest::newRow("JUnit in a window") << u"a --junit o.xml"_s << u"--junit"_s;
-        QTest::newRow("servers kept for a scenario")
-            << u"--headless a --world local --data-dir d --keep-running"_s << u"--keep-running"_s;
-        QTest::newRow("report in a window") << u"compare a --report o.html"_s << u"--headless"_s;
-        QTest::newRow("report of nothing") << u"--headless --report o.html"_s << u"compare FILE"_s;
+        QTest::newRow("JUnit without headless") << u"a --junit o.xml"_s << u"--junit"_s;
+        QTest::newRow("detach with a scenario")
+            << u"--headless a --backend local --data-dir d --detach"_s << u"--detach"_s;
+        QTest::newRow("report without headless") << u"compare a --report o.html"_s << u"--headless"_s;
+        QTest::newRow("report without a comparison") << u"--headless --report o.html"_s << u"compare FILE"_s;
     }
     void refused() {
         QFETCH(QString, line);

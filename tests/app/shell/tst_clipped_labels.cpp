@@ -55,7 +55,8 @@ private slots:
         for (const QString& language : {u"en"_s, u"zh_CN"_s}) {
             for (const QString& scenario : {u"wiped_disk_loses_a_write"_s, u"sessions_and_ephemerals"_s}) {
                 for (const QSize size : {QSize(), QSize(1280, 720), QSize(1440, 900), QSize(1920, 1080)}) {
-                    const QString place = size.isValid() ? u"%1x%2"_s.arg(size.width()).arg(size.height()) : u"least"_s;
+                    const QString place =
+                        size.isValid() ? u"%1x%2"_s.arg(size.width()).arg(size.height()) : u"minimum"_s;
                     QTest::newRow(qPrintable(u"%1 %2 %3"_s.arg(language, scenario, place)))
                         << language << scenario << size;
                 }
@@ -266,8 +267,8 @@ private slots:
 
     void chineseIsChinese_data() {
         QTest::addColumn<QString>("scenario");
-        QTest::newRow("promises hold") << u"sessions_and_ephemerals"_s;
-        QTest::newRow("a promise is broken") << u"wiped_disk_loses_a_write"_s;
+        QTest::newRow("invariants hold") << u"sessions_and_ephemerals"_s;
+        QTest::newRow("an invariant is violated") << u"wiped_disk_loses_a_write"_s;
     }
     void chineseIsChinese() {
         QFETCH(QString, scenario);
@@ -279,7 +280,7 @@ private slots:
         QVERIFY(scene->run().log.rowCount() > 200);
         QStringList english;
         test::eachPage(*scene, [&] { english << test::englishIn(scene->window()); });
-        for (const QLabel* label : scene->window().findChildren<QLabel*>(u"lampSentence"_s))
+        for (const QLabel* label : scene->window().findChildren<QLabel*>(u"invariantMessage"_s))
             if (label->text().contains(u"bytes"_s)) english << label->text();
         english.removeDuplicates();
         QVERIFY2(english.isEmpty(), qPrintable(english.join(u'\n')));
@@ -289,7 +290,7 @@ private slots:
         const auto scene = at4s(u"zh_CN"_s, u"sessions_and_ephemerals"_s);
         QCOMPARE(scene->window().windowTitle(), u"会话与临时节点 - Quorumscope"_s);
         const QString said = scene->window().findChild<SentenceBar*>()->sentence().what;
-        QVERIFY2(said.contains(u"“现在节点 2 也崩溃。"_s), qPrintable(said));
+        QVERIFY2(said.contains(u"“节点 2 也崩溃。"_s), qPrintable(said));
     }
 
     /// Tests clippedTexts() itself: it finds every kind of text that does not fit.

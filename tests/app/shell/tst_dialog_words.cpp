@@ -45,35 +45,36 @@ private:
     /// Waits until the dialog has read the chosen folder, and so shows the ensemble that it would start.
     static QDialog* looked(LocalEnsembleDialog* dialog) {
         const auto* look = dialog->findChild<FolderLook*>();
-        if (!QTest::qWaitFor([look] { return !look->looking(); })) qFatal("it looks for ever");
+        if (!QTest::qWaitFor([look] { return !look->looking(); })) qFatal("the folder scan timed out");
         return dialog;
     }
 
     QList<std::pair<const char*, Make>> dialogs() {
         return {
             {"new ensemble", [] { return new NewEnsembleDialog({}); }},
-            {"server processes",
+            {"local cluster",
              [] {
                  return looked(new LocalEnsembleDialog({3, 0, 2181, u"/nowhere/e"_s, {}}, false));
              }},
-            {"server processes without room",
+            {"local cluster with ports out of range",
              [] {
                  return looked(new LocalEnsembleDialog({3, 0, 65535, u"/nowhere/e"_s, u"dataDir=/d"_s}, false));
              }},
-            {"new ensemble over a run",
+            {"new ensemble with an unsaved run",
              [] {
                  auto* dialog = new NewEnsembleDialog({});
                  dialog->setUnsaved(true);
                  return dialog;
              }},
-            {"new ensemble refused", [] { return refused(u"newTick"_s, u"never"_s); }},
+            {"new ensemble with invalid input", [] { return refused(u"newTick"_s, u"never"_s); }},
             {"new ensemble without a quorum", [] { return refused(u"newWeights"_s, u"1:0,2:0,3:0"_s); }},
             {"settings", [this] { return new SettingsDialog(m_preferences, m_theme, *m_language); }},
             {"run until", [] { return new RunUntilDialog(NodeSet(0b1110), VirtualTime::ofMs(1500)); }},
-            {"keys",
+            {"keyboard shortcuts",
              [] {
                  auto* sheet = new KeySheet(nullptr);
-                 sheet->addKeys(KeySheet::tr("Keys"), {{u"Ctrl+K"_s, KeySheet::tr("Keys")}});
+                 sheet->addKeys(KeySheet::tr("Keyboard shortcuts"),
+                                {{u"Ctrl+K"_s, KeySheet::tr("Keyboard shortcuts")}});
                  return sheet;
              }},
             {"acl", [this] { return new AclDialog("/", *m_tree.find("/"), {}); }},

@@ -185,8 +185,8 @@ private slots:
             return m_sink.taken;
         };
         QCOMPARE(click(u"largeWrite"_s),
-                 (std::vector<std::string>{"client window at all", "client window: create /hello \"a\""}));
-        QCOMPARE(click(u"largeWrite"_s), std::vector<std::string>{"client window: set /hello \"b\""});
+                 (std::vector<std::string>{"client you at all", "client you: create /hello \"a\""}));
+        QCOMPARE(click(u"largeWrite"_s), std::vector<std::string>{"client you: set /hello \"b\""});
         QCOMPARE(click(u"largeCrash"_s), std::vector<std::string>{"kill leader"});
         QCOMPARE(click(u"largeSplit"_s), std::vector<std::string>{"cut minority<->majority"});
         QVERIFY(!m_window->findChild<LargeButton*>(u"largeHeal"_s)->isEnabled());  // nothing is broken
@@ -230,7 +230,7 @@ private slots:
     }
 
     void aNoticeStaysInItsWorkspace() {
-        emit m_live->noticed(u"nobody leads"_s);
+        emit m_live->noticed(u"there is no leader"_s);
         QTest::qWait(600);  // opening a workspace is now a deed of its own, not that which the notice is about
         m_window->frame().open(u"learn"_s);
         QCOMPARE(m_window->findChild<NoticeBar*>()->notice(), QString());
@@ -350,7 +350,7 @@ private slots:
         QTest::keyClick(question, Qt::Key_Escape);
         QCOMPARE(leftAgain.count(), 0);
         QVERIFY(m_window->isVisible());
-        m_live->setFailure(u"it broke"_s);
+        m_live->setFailure(u"backend failure"_s);
         entryNamed(u"&Quit"_s)->trigger();
         QCOMPARE(leftAgain.count(), 1);
     }
@@ -358,7 +358,7 @@ private slots:
     /// The menu and the settings dialog show the same choices: a change in one appears in the other.
     void settingsAndMenuGoTogether() {
         trigger(u"Ctrl+,"_s);
-        auto* colours = m_window->findChild<QComboBox*>(u"settingsColours"_s);
+        auto* colours = m_window->findChild<QComboBox*>(u"settingsTheme"_s);
         QVERIFY(colours && m_window->settingsShown());
         QTest::keyClick(colours, Qt::Key_End);  // selects "dark", the last entry
         QCOMPARE(m_theme->name(), u"dark"_s);
@@ -738,7 +738,7 @@ private slots:
         QTest::keyClick(m_window.get(), Qt::Key_H);
         QCOMPARE(m_sink.taken, (std::vector<std::string>{"kill leader", "heal all"}));
         QTest::keyClick(m_window.get(), Qt::Key_W);
-        QCOMPARE(m_sink.taken.back(), std::string("client window: create /hello \"a\""));
+        QCOMPARE(m_sink.taken.back(), std::string("client you: create /hello \"a\""));
         QSignalSpy stepped(&m_window->transport(), &Transport::stepMessageAsked);
         QTest::keyClick(m_window.get(), Qt::Key_Right);
         QVERIFY(m_window->transport().pace().paused);
@@ -848,10 +848,10 @@ private slots:
         QVERIFY(entryOf(u"Ctrl+Shift+L"_s)->isEnabled());
         QVERIFY(entryOf(u"Ctrl+Alt+N"_s)->isEnabled());
         QVERIFY(m_window->frame().panels().offers(u"serverLogs"_s));
-        QCOMPARE(m_window->findChild<QToolButton*>(u"worldChip"_s)->text(), u"Servers: ZAB, 3 nodes"_s);
+        QCOMPARE(m_window->findChild<QToolButton*>(u"backendButton"_s)->text(), u"Local cluster: ZAB, 3 nodes"_s);
         m_live = std::make_unique<LiveFacts>();
         build();
-        QCOMPARE(m_window->findChild<QToolButton*>(u"worldChip"_s)->text(), u"Lab: ZAB, 3 nodes"_s);
+        QCOMPARE(m_window->findChild<QToolButton*>(u"backendButton"_s)->text(), u"Simulator: ZAB, 3 nodes"_s);
         QVERIFY(!m_window->frame().panels().offers(u"serverLogs"_s));
         QVERIFY(entryOf(u"Space"_s)->isEnabled() && entryOf(u"Ctrl+Shift+S"_s)->isEnabled());
     }
@@ -882,7 +882,7 @@ private slots:
             static const QRegularExpression words(u"^(?=.*[A-Za-z]{2})[\\x20-\\x7e]{3,}$"_s);
             if (words.match(text).hasMatch()) left << text;
         }
-        for (const QString& named : {u"&English"_s, u"ACL"_s, u"Znode"_s})
+        for (const QString& named : {u"&English"_s, u"ACL"_s, u"znode"_s})
             left.removeAll(named);
         QVERIFY2(left.isEmpty(), qPrintable(left.join(u", "_s)));
         QVERIFY(m_window->windowTitle().contains(u"Quorumscope"_s));
@@ -911,7 +911,7 @@ private:
         for (QAction* each : entriesOf(m_window->menuBar()->actions())) {
             if (each->text() == text) return each;
         }
-        qFatal("no entry %s", qPrintable(text));
+        qFatal("no menu item %s", qPrintable(text));
     }
     void trigger(const QString& keys) {
         QAction* wanted = entryOf(keys);

@@ -97,9 +97,9 @@ Places placesOf(MainWindow& window, const Run& run, LiveFacts& live) {
         settle();
         out[name] = textsIn(*panels.panel(name));
     }
-    out[u"stage"_s] << SceneWords::all(run.index, run.clients.requests);
+    out[u"topology"_s] << SceneWords::all(run.index, run.clients.requests);
     for (const Caption& caption : run.index.captions().captions())
-        out[u"sentences"_s] << wordsOf(caption, run.index, run.clients.requests).title;
+        out[u"captions"_s] << wordsOf(caption, run.index, run.clients.requests).title;
     return out;
 }
 
@@ -243,10 +243,10 @@ private slots:
         QCOMPARE(b.rows(), u"ann, bob"_s);
         const Places places = b.places();
         const QString line = places.at(u"lockWords"_s).first();
-        QVERIFY2(line.startsWith(u"bob holds the lock /. Its znode has the data \"worker-b\".\nBefore, "_s),
-                 qPrintable(line));
-        QVERIFY(places.at(u"bars"_s).first().startsWith(u"ann #1 holds it"_s));
-        QVERIFY(places.at(u"events"_s).join(u'\n').contains(u"name conn 5 bob (worker-2 is now called bob)"_s));
+        QVERIFY2(line.startsWith(u"bob holds lock /. Its znode contains data \"worker-b\".\n"_s), qPrintable(line));
+        QVERIFY2(line.contains(u" lost it earlier. "_s), qPrintable(line));
+        QVERIFY(places.at(u"bars"_s).first().startsWith(u"held by ann #1"_s));
+        QVERIFY(places.at(u"events"_s).join(u'\n').contains(u"name conn 5 bob (worker-2 renamed to bob)"_s));
     }
 
     void theMarkOfALostSessionHasTheNameEvenWhereItIsBrief() {

@@ -256,7 +256,7 @@ std::string playedNow;
     try {
         if (std::current_exception()) std::rethrow_exception(std::current_exception());
     } catch (const std::exception& e) {
-        std::fprintf(stderr, "an exception, %s, at %s\n", e.what(), playedNow.c_str());
+        std::fprintf(stderr, "uncaught exception \"%s\" at %s\n", e.what(), playedNow.c_str());
     }
     std::abort();
 }

@@ -226,7 +226,7 @@ private slots:
         });
         QSignalSpy opened(m_files, &RunFiles::openAsked);
         recent().first()->trigger();
-        QTRY_VERIFY(said.contains(u"bad.scenario:1:14: replicas takes a number from 1 to 9"_s));
+        QTRY_VERIFY(said.contains(u"bad.scenario:1:14: replicas must be a number from 1 to 9"_s));
         QCOMPARE(opened.count(), 0);
         QVERIFY(m_run->hasUnsaved());
     }
@@ -287,7 +287,7 @@ private slots:
     void theQuestionNamesTheRun() {
         doSomething();
         m_files->goOnWith({});
-        QVERIFY(question() && question()->text().startsWith(u"The run in Explore will be lost"_s));
+        QVERIFY(question() && question()->text().startsWith(u"The run on the Explore tab will be lost"_s));
         QTest::mouseClick(buttonOf(u"Cancel"_s), Qt::LeftButton);
     }
 

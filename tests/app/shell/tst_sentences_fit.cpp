@@ -70,7 +70,7 @@ private slots:
         QAction back;
         QAction forward;
         QAction why(QCoreApplication::translate("qs::app::Narrator", "Why?"));
-        QAction present(QCoreApplication::translate("qs::app::Narrator", "Return"));
+        QAction present(QCoreApplication::translate("qs::app::Narrator", "Go to live"));
         SentenceBar bar({&back, &forward, &why, &present});
         bar.resize(Width, SentenceBar::Height);
         bar.show();
@@ -103,11 +103,11 @@ private:
         config.protocol = protocol;
         config.voters = 7;
         sim::Lab lab(config);
-        for (const char* order : {"client window at all",
-                                  "client window: create /services/payments/primary \"10.0.0.17:8080\"",
-                                  "client window: get /services/payments/primary",
-                                  "client window: delete /services/payments/primary",
-                                  "client window: delete /none",
+        for (const char* order : {"client you at all",
+                                  "client you: create /services/payments/primary \"10.0.0.17:8080\"",
+                                  "client you: get /services/payments/primary",
+                                  "client you: delete /services/payments/primary",
+                                  "client you: delete /none",
                                   "cut minority<->majority",
                                   "heal all",
                                   "cut 1->2",
@@ -123,13 +123,13 @@ private:
                                   "skew 1 0ms",
                                   "hold timers 1",
                                   "release timers 1",
-                                  "cut client window at 1,2,3,4,5,6",
-                                  "cut client window",
-                                  "heal client window",
-                                  "delay client window 300ms",
-                                  "delay client window ok",
-                                  "freeze client window",
-                                  "thaw client window",
+                                  "cut client you at 1,2,3,4,5,6",
+                                  "cut client you",
+                                  "heal client you",
+                                  "delay client you 300ms",
+                                  "delay client you ok",
+                                  "freeze client you",
+                                  "thaw client you",
                                   "clock 1 +5s",
                                   "hold 1->2",
                                   "cut 1<->2",

@@ -72,7 +72,7 @@ private slots:
         QTest::keyClick(m_page->findChild<QWidget*>(u"startQuestions"_s), Qt::Key_Return);
         QCOMPARE(opened.count(), 1);
         const auto file = std::get<PlayedFile>(opened.first().first().value<Opening>());
-        QCOMPARE(file.scenario.name.text, std::string("One write"));
+        QCOMPARE(file.scenario.name.text, std::string("Quorums"));
         QVERIFY(!file.repeat);
     }
 

@@ -185,7 +185,7 @@ private:
     QAbstractButton* discardButton() const {
         for (QAbstractButton* each : question()->buttons())
             if (each->text() == u"Discard"_s) return each;
-        qFatal("no button to discard the text");
+        qFatal("no Discard button");
     }
     void discard() {
         QVERIFY(question());

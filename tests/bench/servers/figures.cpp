@@ -24,7 +24,7 @@ double millis(Clock::duration d) {
 /// Milliseconds from `since` until a write succeeds.
 double untilWrite(const Ensemble& ensemble, Clock::time_point since) {
     const auto first = firstWrite(ensemble.ports(), "/", Patience);
-    if (!first) giveUp("no server took a write");
+    if (!first) giveUp("no server accepted a write");
     return millis(first->at - since);
 }
 
@@ -40,7 +40,7 @@ void waitForAll(const Ensemble& ensemble) {
     for (const std::uint16_t port : ensemble.ports()) {
         Client client;
         while (!client.connect(port, std::chrono::seconds(1))) {
-            if (Clock::now() > deadline) giveUp("a server does not serve");
+            if (Clock::now() > deadline) giveUp("a server is not serving");
             std::this_thread::sleep_for(std::chrono::milliseconds(20));
         }
         client.ask(codec::Request(tree::CloseSessionRequest{}));
@@ -82,7 +82,7 @@ double watchers(const Ensemble& ensemble, int count) {
             if (each.answer() != tree::ErrorCode::Ok) giveUp("a watch was refused");
         if (writer.ask(setRequest(path, ZnodeBytes)) != tree::ErrorCode::Ok) giveUp("a write was refused");
         for (Client& each : all)
-            if (!each.notified()) giveUp("a notification did not come");
+            if (!each.notified()) giveUp("a notification did not arrive");
     }
     return (ensemble.cpuSeconds() - cpu) * 1e6 / (Rounds * count);
 }
@@ -90,7 +90,7 @@ double watchers(const Ensemble& ensemble, int count) {
 /// Kills the leader and returns the time in milliseconds until a write succeeds.
 double failover(Ensemble& ensemble) {
     const int leader = ensemble.leader();
-    if (leader < 0) giveUp("no server says that it leads");
+    if (leader < 0) giveUp("no server reports being the leader");
     const auto begun = Clock::now();
     ensemble.kill(leader);
     return untilWrite(ensemble, begun);
@@ -168,7 +168,7 @@ const std::vector<Figure>& allFigures() {
         {"get", "... throughput", "op/s", true, 12},
         {"mix.cpu", "3:1 mix, 24 x 32: server CPU", "us/op", false, 8},
         {"mix", "... throughput", "op/s", true, 3.5},
-        {"waiting.cpu", "50 clients waiting for each answer, 3:1: server CPU", "us/op", false, 5},
+        {"waiting.cpu", "50 synchronous clients, 3:1: server CPU", "us/op", false, 5},
         {"waiting", "... throughput", "op/s", true, 2},
         {"one", "one client, one write at a time: median", "ms", false, 1.5},
         {"one.nosync", "... with forceSync=no", "ms", false, 2.5},
@@ -180,7 +180,7 @@ const std::vector<Figure>& allFigures() {
         {"rss", "RSS, empty", "MiB", false, 0, 8},
         {"rss.many", "RSS, 100,000 znodes of 100 B", "MiB", false, 0, 36},
         {"rss.million", "RSS, 1,000,000 znodes of 100 B", "MiB", false, 0, 270},
-        {"watchers.cpu", "1,000 watchers of one znode: server CPU a notification", "us", false, 5},
+        {"watchers.cpu", "1,000 watchers of one znode: server CPU per notification", "us", false, 5},
         {"idle", "idle", "% of a core", false, 0, 0.1},
     };
     return figures;
@@ -188,8 +188,8 @@ const std::vector<Figure>& allFigures() {
 
 const std::vector<Group>& allGroups() {
     static const std::vector<Group> groups{
-        {"serving", "three servers: start, loads, watchers, idle, loss of the leader", measureServing},
-        {"nosync", "three servers that do not sync", measureWithoutSync},
+        {"serving", "three servers: start, loads, watchers, idle, failover", measureServing},
+        {"nosync", "three servers without fsync", measureWithoutSync},
         {"many", "three servers with 100,000 znodes",
          [](const EnsembleOptions& o, const Effort&) { return measureFilled(o, 3, 100'000, "many"); }},
         {"million", "one server with 1,000,000 znodes",

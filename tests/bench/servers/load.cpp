@@ -54,7 +54,7 @@ public:
         m_in.resize(m_kept + ReadBytes);
         const ssize_t n = ::recv(socket(), m_in.data() + m_kept, ReadBytes, MSG_DONTWAIT);
         if (n < 0 && errno == EAGAIN) return flush();
-        if (n <= 0) return "a server ended a connection";
+        if (n <= 0) return "a server closed a connection";
         const auto now = Clock::now();
         const std::size_t have = m_kept + static_cast<std::size_t>(n);
         std::size_t at = 0;
@@ -83,7 +83,7 @@ private:
     std::string flush() {
         if (m_out.empty()) return {};
         const ssize_t n = ::send(socket(), m_out.data(), m_out.size(), MSG_DONTWAIT | MSG_NOSIGNAL);
-        if (n < 0 && errno != EAGAIN) return "a server broke a connection";
+        if (n < 0 && errno != EAGAIN) return "sending to a server failed";
         if (n > 0) m_out.erase(0, static_cast<std::size_t>(n));
         return {};
     }
@@ -162,7 +162,7 @@ LoadFigures runLoad(const std::vector<std::uint16_t>& ports, const Load& load,
         }
         if (warm && seconds(now - begun) >= load.seconds) break;
         const int count = poller.wait(events);
-        if (count <= 0) out.problem = "no answer came";
+        if (count <= 0) out.problem = "no response received";
         for (int i = 0; i < count && out.problem.empty(); ++i) {
             auto& worker = *static_cast<Worker*>(events[static_cast<std::size_t>(i)].data.ptr);
             const bool waited = worker.waitsToWrite();
@@ -175,7 +175,7 @@ LoadFigures runLoad(const std::vector<std::uint16_t>& ports, const Load& load,
     out.seconds = seconds(Clock::now() - begun);
     out.operations = latencies.size();
     if (latencies.empty()) {
-        out.problem = "no answer came";
+        out.problem = "no response received";
         return out;
     }
     const auto middle = latencies.begin() + static_cast<std::ptrdiff_t>(latencies.size() / 2);

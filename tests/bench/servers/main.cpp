@@ -84,7 +84,7 @@ int measure(const Options& options) {
                 return take(apacheServer, group, options, apache);
             } catch (const std::runtime_error& problem) {
                 broken.push_back(std::string(group.words) + ": " + problem.what());
-                std::fprintf(stderr, "Apache's servers once more, %s\n", problem.what());
+                std::fprintf(stderr, "retrying the Apache measurement: %s\n", problem.what());
                 if (broken.size() > MostBroken) throw;
             }
         }
@@ -105,9 +105,9 @@ int measure(const Options& options) {
     print(ours, apache);
     if (skipped > 0)
         std::printf("\nApache: %d measurements skipped, %s\n", skipped,
-                    options.withoutApache ? "as asked" : "there is no Java or no zookeeper.jar");
+                    options.withoutApache ? "as requested" : "Java or zookeeper.jar was not found");
     for (const std::string& each : broken)
-        std::printf("\nApache: a measurement was made once more; %s\n", each.c_str());
+        std::printf("\nApache: a measurement was retried; %s\n", each.c_str());
     return 0;
 }
 
@@ -121,20 +121,21 @@ std::string isProgram(const std::string& path) {
 int main(int argc, char** argv) {
     Options options;
     CLI::App app("Measures quorumscope-replica side by side with Apache ZooKeeper.", "bench_servers");
-    app.add_option("replica", options.replica, "the program quorumscope-replica")
+    app.add_option("replica", options.replica, "Path to quorumscope-replica")
         ->required()
         ->check(CLI::ExistingFile & CLI::Validator(isProgram, "PROGRAM"));
-    app.add_option("--pairs", options.pairs, "measurements of each")->check(CLI::Range(1, 100));
-    app.add_option("--seconds", options.effort.seconds, "length of each load")->check(CLI::Range(0.2, 600.0));
-    app.add_option("--warm", options.effort.warmSeconds, "seconds before it that do not count")
+    app.add_option("--pairs", options.pairs, "Number of measurements per implementation")->check(CLI::Range(1, 100));
+    app.add_option("--seconds", options.effort.seconds, "Duration of each load, in seconds")
+        ->check(CLI::Range(0.2, 600.0));
+    app.add_option("--warm", options.effort.warmSeconds, "Warm-up time before each load, in seconds")
         ->check(CLI::Range(0.0, 600.0));
-    app.add_option("--idle", options.effort.idleSeconds, "seconds in which nothing is asked")
+    app.add_option("--idle", options.effort.idleSeconds, "Duration of the idle measurement, in seconds")
         ->check(CLI::Range(1.0, 600.0));
     app.add_option("--folder", options.folder,
-                   "on the disk to be measured; the servers' data lie in one of their own there")
+                   "Directory on the disk to measure; server data goes in a new subdirectory")
         ->check(CLI::ExistingDirectory);
-    app.add_option("--group", options.groups, "serving, nosync, many, million; all where none is named");
-    app.add_flag("--without-apache", options.withoutApache, "measure ours alone");
+    app.add_option("--group", options.groups, "Groups to run: serving, nosync, many, million (default: all)");
+    app.add_flag("--without-apache", options.withoutApache, "Measure only quorumscope-replica");
     try {
         app.parse(argc, argv);
     } catch (const CLI::ParseError& e) {

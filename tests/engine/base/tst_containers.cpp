@@ -25,7 +25,8 @@ private slots:
             if (key <= last) qFatal("out of order");
             last = key;
             const auto was = beforeTwin.find(key);
-            if ((then != nullptr) != (was != beforeTwin.end()) || (then && *then != was->second)) qFatal("wrong past");
+            if ((then != nullptr) != (was != beforeTwin.end()) || (then && *then != was->second))
+                qFatal("wrong old value");
             patched.erase(key);
             if (now) patched[key] = *now;
             return true;
@@ -147,7 +148,7 @@ private slots:
     void mapIsBuiltFromEntriesInAnyOrder_data() {
         QTest::addColumn<bool>("ascending");
         QTest::newRow("ascending") << true;
-        QTest::newRow("shuffled, some twice") << false;
+        QTest::newRow("shuffled, with duplicates") << false;
     }
     void mapIsBuiltFromEntriesInAnyOrder() {
         QFETCH(bool, ascending);

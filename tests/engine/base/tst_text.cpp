@@ -37,9 +37,9 @@ private slots:
     }
     void partsStandInTheirPlaces() {
         const Text text = say<Phrase::DiskMisdirected>("log.1%2", 512);
-        QCOMPARE(text.english, std::string("log.1%2 holds what was meant for elsewhere at byte 512"));
+        QCOMPARE(text.english, std::string("misdirected write in log.1%2 at byte 512"));
         QCOMPARE(say<Phrase::ClientHasSeenMore>(Zxid::of(Epoch{1}, 7)).english,
-                 std::string("the client has seen 1:7, this server has not"));
+                 std::string("the client has seen zxid 1:7, which is ahead of this server"));
     }
     void aTextIsMoreThanItsWords() {
         const Text closed = say<Phrase::ClientClosed>();

@@ -38,7 +38,7 @@ private slots:
         QCOMPARE(result.findings.size(), 1U);
         QCOMPARE(result.findings[0].check, std::string("Z-03"));
         QCOMPARE(result.findings[0].record, 4U);
-        QVERIFY(result.findings[0].text.english.find("as number 1") != std::string::npos);
+        QVERIFY(result.findings[0].text.english.find("at position 1") != std::string::npos);
         QVERIFY(result.findings[0].text.english.find("/a") != std::string::npos);
         QVERIFY(result.findings[0].text.english.find("/b") != std::string::npos);
     }
@@ -95,7 +95,7 @@ private slots:
         h.serving(2, other);
         const auto result = h.judge(agreement());
         QCOMPARE(result.findings.size(), 1U);
-        QVERIFY(result.findings[0].text.english.find("as number 2") != std::string::npos);
+        QVERIFY(result.findings[0].text.english.find("at position 2") != std::string::npos);
     }
     void aRestartedNodeIsJudgedAgain() {
         History h;

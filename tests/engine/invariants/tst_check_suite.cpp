@@ -164,7 +164,7 @@ private slots:
             trace::Batch b = batchOf(h);
             suite.observe(b, h.tables());
             QCOMPARE(b.findings.size(), 1U);
-            QCOMPARE(b.findings[0].text.english.find("(outside the model") != std::string::npos, outside);
+            QCOMPARE(b.findings[0].text.english.find("(outside the fault model") != std::string::npos, outside);
         }
     }
     void everyCheckHasAnIdAWordAndASentence() {

@@ -54,7 +54,7 @@ private slots:
         proposed(h, 2, h.txn(2, 1, {}));
         const auto result = h.judge(primaryIntegrity());
         QCOMPARE(result.findings.size(), 1U);
-        QVERIFY(result.findings[0].text.english.find("node 2 began to broadcast in epoch 2 without 1:1") == 0);
+        QVERIFY(result.findings[0].text.english.find("node 2 started broadcasting in epoch 2 without 1:1") == 0);
     }
     void whatIsDeliveredLaterCountsToo() {
         History h;

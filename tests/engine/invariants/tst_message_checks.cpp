@@ -101,8 +101,8 @@ private slots:
         QTest::newRow("a second FOLLOWERINFO") << MessageKind::LeaderInfo << true << MessageKind::FollowerInfo;
         QTest::newRow("ACKEPOCH before LEADERINFO") << MessageKind::FollowerInfo << true << MessageKind::AckEpoch;
         QTest::newRow("REQUEST before UPTODATE") << MessageKind::Ack << true << MessageKind::Request;
-        QTest::newRow("PROPOSAL of a learner") << MessageKind::UpToDate << true << MessageKind::Proposal;
-        QTest::newRow("REQUEST of a leader") << MessageKind::UpToDate << false << MessageKind::Request;
+        QTest::newRow("PROPOSAL from a learner") << MessageKind::UpToDate << true << MessageKind::Proposal;
+        QTest::newRow("REQUEST from a leader") << MessageKind::UpToDate << false << MessageKind::Request;
     }
     void outOfTurnIsTheSendersFault() {
         QFETCH(MessageKind, last);
@@ -229,7 +229,8 @@ private slots:
         const auto found = std::ranges::find(batch.findings, "Z-22", &trace::Finding::check);
         QVERIFY(found != batch.findings.end());
         const auto text = QString::fromStdString(found->text.english);
-        QVERIFY2(text.endsWith(")") && text.contains("(outside the model: ") && text.count("outside the model") == 1,
+        QVERIFY2(text.endsWith(")") && text.contains("(outside the fault model: ") &&
+                     text.count("outside the fault model") == 1,
                  qPrintable(text));
     }
 };

@@ -47,14 +47,15 @@ private slots:
         Votes v;
         v.accepted(ballot(2, 1), "tea");
         v.promised(ballot(1, 2));
-        QCOMPARE(v.findings(acceptsNothingLower(Rules)), std::string("A1 promises ballot 1.2 after ballot 2.1\n"));
+        QCOMPARE(v.findings(acceptsNothingLower(Rules)),
+                 std::string("A1 promised ballot 1.2 after promising ballot 2.1\n"));
     }
     void anAcceptanceBelowAPromise() {
         Votes v;
         v.promised(ballot(2, 1));
         v.accepted(ballot(1, 2), "tea");
         QCOMPARE(v.findings(acceptsNothingLower(Rules)),
-                 std::string("A1 accepts in ballot 1.2 after it promised ballot 2.1\n"));
+                 std::string("A1 accepted ballot 1.2 after promising ballot 2.1\n"));
     }
     void whatIsToldIsOnDisk() {
         Votes v;
@@ -66,23 +67,23 @@ private slots:
         QCOMPARE(v.findings(acceptsNothingLower(Rules)), std::string());
         v.sends(MessageKind::Promise, ballot(3, 1), ballot(2, 1), "tea");
         v.sends(MessageKind::Accepted, ballot(3, 2), {}, "tea");
-        QCOMPARE(v.findings(promisesRise(Rules)), std::string("A1 tells of ballot 3.1 before its disk holds it\n"));
+        QCOMPARE(v.findings(promisesRise(Rules)),
+                 std::string("A1 sent a message for ballot 3.1 before persisting it\n"));
         QCOMPARE(v.findings(acceptsNothingLower(Rules)),
-                 std::string("A1 tells of ballot 3.2 before its disk holds it\n"));
+                 std::string("A1 sent a message for ballot 3.2 before persisting it\n"));
     }
     void aPromiseInventsNoVote() {
         Votes v;
         v.sends(MessageKind::Promise, ballot(2, 1), ballot(1, 2), "coffee");
         QCOMPARE(v.findings(promisesTellAll(Rules)),
-                 std::string("A1 reports coffee of ballot 1.2 in a promise, and has never accepted it\n"));
+                 std::string("A1 reported value coffee for ballot 1.2 in a promise, but never accepted it\n"));
     }
     void aPromiseThatHidesAVoteSaysWhich() {
         Votes v;
         v.accepted(ballot(1, 1), "tea");
         v.sends(MessageKind::Promise, ballot(1, 2));
-        QCOMPARE(
-            v.findings(promisesTellAll(Rules)),
-            std::string("A1 says in a promise that it has accepted nothing, but it has accepted tea in ballot 1.1\n"));
+        QCOMPARE(v.findings(promisesTellAll(Rules)),
+                 std::string("A1 reported no accepted value in a promise, but had accepted tea in ballot 1.1\n"));
     }
     /// A1 has accepted tea, and promises with A2 a ballot in which P2 proposes coffee.
     void aProposalAgainstAVoteSaysWhose() {
@@ -97,12 +98,12 @@ private slots:
         coffee.value = v.text("coffee");
         v.say(2, coffee);
         QCOMPARE(v.findings(proposalsAreSafe(setting)),
-                 std::string("P2 proposes coffee in ballot 1.2, and no quorum of its promises allows that value\n"));
+                 std::string("P2 proposed coffee in ballot 1.2, but no quorum of promises allows that value\n"));
         v.say(4, trace::BallotPromised{ballot(1, 2)});
         v.say(2, coffee);
         QVERIFY(v.findings(proposalsAreSafe(setting))
-                    .ends_with("\nP2 proposes coffee in ballot 1.2, but A1, which promised that ballot, has accepted "
-                               "tea\n"));
+                    .ends_with(
+                        "\nP2 proposed coffee in ballot 1.2, but A1, which promised that ballot, had accepted tea\n"));
     }
     void aPromiseReportsTheLastVoteAndItsValue() {
         Votes v;
@@ -113,8 +114,8 @@ private slots:
         v.sends(MessageKind::Promise, ballot(3, 1), ballot(1, 1), "tea");
         v.sends(MessageKind::Promise, ballot(3, 1), ballot(2, 2), "milk");
         QCOMPARE(v.findings(promisesTellAll(Rules)),
-                 std::string("A1 reports ballot 1.1 in a promise, and has accepted in ballot 2.2\n"
-                             "A1 reports milk of ballot 2.2 in a promise, and has never accepted it\n"));
+                 std::string("A1 reported ballot 1.1 in a promise, but had accepted ballot 2.2\n"
+                             "A1 reported value milk for ballot 2.2 in a promise, but never accepted it\n"));
     }
 };
 

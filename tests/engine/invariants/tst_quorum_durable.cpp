@@ -35,7 +35,7 @@ private slots:
         QCOMPARE(result.findings.size(), 1U);
         QCOMPARE(result.findings[0].check, std::string("Z-11"));
         QCOMPARE(result.findings[0].record, 3U);
-        QVERIFY(result.findings[0].text.english.find("while of 3 voters only node 3 has it on disk") !=
+        QVERIFY(result.findings[0].text.english.find("but of 3 voters, only node 3 has it on disk") !=
                 std::string::npos);
     }
     void ackRecordsAreNotBelieved() {
@@ -136,7 +136,7 @@ private slots:
         h.established(3, 2, a);
         const auto result = judge(h);
         QCOMPARE(result.findings.size(), 1U);
-        QVERIFY(result.findings[0].text.english.find("establishes its epoch on 1:1") != std::string::npos);
+        QVERIFY(result.findings[0].text.english.find("established its epoch at 1:1") != std::string::npos);
     }
     void anEmptyInitialHistoryIsNoPremise() {
         History h;

@@ -172,7 +172,7 @@ private slots:
             const bool expected = someOrder(ops, placed, {});
             (expected ? holds : broken) += 1;
             if (judge(ops) != (expected ? Linearizability::Holds : Linearizability::Broken)) {
-                QFAIL(qPrintable(QStringLiteral("history %1 is judged otherwise by trying all orders").arg(i)));
+                QFAIL(qPrintable(QStringLiteral("the brute-force search disagrees on history %1").arg(i)));
             }
         }
         QVERIFY(holds > 1000);

@@ -34,7 +34,7 @@ private slots:
         QCOMPARE(result.findings[0].check, std::string("Z-01"));
         QCOMPARE(result.findings[0].record, 4U);
         QCOMPARE(result.findings[0].text.english,
-                 std::string("epoch 1 has a second leader: node 1 now, node 3 before (record 1)"));
+                 std::string("epoch 1 has two leaders: node 1 and, earlier, node 3 (record 1)"));
     }
     void violatedWhenTheSameNodeEstablishesItsEpochTwice() {
         History h;

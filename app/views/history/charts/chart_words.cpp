@@ -45,7 +45,7 @@ QString ChartWords::title(ChartKind kind) {
 QString ChartWords::unit(ChartKind kind) {
     switch (kind) {
         case ChartKind::Throughput:
-            return tr("committed per second");
+            return tr("commits per second");
         case ChartKind::Latency:
             return tr("ms");
         case ChartKind::Lag:
@@ -53,57 +53,56 @@ QString ChartWords::unit(ChartKind kind) {
         case ChartKind::Elections:
             return tr("epochs established");
         case ChartKind::Queues:
-            return tr("messages under way");
+            return tr("messages in flight");
         case ChartKind::Availability:
             break;
     }
-    return tr("who serves");
+    return tr("by node");
 }
 
 QString ChartWords::meaning(ChartKind kind) {
     switch (kind) {
         case ChartKind::Throughput:
-            return tr("Transactions that leaders decided to commit, per virtual second.");
+            return tr("Transactions committed by leaders per virtual second.");
         case ChartKind::Latency:
             return tr(
-                "From a write's arrival at a node to its answer there, in virtual time: half of the writes took at "
-                "most p50, 99 of 100 at most p99.");
+                "Virtual time from when a node receives a write until it responds. p50 is the median, and p99 is the "
+                "99th percentile.");
         case ChartKind::Lag:
             return tr(
-                "Transactions that a leader has committed and this node has not applied. Of a crashed node: what it "
-                "missed so far. One that starts has applied nothing until its leader brings it up to date.");
+                "Transactions that a leader has committed but this node has not applied. For a crashed node, this is "
+                "what it has missed so far. A starting node counts as having applied nothing until it syncs with the "
+                "leader.");
         case ChartKind::Elections:
-            return tr(
-                "How often a leader established a new epoch since the begin of the run; an upright line marks "
-                "each time.");
+            return tr("Number of epochs established since the run started. Each one is marked with a vertical line.");
         case ChartKind::Queues:
             return tr(
-                "Messages on their way to each node, heartbeats left out, and proposals of leaders that are not "
-                "committed. The highest of each interval.");
+                "Messages in flight to each node (excluding heartbeats) and uncommitted proposals. Shows the maximum "
+                "for each interval.");
         case ChartKind::Availability:
             break;
     }
     return tr(
-        "When each node took requests of clients. A node without a leader answers none; that one serves is not yet a "
-        "promise that a write is committed, which takes a quorum.");
+        "When each node was serving client requests. A node without a leader does not serve requests. Serving does not "
+        "guarantee that a write commits, because a commit requires a quorum.");
 }
 
 QString ChartWords::empty(ChartKind kind) {
     switch (kind) {
         case ChartKind::Throughput:
-            return tr("Nothing was committed in this span. Write a znode to see it here.");
+            return tr("No commits in this time range. Write to a znode to see one.");
         case ChartKind::Latency:
-            return tr("No write was answered in this span of virtual time.");
+            return tr("No writes completed in this time range.");
         case ChartKind::Lag:
-            return tr("No node was behind in this span.");
+            return tr("No node lagged in this time range.");
         case ChartKind::Elections:
             return tr("No leader has established an epoch yet.");
         case ChartKind::Queues:
-            return tr("No message but heartbeats was under way in this span.");
+            return tr("Only heartbeats were sent in this time range.");
         case ChartKind::Availability:
             break;
     }
-    return tr("The run has not begun.");
+    return tr("The run has not started.");
 }
 
 QString ChartWords::service(Service service) {
@@ -129,21 +128,21 @@ QString ChartWords::fault(const FaultBand& band) {
         case FaultKind::Frozen:
             return tr("node %1 frozen").arg(band.from.value);
         case FaultKind::Cut:
-            return tr("%1 to %2 cut").arg(band.from.value).arg(band.to.value);
+            return tr("link %1→%2 cut").arg(band.from.value).arg(band.to.value);
         case FaultKind::Hold:
-            return tr("%1 to %2 held").arg(band.from.value).arg(band.to.value);
+            return tr("link %1→%2 held").arg(band.from.value).arg(band.to.value);
         case FaultKind::Delay:
-            return tr("%1 to %2 delayed").arg(band.from.value).arg(band.to.value);
+            return tr("link %1→%2 delayed").arg(band.from.value).arg(band.to.value);
         case FaultKind::Clog:
-            return tr("%1 to %2 clogged").arg(band.from.value).arg(band.to.value);
+            return tr("link %1→%2 clogged").arg(band.from.value).arg(band.to.value);
         case FaultKind::Slow:
             return tr("node %1 slow").arg(band.from.value);
         case FaultKind::Disk:
-            return tr("disk of node %1 faulty").arg(band.from.value);
+            return tr("node %1 disk fault").arg(band.from.value);
         case FaultKind::Clock:
             break;
     }
-    return tr("clock of node %1 wrong").arg(band.from.value);
+    return tr("node %1 clock skew").arg(band.from.value);
 }
 
 QString ChartWords::nodeName(NodeId node) {
@@ -151,7 +150,7 @@ QString ChartWords::nodeName(NodeId node) {
 }
 
 QString ChartWords::openProposals() {
-    return tr("open proposals");
+    return tr("pending proposals");
 }
 
 ChartTopic ChartWords::topic(ChartKind kind) {

@@ -29,15 +29,15 @@ ChartsBar::ChartsBar(QWidget* parent)
     row->addWidget(m_chooser);
     row->addStretch();
     m_mode->setObjectName(u"chartsMode"_s);
-    m_mode->setAccessibleName(tr("Span of the run"));
+    m_mode->setAccessibleName(tr("Time range"));
     m_mode->addItem(tr("Last minute"), int(TimeWindow::Mode::LastMinute));
     m_mode->addItem(tr("Whole run"), int(TimeWindow::Mode::WholeRun));
     m_mode->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    m_mode->setToolTip(tr("The span of virtual time that the charts show. A drag or the wheel zooms into a part."));
+    m_mode->setToolTip(tr("The range of virtual time to show. Drag or scroll in a chart to zoom in."));
     m_pause->setObjectName(u"chartsPause"_s);
     m_pause->setText(tr("Freeze"));
     m_pause->setCheckable(true);
-    m_pause->setToolTip(tr("Keeps the charts as they are while the run goes on"));
+    m_pause->setToolTip(tr("Stop updating the charts while the run continues"));
     row->addWidget(m_mode);
     row->addWidget(m_pause);
     row->addWidget(makeMore());
@@ -84,7 +84,7 @@ QToolButton* ChartsBar::makeMore() {
     menu->addAction(tr("&Reset zoom"), this, &ChartsBar::resetAsked);
     menu->addSeparator();
     menu->addAction(tr("Save as &PNG..."), this, &ChartsBar::exportPngAsked);
-    menu->addAction(tr("Save the whole run as &CSV..."), this, &ChartsBar::exportCsvAsked);
+    menu->addAction(tr("Export whole run as &CSV..."), this, &ChartsBar::exportCsvAsked);
     return button;
 }
 

@@ -81,11 +81,10 @@ void ChartsPanel::connectBar() {
         windowMoved();
     });
     connect(m_bar, &ChartsBar::exportPngAsked, this, [this] {
-        askForFile(tr("Save the charts as a picture"), tr("PNG pictures (*.png)"), u"charts.png"_s,
-                   &ChartsPanel::savePng);
+        askForFile(tr("Save charts as image"), tr("PNG images (*.png)"), u"charts.png"_s, &ChartsPanel::savePng);
     });
     connect(m_bar, &ChartsBar::exportCsvAsked, this, [this] {
-        askForFile(tr("Save the activity of the whole run"), tr("Comma-separated values (*.csv)"), u"activity.csv"_s,
+        askForFile(tr("Export metrics for the whole run"), tr("CSV files (*.csv)"), u"activity.csv"_s,
                    &ChartsPanel::saveCsv);
     });
 }
@@ -259,12 +258,12 @@ void ChartsPanel::askForFile(const QString& title, const QString& filter, const 
 
 void ChartsPanel::savePng(const QString& file) {
     const QString problem = saveFile(file, [this](QIODevice& out) { m_area->grab().save(&out, "PNG"); });
-    emit said(problem.isEmpty() ? tr("The charts are saved in %1").arg(file) : tr("Could not save %1").arg(problem));
+    emit said(problem.isEmpty() ? tr("Saved the charts to %1").arg(file) : tr("Could not save %1").arg(problem));
 }
 
 void ChartsPanel::saveCsv(const QString& file) {
     const QString problem = saveFile(file, csvOf(m_index.activity(), m_index.live().now()));
-    emit said(problem.isEmpty() ? tr("The activity of the run is saved in %1").arg(file)
+    emit said(problem.isEmpty() ? tr("Exported the run's metrics to %1").arg(file)
                                 : tr("Could not save %1").arg(problem));
 }
 

@@ -40,8 +40,8 @@ QString faultWords(const QList<FaultBand>& faults) {
             names << name;
         }
     }
-    if (cuts.size() == 1) names << PlotView::tr("network cut");
-    if (cuts.size() > 1) names << PlotView::tr("%n network cut(s)", nullptr, static_cast<int>(cuts.size()));
+    if (cuts.size() == 1) names << PlotView::tr("links cut");
+    if (cuts.size() > 1) names << PlotView::tr("%n link outage(s)", nullptr, static_cast<int>(cuts.size()));
     return names.join(u" · "_s);
 }
 
@@ -62,7 +62,7 @@ PlotView::PlotView(QChart* chart, QWidget* parent) : QChartView(chart, parent) {
     setFocusPolicy(Qt::StrongFocus);
     setMinimumSize(120, 80);
     setViewportUpdateMode(QGraphicsView::FullViewportUpdate);
-    setAccessibleDescription(tr("Plus and minus zoom, the arrow keys move, 0 ends the zoom."));
+    setAccessibleDescription(tr("Press + or - to zoom, the arrow keys to pan, and 0 to reset the zoom."));
 }
 
 void PlotView::setTheme(const Theme& theme) {

@@ -100,13 +100,13 @@ CommandConsole::CommandConsole(const TraceIndex& index, CommandSink& sink, LiveF
 
 void CommandConsole::makeLog() {
     m_log->setObjectName(u"consoleLog"_s);
-    m_log->setAccessibleName(tr("Commands and answers"));
+    m_log->setAccessibleName(tr("Command log"));
     m_log->setReadOnly(true);
     m_log->setUndoRedoEnabled(false);
     m_log->setMaximumBlockCount(static_cast<int>(LiveFacts::MostLines));
     m_log->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_log->setFixedHeight(QFontMetrics(m_log->font()).lineSpacing() * LinesShown);
-    m_log->setPlaceholderText(tr("Every command stands here as text, typed or clicked, with its answer."));
+    m_log->setPlaceholderText(tr("Every command, typed or clicked, is logged here with its response."));
     m_log->hide();
     m_tell.setSingleShot(true);
     m_tell.setInterval(TellMs);
@@ -115,8 +115,8 @@ void CommandConsole::makeLog() {
     m_more->setCheckable(true);
     m_more->setArrowType(Qt::UpArrow);
     m_more->setAutoRaise(true);
-    m_more->setAccessibleName(tr("Show commands and answers"));
-    m_more->setToolTip(tr("Commands and answers so far"));
+    m_more->setAccessibleName(tr("Show command log"));
+    m_more->setToolTip(tr("Show or hide the command log"));
     connect(m_more, &QToolButton::toggled, this, [this](bool on) {
         m_log->setVisible(on);
         m_more->setArrowType(on ? Qt::DownArrow : Qt::UpArrow);
@@ -136,8 +136,8 @@ void CommandConsole::makeLine() {
            "disk NODES full, failing, slow N, hold, sync, crash N, poweroff N, lying, wipe, rot, ok\n"
            "client NAME at NODES; client NAME: create PATH DATA\n"
            "drop, expire, cut, heal client NAME; delay client NAME TIME\n"
-           "NODES: a number, several with commas, leader, all\n"
-           "Tab completes a word, Up and Down walk the history."));
+           "NODES: a node ID, a comma-separated list, leader, or all\n"
+           "Press Tab to complete a word, and Up or Down to browse the history."));
     m_line->installEventFilter(this);
     m_completer->setWidget(m_line);
     m_completer->setCompletionMode(QCompleter::UnfilteredPopupCompletion);
@@ -202,7 +202,7 @@ QString CommandConsole::statusWords() const {
 }
 
 void CommandConsole::explain(const QString& problem) {
-    m_answer->setText(tr("Not done: %1").arg(problem));
+    m_answer->setText(tr("Error: %1").arg(problem));
     m_answer->setVisible(!problem.isEmpty());
 }
 

@@ -149,7 +149,8 @@ private:
         }
         if (!m_before.at(1).endsWith(u':')) {
             if (m_before.size() == 2) return {u"at"_s};
-            return m_before.size() == 3 ? nodes() : QStringList{u"chroot"_s, u"readonly"_s, u"rude"_s, u"patience"_s};
+            return m_before.size() == 3 ? nodes()
+                                        : QStringList{u"chroot"_s, u"readonly"_s, u"misbehaving"_s, u"send-timeout"_s};
         }
         if (m_before.size() == 2) {
             return {u"create"_s,   u"set"_s,           u"get"_s,   u"delete"_s, u"ls"_s,

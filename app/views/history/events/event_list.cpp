@@ -61,7 +61,7 @@ EventList::EventList(const RecordStore& records, EventLogModel& model, ViewState
       m_model(model),
       m_state(state),
       m_filter(new QLineEdit(this)),
-      m_all(new QCheckBox(tr("&Heartbeats and timers too"), this)),
+      m_all(new QCheckBox(tr("Show &heartbeats and timers"), this)),
       m_view(new QTableView(this)),
       m_empty(new Label(m_view)) {
     m_filter->setObjectName(u"eventFilter"_s);
@@ -69,7 +69,7 @@ EventList::EventList(const RecordStore& records, EventLogModel& model, ViewState
     m_filter->setClearButtonEnabled(true);
     m_filter->setAccessibleName(tr("Filter events"));
     m_all->setObjectName(u"eventShowAll"_s);
-    m_all->setToolTip(tr("Show every record, protocol chatter included"));
+    m_all->setToolTip(tr("Show all records, including routine protocol messages"));
     m_view->setObjectName(u"eventTable"_s);
     m_view->setAccessibleName(tr("Events"));
     m_view->setModel(&m_model);
@@ -148,8 +148,7 @@ void EventList::applyFilter() {
 
 void EventList::refreshEmpty() {
     m_empty->setVisible(m_model.rowCount() == 0);
-    m_empty->setText(m_filter->text().trimmed().isEmpty() ? tr("Nothing has happened yet.")
-                                                          : tr("No event holds this text."));
+    m_empty->setText(m_filter->text().trimmed().isEmpty() ? tr("No events yet.") : tr("No events match the filter."));
 }
 
 void EventList::find() {

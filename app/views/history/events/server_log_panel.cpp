@@ -50,7 +50,7 @@ ServerLogPanel::ServerLogPanel(std::map<NodeId, QString> logs, ViewState& state,
     m_view->setMaximumBlockCount(static_cast<int>(MostLines));
     m_view->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     auto* open = new QPushButton(tr("Open &folder"), this);
-    open->setToolTip(tr("The folder of its log"));
+    open->setToolTip(tr("Open the folder that contains this log"));
     auto* tools = new QHBoxLayout;
     tools->addWidget(m_server);
     tools->addWidget(m_filter, 1);
@@ -85,7 +85,7 @@ NodeId ServerLogPanel::chosen() const {
 
 void ServerLogPanel::choose(NodeId server) {
     m_path = m_logs.at(server);
-    m_view->setPlaceholderText(tr("Nothing in %1 yet.").arg(QDir::toNativeSeparators(m_path)));
+    m_view->setPlaceholderText(tr("%1 is empty.").arg(QDir::toNativeSeparators(m_path)));
     m_read = 0;
     m_partial.clear();
     m_lines.clear();

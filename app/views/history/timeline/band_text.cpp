@@ -41,37 +41,37 @@ QString BandText::fault(const BandStop& stop, bool isBrief) const {
             QStringList sizes;
             for (const int size : stop.sides)
                 sizes << QString::number(size);
-            return tr("Split %1").arg(sizes.join(QStringLiteral(" | ")));
+            return tr("partition %1").arg(sizes.join(QStringLiteral(" | ")));
         }
         case FaultKind::Dead:
-            return (begins ? tr("%1 crashed") : tr("%1 back")).arg(nodes);
+            return (begins ? tr("%1 crashed") : tr("%1 restarted")).arg(nodes);
         case FaultKind::Frozen:
-            return (begins ? tr("%1 frozen") : tr("%1 goes on")).arg(nodes);
+            return (begins ? tr("%1 frozen") : tr("%1 thawed")).arg(nodes);
         case FaultKind::Slow:
-            return begins ? tr("%1 slow").arg(nodes) : tr("mended");
+            return begins ? tr("%1 slow").arg(nodes) : tr("cleared");
         case FaultKind::Disk:
-            return begins ? tr("disk of %1").arg(nodes) : tr("mended");
+            return begins ? tr("disk fault: %1").arg(nodes) : tr("cleared");
         case FaultKind::Clock:
-            return begins ? tr("clock of %1").arg(nodes) : tr("mended");
+            return begins ? tr("clock skew: %1").arg(nodes) : tr("cleared");
         case FaultKind::Hold:
             return begins ? tr("messages held") : tr("released");
         case FaultKind::Delay:
         case FaultKind::Clog:
-            return begins ? tr("slow link") : tr("mended");
+            return begins ? tr("slow link") : tr("cleared");
     }
     return {};
 }
 
 /// The brief form is only the name, because the icon shows the fault.
 QString BandText::clientFault(const BandStop& stop, bool isBrief) const {
-    if (stop.client.empty()) return tr("connection broken");
+    if (stop.client.empty()) return tr("connection reset");
     QString who = listedName(m_clients ? m_clients->requests.presentName(stop.client, stop.seq) : stop.client);
     if (isBrief) return who;
     switch (stop.clientFault) {
         case BandStop::ClientFault::Broken:
-            return tr("%1: connection broken", "a client").arg(who);
+            return tr("%1: connection reset", "a client").arg(who);
         case BandStop::ClientFault::Cut:
-            return tr("%1 cut off", "a client").arg(who);
+            return tr("%1 isolated", "a client").arg(who);
         case BandStop::ClientFault::Delayed:
             return tr("%1 delayed", "a client").arg(who);
         case BandStop::ClientFault::Frozen:
@@ -79,7 +79,7 @@ QString BandText::clientFault(const BandStop& stop, bool isBrief) const {
         case BandStop::ClientFault::Dead:
             return tr("%1 crashed").arg(who);
         case BandStop::ClientFault::Mended:
-            return tr("%1 back", "a client").arg(who);
+            return tr("%1 recovered", "a client").arg(who);
     }
     return {};
 }
@@ -87,9 +87,9 @@ QString BandText::clientFault(const BandStop& stop, bool isBrief) const {
 QString BandText::expiry(const BandStop& stop, bool isBrief) const {
     const SessionId session = std::get<trace::SessionExpired>(m_index.records().at(stop.seq).event).session;
     if (stop.count > 1 || !m_clients || m_clients->requests.nameOf(session).empty())
-        return tr("%n session(s) lost", nullptr, stop.count);
+        return tr("%n session(s) expired", nullptr, stop.count);
     const QString who = listedName(session, m_clients->requests);
-    return isBrief ? who : tr("%1: session lost", "a client").arg(who);
+    return isBrief ? who : tr("%1: session expired", "a client").arg(who);
 }
 
 QString BandText::mark(const BandStop& stop, bool isBrief) const {
@@ -99,9 +99,9 @@ QString BandText::mark(const BandStop& stop, bool isBrief) const {
         case BandStop::Kind::Stranded:
             return tr("no quorum");
         case BandStop::Kind::Refused:
-            return stop.count > 1 ? tr("%n refused", nullptr, stop.count) : tr("refused");
+            return stop.count > 1 ? tr("%n rejected", nullptr, stop.count) : tr("rejected");
         case BandStop::Kind::Unknown:
-            return tr("no answer");
+            return tr("no response");
         case BandStop::Kind::Expired:
             return expiry(stop, isBrief);
         case BandStop::Kind::Client:
@@ -119,7 +119,7 @@ QString BandText::mark(const BandStop& stop, bool isBrief) const {
 QString BandText::reign(const Reign& reign) const {
     if (m_index.setting().protocol == Protocol::Paxos)
         return reign.ballot ? tr("ballot %1").arg(spelt(reign.ballot)) : tr("no ballot yet");
-    if (m_index.live().isLeaderless()) return tr("no leader is needed");
+    if (m_index.live().isLeaderless()) return tr("leaderless");
     return reign.leader ? tr("node %1 leads, epoch %2").arg(spelt(reign.leader), spelt(reign.epoch)) : tr("no leader");
 }
 

@@ -16,7 +16,7 @@ public:
     BandText(const TraceIndex& index, const ClientFacts* clients) : m_index(index), m_clients(clients) {}
 
     QString mark(const BandStop& stop, bool isBrief = false) const;
-    QString reign(const Reign& reign) const;
+    QString spanLabel(const Reign& span) const;
 
 private:
     QString decision(const BandStop& stop) const;

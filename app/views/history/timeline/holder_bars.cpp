@@ -18,7 +18,7 @@ struct HolderBars {
 };
 
 QString holdsInWords(const QString& who, Zxid token) {
-    return HolderBars::tr("%1 holds it, token %2", "a client, the lock").arg(who, spelt(token));
+    return HolderBars::tr("held by %1, token %2", "the argument is a lock client").arg(who, spelt(token));
 }
 
 /// Adds the bars of the Lab's own clients. If two think that they hold the lock, the one with the older token is wrong.
@@ -47,7 +47,8 @@ void addOtherBars(std::vector<HolderBar>& out, const std::string& path, const Ba
         if (!each->isLost) continue;
         const VirtualTime over = std::min(workEndOf(*each, clients), each->until + ExpiryLedger::AwaitedFor);
         if (over <= each->until) continue;
-        const QString words = HolderBars::tr("%1 may not know", "a client, that it has lost the lock").arg(who);
+        const QString words =
+            HolderBars::tr("%1 may be unaware", "the argument is a client that has lost the lock").arg(who);
         out.push_back({who, words, each->token, placeOf(each->until), placeOf(over), true});
     }
 }

@@ -16,7 +16,7 @@ constexpr int ColumnWidth = 3;
 OverviewStrip::OverviewStrip(const TraceIndex& index, TimelineView& view, QWidget* parent)
     : QWidget(parent), m_index(index), m_view(view) {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    setToolTip(tr("The whole run; click or drag to go there"));
+    setToolTip(tr("Overview of the whole run. Click or drag to scroll the diagram."));
     setCursor(Qt::PointingHandCursor);
     connect(&view, &TimelineView::axisChanged, this, qOverload<>(&QWidget::update));
     connect(&index, &TraceIndex::updated, this, qOverload<>(&QWidget::update));

@@ -26,7 +26,7 @@ TimeBand::TimeBand(const TraceIndex& index, ViewState& state, QWidget* parent)
     setFocusPolicy(Qt::StrongFocus);
     setCursor(Qt::PointingHandCursor);
     setAccessibleName(tr("Timeline"));
-    setAccessibleDescription(tr("Who led, what was decided, and the faults. Arrow keys go from mark to mark"));
+    setAccessibleDescription(tr("Shows leaders, commits and faults. Use the arrow keys to move between marks."));
     connect(&index, &TraceIndex::updated, this, &TimeBand::readRecords);
     connect(&index, &TraceIndex::momentChanged, this, &TimeBand::showCursor);
     connect(&state, &ViewState::changed, this, qOverload<>(&QWidget::update));  // the selected lock
@@ -184,12 +184,13 @@ void TimeBand::keyPressEvent(QKeyEvent* event) {
 QString TimeBand::toolTipAt(QPointF point) const {
     const BandGeometry geometry = bandGeometry();
     if (const BandStop* mark = geometry.markAt(point.x()); mark && point.y() < geometry.barRow().top())
-        return tr("%1, at %2").arg(wordsOf(*mark), spelt(mark->at));
-    if (!holders().empty()) return tr("Who took the lock for its own. Where two bars overlap, one of them was wrong.");
+        return tr("%1 at %2").arg(wordsOf(*mark), spelt(mark->at));
+    if (!holders().empty())
+        return tr("Clients that believed they held the lock. Where two bars overlap, one client was wrong.");
     const Reign* reign = geometry.reignAt(point);
     if (!reign) return {};
     return tr("%1, since %2").arg(text().reign(*reign), spelt(m_band.stops()[reign->stop].at)) + u'\n' +
-           tr("A click goes to this moment, a double click shows all lanes.");
+           tr("Click to go to this time. Double-click to open the sequence diagram.");
 }
 
 }  // namespace qs::app

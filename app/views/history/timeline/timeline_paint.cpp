@@ -215,7 +215,7 @@ QString TimelineView::explain(quint64 seq) const {
     QString out = RecordWords::line(r, records.tables(), m_clients);
     if (const std::uint64_t end = m_timeline.endOf(seq); end != 0) {
         out += u'\n' + tr("%1 after %2")
-                           .arg(trace::as<trace::MessageDropped>(records.at(end)) ? tr("lost") : tr("received"),
+                           .arg(trace::as<trace::MessageDropped>(records.at(end)) ? tr("dropped") : tr("received"),
                                 spanText(records.at(end).at - r.at));
     }
     const quint64 selected = m_state.selectedRecord();
@@ -259,19 +259,19 @@ void TimelineView::contextMenuEvent(QContextMenuEvent* event) {
     QMenu menu(this);
     if (m_index.records().contains(hit)) {
         const trace::Record& r = m_index.records().at(hit);
-        menu.addAction(tr("Show this moment"), this, [this, hit, &r] { m_state.setCursor(Cursor{r.at, hit}); });
+        menu.addAction(tr("Go to this event"), this, [this, hit, &r] { m_state.setCursor(Cursor{r.at, hit}); });
         const auto* sent = trace::as<trace::MessageSent>(r);
         const auto* received = trace::as<trace::MessageReceived>(r);
         if (sent || received) {
             const MessageKind kind = sent ? sent->kind : received->kind;
-            menu.addAction(tr("Hide messages like this (%1)").arg(latin(toString(kind))), this,
+            menu.addAction(tr("Hide %1 messages").arg(latin(toString(kind))), this,
                            [this, kind] { m_state.setShown(kind, false); });
         }
         menu.addSeparator();
     }
     menu.addAction(tr("Zoom in"), this, [this] { zoomBy(2); });
     menu.addAction(tr("Zoom out"), this, [this] { zoomBy(0.5); });
-    menu.addAction(tr("Show the whole run"), this, &TimelineView::fit);
+    menu.addAction(tr("Fit whole run"), this, &TimelineView::fit);
     menu.exec(byKeyboard ? mapToGlobal(QPoint(40, 40)) : event->globalPos());
 }
 

@@ -44,19 +44,19 @@ TimelinePanel::TimelinePanel(const TraceIndex& index, ViewState& state, QWidget*
 }
 
 void TimelinePanel::makeTools() {
-    m_byTime = addTool(u"timelineByTime"_s, tr("Time"), tr("As far apart as it took, in virtual time"));
-    m_byEvents = addTool(u"timelineByEvents"_s, tr("Events"), tr("One step for each event, however long it took"));
-    auto* out = addTool(u"timelineZoomOut"_s, tr("−"), tr("Zoom out (-, or Ctrl and the wheel)"));
+    m_byTime = addTool(u"timelineByTime"_s, tr("Time"), tr("Space events by virtual time"));
+    m_byEvents = addTool(u"timelineByEvents"_s, tr("Events"), tr("Space events evenly, regardless of time"));
+    auto* out = addTool(u"timelineZoomOut"_s, tr("−"), tr("Zoom out (- or Ctrl+wheel)"));
     out->setAccessibleName(tr("Zoom out"));
-    auto* in = addTool(u"timelineZoomIn"_s, tr("+"), tr("Zoom in (+, or Ctrl and the wheel)"));
+    auto* in = addTool(u"timelineZoomIn"_s, tr("+"), tr("Zoom in (+ or Ctrl+wheel)"));
     in->setAccessibleName(tr("Zoom in"));
-    auto* all = addTool(u"timelineFit"_s, tr("All"), tr("The whole run"));
-    m_follow = addTool(u"timelineFollow"_s, tr("Follow"), tr("The newest moment stays in view (End)"));
-    auto* messages = addTool(u"timelineMessages"_s, tr("Messages"), tr("Which kinds of messages are shown"));
+    auto* all = addTool(u"timelineFit"_s, tr("All"), tr("Fit whole run"));
+    m_follow = addTool(u"timelineFollow"_s, tr("Follow"), tr("Keep the latest events in view (End)"));
+    auto* messages = addTool(u"timelineMessages"_s, tr("Messages"), tr("Choose which message types to show"));
     messages->setPopupMode(QToolButton::InstantPopup);
     messages->setMenu(makeMessagesMenu());
-    m_cause = addTool(u"timelineCause"_s, Icon::Cause, tr("Select what caused the selected event (Ctrl+Left)"));
-    m_effect = addTool(u"timelineEffect"_s, Icon::Effect, tr("Select what it caused (Ctrl+Right)"));
+    m_cause = addTool(u"timelineCause"_s, Icon::Cause, tr("Go to the cause of the selected event (Ctrl+Left)"));
+    m_effect = addTool(u"timelineEffect"_s, Icon::Effect, tr("Go to the effect of the selected event (Ctrl+Right)"));
     for (auto* toggle : {m_byTime, m_byEvents, m_follow})
         toggle->setCheckable(true);
     auto* rows = new QVBoxLayout(m_tools);

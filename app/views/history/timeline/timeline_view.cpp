@@ -29,8 +29,8 @@ TimelineView::TimelineView(const TraceIndex& index, ViewState& state, QWidget* p
     setFrameShape(QFrame::NoFrame);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setFocusPolicy(Qt::StrongFocus);
-    setAccessibleName(tr("Timeline"));
-    setAccessibleDescription(tr("A lane for each node and client; arrow keys go from event to event"));
+    setAccessibleName(tr("Sequence diagram"));
+    setAccessibleDescription(tr("One lane per node and client. Use the arrow keys to move between events."));
     viewport()->setMouseTracking(true);
     connect(&index, &TraceIndex::updated, this, &TimelineView::onUpdated);
     connect(&state, &ViewState::cursorChanged, this, [this] {

@@ -15,7 +15,7 @@ BallotGrid::BallotGrid(const TraceIndex& index, ViewState& state, QWidget* paren
     : QWidget(parent), m_table(index), m_words(new WrappedLabel(this)), m_view(new QTableView(this)) {
     m_words->setForegroundRole(QPalette::PlaceholderText);
     m_view->setObjectName(u"ballotGrid"_s);
-    m_view->setAccessibleName(tr("Votes of the acceptors, by ballot"));
+    m_view->setAccessibleName(tr("Acceptor votes by ballot"));
     m_view->setModel(&m_table);
     m_view->setFrameShape(QFrame::NoFrame);
     m_view->setSelectionMode(QAbstractItemView::SingleSelection);
@@ -53,8 +53,8 @@ void BallotGrid::refresh() {
     const int before = m_table.columnCount();
     m_table.refresh();
     const int count = m_table.columnCount();
-    m_words->setWords(count == 0 ? tr("No ballot has begun. Each one will be a column here, each acceptor a row.")
-                                 : tr("A row for each acceptor, a column for each ballot."));
+    m_words->setWords(count == 0 ? tr("No ballots yet. Each ballot will be a column, and each acceptor a row.")
+                                 : tr("Rows are acceptors, and columns are ballots."));
     m_view->setVisible(count > 0);
     if (count > before) m_view->scrollTo(m_table.index(0, count - 1));
 }

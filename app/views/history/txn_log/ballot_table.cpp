@@ -89,9 +89,9 @@ QString BallotTable::wordsOf(const Column& column, NodeId acceptor) const {
 QString BallotTable::explain(const Column& column) const {
     const QString proposer = spokenName(column.ballot.proposer(), m_index.tables());
     const ValueItem value = valueOf(column);
-    if (!value) return tr("Ballot %1 of %2 has no value yet.").arg(spelt(column.ballot), proposer);
-    return (column.isChosen ? tr("Ballot %1 of %2: a quorum has accepted %3.")
-                            : tr("Ballot %1 of %2: no quorum has accepted %3."))
+    if (!value) return tr("Ballot %1 from %2 has no value yet.").arg(spelt(column.ballot), proposer);
+    return (column.isChosen ? tr("Ballot %1 from %2: a quorum has accepted %3.")
+                            : tr("Ballot %1 from %2: %3 has not been accepted by a quorum."))
         .arg(spelt(column.ballot), proposer, value.name);
 }
 

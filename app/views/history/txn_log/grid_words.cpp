@@ -13,7 +13,7 @@ QString GridWords::step(EntryStep step) {
         case EntryStep::Absent:
             break;
         case EntryStep::Written:
-            return tr("written");
+            return tr("logged");
         case EntryStep::Durable:
             return tr("durable");
         case EntryStep::Acked:
@@ -46,11 +46,11 @@ QString GridWords::since(std::uint64_t seq, trace::TxnRef txn) const {
 QString GridWords::removal(std::uint64_t seq) const {
     const trace::Record& r = m_records.at(seq);
     if (const auto* e = trace::as<trace::Persisted>(r)) {
-        return e->what == trace::DurableKind::Truncation ? tr("truncated: not part of the leader's history")
-                                                         : tr("replaced by a snapshot without it");
+        return e->what == trace::DurableKind::Truncation ? tr("truncated (not in the leader's history)")
+                                                         : tr("replaced by a snapshot that does not contain it");
     }
-    if (trace::as<trace::DiskLost>(r)) return tr("lost by the disk");
-    return tr("lost in the crash: it was not durable");
+    if (trace::as<trace::DiskLost>(r)) return tr("lost in a disk failure");
+    return tr("lost in a crash before it was synced");
 }
 
 QList<GridWords::Line> GridWords::story(std::uint64_t seq, std::size_t row, trace::TxnRef txn) const {
@@ -59,13 +59,13 @@ QList<GridWords::Line> GridWords::story(std::uint64_t seq, std::size_t row, trac
     const auto add = [&](std::uint64_t fact, const QString& what) {
         if (fact != 0) lines.append({tr("%1 %2").arg(what, since(fact, txn)), fact});
     };
-    add(facts.written, tr("written to its log"));
+    add(facts.written, tr("appended to the log"));
     const auto* durable = facts.durable == 0 ? nullptr : trace::as<trace::Persisted>(m_records.at(facts.durable));
     const bool snapshot = durable && durable->what == trace::DurableKind::Snapshot;
-    add(facts.durable, snapshot ? tr("durable, as part of a snapshot") : tr("durable on its disk"));
-    add(facts.acked, tr("its acknowledgement counted by the leader"));
+    add(facts.durable, snapshot ? tr("persisted in a snapshot") : tr("synced to disk"));
+    add(facts.acked, tr("ACK received by the leader"));
     add(facts.committed, tr("committed by the leader"));
-    add(facts.applied, tr("applied to its tree"));
+    add(facts.applied, tr("applied to the data tree"));
     if (facts.removed != 0) add(facts.removed, removal(facts.removed));
     std::stable_sort(lines.begin(), lines.end(), [](const Line& a, const Line& b) { return a.seq < b.seq; });
     return lines;
@@ -75,11 +75,11 @@ QString GridWords::explain(std::uint64_t seq, std::size_t row, trace::TxnRef txn
     const auto node = m_ledger.replicas()[row].value;
     QStringList lines{title(txn)};
     if (opensSession(txn, m_records.tables()))
-        lines << tr("A client has connected. That has a place in the log, and changes no znode.");
+        lines << tr("A client opened a session. This is logged as a transaction but does not change any znode.");
     const QList<Line> facts = story(seq, row, txn);
     const bool here = std::any_of(facts.begin(), facts.end(),
                                   [&](const Line& line) { return line.seq != m_ledger.committedAt(txn, seq); });
-    lines << (here ? tr("On node %1:").arg(node) : tr("Node %1 does not have it.").arg(node));
+    lines << (here ? tr("On node %1:").arg(node) : tr("Node %1 does not have this transaction.").arg(node));
     for (const Line& line : facts)
         lines << line.text;
     return lines.join(QLatin1Char('\n'));

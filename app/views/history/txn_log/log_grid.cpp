@@ -38,10 +38,10 @@ LogGrid::LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
       m_ledger(index.records(), index.intervals(), index.setting()) {
     setFocusPolicy(Qt::StrongFocus);
     setFrameShape(QFrame::NoFrame);
-    setAccessibleName(tr("Log grid"));
+    setAccessibleName(tr("Transaction log"));
     setAccessibleDescription(
-        tr("A row for each node, a column for each transaction. Arrow keys choose a cell, Enter shows its moment, plus "
-           "and minus change the width."));
+        tr("Rows are nodes, and columns are transactions. Use the arrow keys to select a cell, Enter to go to its "
+           "event, and + or - to zoom."));
     viewport()->setMouseTracking(true);
     viewport()->setAttribute(Qt::WA_OpaquePaintEvent);
     m_more.setSingleShot(true);
@@ -72,7 +72,7 @@ void LogGrid::paintEvent(QPaintEvent*) {
     p.setPen(m_theme.muted);
     constexpr int TextInset = 8;
     p.drawText(geometryNow().body().adjusted(TextInset, 0, -TextInset, 0), Qt::AlignCenter | Qt::TextWordWrap,
-               tr("No transaction yet. Each one will be a column here."));
+               tr("No transactions yet. Each one will appear as a column."));
 }
 
 // --- Sizes and scrolling -------------------------------------------------------------------------------------------
@@ -325,9 +325,9 @@ void LogGrid::fillMenu(QMenu& menu, GridCell cell) {
     const GridWords words(m_ledger, m_index.records());
     menu.addSection(buttonText(words.title(txnAt(cell.column))));
     for (const GridWords::Line& line : words.story(shownSeq(), cell.row, txnAt(cell.column)))
-        menu.addAction(tr("Show when: %1").arg(line.text), this, [this, seq = line.seq] { goTo(seq); });
+        menu.addAction(tr("Go to: %1").arg(line.text), this, [this, seq = line.seq] { goTo(seq); });
     menu.addSeparator();
-    QAction* newest = menu.addAction(tr("Follow the newest"), QKeySequence(Qt::Key_End), this, &LogGrid::showNewest);
+    QAction* newest = menu.addAction(tr("Follow latest"), QKeySequence(Qt::Key_End), this, &LogGrid::showNewest);
     newest->setEnabled(!m_follow);
 }
 

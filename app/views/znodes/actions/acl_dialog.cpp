@@ -85,10 +85,9 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
     m_refusal->hide();
     m_below->hide();
     connect(m_below, &QCheckBox::toggled, this, &AclDialog::validate);
-    auto* note =
-        wrappingLabel(tr("An ACL counts for this znode alone, not for those below it. The permission to delete is the "
-                         "parent's: whoever may delete there may delete this one."),
-                      this);
+    auto* note = wrappingLabel(tr("An ACL applies only to this znode and is not inherited. Deleting this znode "
+                                  "requires the Delete permission on its parent."),
+                               this);
     note->setForegroundRole(QPalette::PlaceholderText);
     auto* buttons = dialogButtons(this);
     m_save = named(buttons->addButton(tr("&Save"), QDialogButtonBox::AcceptRole), u"aclSave"_s);
@@ -103,7 +102,7 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
 }
 
 QWidget* AclDialog::makeTable() {
-    m_table->setAccessibleName(tr("Entries of the ACL"));
+    m_table->setAccessibleName(tr("ACL entries"));
     m_table->setHorizontalHeaderLabels(
         {tr("Scheme"), tr("Identity"), tr("Create"), tr("Delete"), tr("Read"), tr("Write"), tr("Admin")});
     m_table->verticalHeader()->hide();
@@ -153,11 +152,10 @@ QWidget* AclDialog::makeIdentity() {
     m_password->setEchoMode(QLineEdit::Password);
     m_user->installEventFilter(this);
     m_password->installEventFilter(this);
-    auto* add = named(new QPushButton(tr("Add to the A&CL"), bar), u"aclAddUser"_s);
-    add->setToolTip(tr("The ACL gets the hash of the password"));
+    auto* add = named(new QPushButton(tr("Add to A&CL"), bar), u"aclAddUser"_s);
+    add->setToolTip(tr("The ACL stores a hash of the password"));
     auto* signIn = named(new QPushButton(tr("S&ign in"), bar), u"aclSignIn"_s);
-    signIn->setToolTip(tr("What this window asks for, it asks as this user: %1")
-                           .arg(WindowClient::text(authRequest("USER:PASSWORD"))));
+    signIn->setToolTip(tr("Send your requests as this user: %1").arg(WindowClient::text(authRequest("USER:PASSWORD"))));
     hbox(bar, NoMargins, {label, m_user, second, m_password, add, signIn});
     const auto refresh = [this, add, signIn] {
         add->setEnabled(canProve());
@@ -177,7 +175,7 @@ QWidget* AclDialog::makeIdentity() {
 QWidget* AclDialog::makeUsers() {
     auto* bar = new QWidget(this);
     m_signOut->setAutoDefault(false);
-    m_signOut->setToolTip(tr("Ends the session of this window's client; its ephemeral znodes go with it"));
+    m_signOut->setToolTip(tr("Close your session and delete its ephemeral znodes"));
     hbox(bar, NoMargins, {{m_who, 1}, m_signOut});
     connect(m_signOut, &QPushButton::clicked, this, [this] {
         m_identities.clear();
@@ -241,12 +239,13 @@ void AclDialog::signIn() {
     addIdentity(m_identities, typed);
     showUsers();
     if (std::ranges::any_of(all, [&](const tree::Acl& entry) { return names(entry) && entry.id == hashed; })) {
-        m_hint->setText(tr("The ACL names %1 with this password.").arg(who));
+        m_hint->setText(tr("The password for %1 matches the ACL.").arg(who));
     } else if (std::ranges::any_of(all, names)) {
         m_hint->setText(
-            tr("\u26a0 Wrong password for %1: signing in works with any, but the ACL has another one.").arg(who));
+            tr("\u26a0 Wrong password for %1. Signing in always succeeds, but the password does not match the ACL.")
+                .arg(who));
     } else {
-        m_hint->setText(tr("The ACL does not name %1.").arg(who));
+        m_hint->setText(tr("The ACL has no entry for %1.").arg(who));
     }
 }
 
@@ -334,17 +333,17 @@ QString AclDialog::outcome() const {
         return entry.scheme != "world" && (entry.perms & ~world->perms) == 0;
     };
     if (hasAuth && m_identities.isEmpty())
-        return tr("\u26a0 Sign in first: auth stands for the users who are signed in.");
+        return tr("\u26a0 Sign in first. The auth scheme refers to the users you are signed in as.");
     if (hasAuth && usersOf(m_identities).size() < m_identities.size())
         return tr(
-            "\u26a0 You gave several passwords for one user, and auth lets each of them in. Only me takes the last.");
+            "\u26a0 You entered several passwords for one user, and auth accepts all of them. Click \"Only me\" to use "
+            "just the last one.");
     if (std::ranges::none_of(all, [](const tree::Acl& entry) { return grants(entry, tree::Perm::Admin); }))
-        return tr("\u26a0 Nobody may change this ACL any more: no entry has Admin.");
+        return tr("\u26a0 No entry has Admin permission, so nobody will be able to change this ACL.");
     if (world != all.end() && std::ranges::any_of(all, addsNothing))
         return tr(
-            "\u26a0 Everybody still gets in without a password. Remove the entry world, or take permissions from it.");
-    if (locksOut())
-        return tr("\u26a0 This window may be locked out: it is not signed in as a user whom the ACL names.");
+            "\u26a0 Anyone still has access without a password. Remove the world entry or reduce its permissions.");
+    if (locksOut()) return tr("\u26a0 You may lose access, because you are not signed in as a user listed in the ACL.");
     return QString::fromStdString(acl());
 }
 
@@ -352,16 +351,16 @@ void AclDialog::accept() {
     QStringList dangers;
     if (locksOut())
         dangers << tr(
-            "Only those whom the ACL names will get at this znode, and this window is not signed "
-            "in as one of them. A mistyped password cannot be corrected afterwards.");
+            "Only the users listed in the ACL will have access to this znode, and you are not signed in as one of "
+            "them. A mistyped password cannot be corrected later.");
     if (isForAllBelow())
         dangers << tr(
-            "The %n znode(s) below will lose the ACLs that they have, also stricter ones. They are changed one "
-            "after the other, up to the first refusal, and nothing takes that back.",
+            "This replaces the ACL of %n descendant(s), even where it is stricter. Znodes are updated one at a time, "
+            "stopping at the first error. This cannot be undone.",
             nullptr, m_belowCount);
     if (dangers.isEmpty()) return QDialog::accept();
     auto* box =
-        new QMessageBox(QMessageBox::Question, locksOut() ? tr("Lock this window out?") : tr("Replace the ACLs below?"),
+        new QMessageBox(QMessageBox::Question, locksOut() ? tr("Lock yourself out?") : tr("Replace ACLs recursively?"),
                         dangers.join(u"\n\n"_s), QMessageBox::Save | QMessageBox::Cancel, this);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setDefaultButton(QMessageBox::Cancel);
@@ -373,7 +372,7 @@ void AclDialog::accept() {
 
 void AclDialog::reject() {
     if (acl() == m_before && m_password->text().isEmpty()) return QDialog::reject();
-    askToDiscard(*this, tr("Discard your changes to the ACL?"), tr("The ACL stays as it is."),
+    askToDiscard(*this, tr("Discard your changes to the ACL?"), tr("The ACL will not be changed."),
                  [this] { QDialog::reject(); });
 }
 
@@ -386,13 +385,13 @@ command::ClientRequest AclDialog::request() const {
 }
 
 void AclDialog::sayRefused(const QString& why, bool isKnown, const tree::Znode* present) {
-    QString words = (isKnown ? tr("\u26a0 Not saved: %1.") : tr("\u26a0 Perhaps not saved: %1.")).arg(why);
+    QString words = (isKnown ? tr("\u26a0 Not saved: %1.") : tr("\u26a0 May not have been saved: %1.")).arg(why);
     if (present && (present->aversion != m_aversion || present->czxid != m_czxid)) {
         m_czxid = present->czxid;
         m_aversion = present->aversion;
         m_before = tree::formatAcl(*present->acl);
-        words =
-            tr("%1 Save now replaces this ACL: %2").arg(words, QString::fromStdString(m_before).replace(u',', u", "_s));
+        words = tr("%1 Saving again will replace the current ACL: %2")
+                    .arg(words, QString::fromStdString(m_before).replace(u',', u", "_s));
     }
     m_refusal->setText(words);
     m_refusal->show();
@@ -400,12 +399,12 @@ void AclDialog::sayRefused(const QString& why, bool isKnown, const tree::Znode* 
 }
 
 QString AclDialog::whyNotFor(const tree::Znode* present) const {
-    return present && present->czxid != m_czxid ? tr("the znode was deleted and created again meanwhile") : QString();
+    return present && present->czxid != m_czxid ? tr("the znode has since been deleted and recreated") : QString();
 }
 
 void AclDialog::offerAllBelow(int count) {
     m_belowCount = count;
-    m_below->setText(tr("Replace the ACLs of the %n znode(s) &below it, too", nullptr, count));
+    m_below->setText(tr("Apply to the whole su&btree (%n descendant(s))", nullptr, count));
     m_below->show();
 }
 
@@ -428,14 +427,14 @@ void AclDialog::validate() {
     m_save->setEnabled(good && isComplete && (text != m_before || isForAllBelow()));
     m_save->setToolTip(good && isComplete ? WindowClient::text(request()) : QString());
     if (m_table->rowCount() == 0) {
-        m_hint->setText(tr("An ACL needs an entry at least."));
+        m_hint->setText(tr("An ACL needs at least one entry."));
     } else if (!good) {
         m_hint->setText(
-            tr("Each entry needs a scheme - world, auth, digest or ip - and neither part may hold a comma."));
+            tr("Each entry needs a scheme (world, auth, digest or ip). Schemes and identities cannot contain commas."));
     } else if (!m_password->text().isEmpty()) {
-        m_hint->setText(tr("Add this user to the ACL, or sign in, before you save."));
+        m_hint->setText(tr("Add this user to the ACL or sign in before saving."));
     } else if (!isComplete) {
-        m_hint->setText(tr("An entry lacks its identity: an address for ip, a user and a password for digest."));
+        m_hint->setText(tr("An entry has no identity. Enter an address for ip, or a user and password for digest."));
     } else {
         m_hint->setText(outcome());
     }

@@ -29,25 +29,25 @@ CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* par
       m_mode(named(new QComboBox(this), u"newZnodeMode"_s)),
       m_ttl(named(new QSpinBox(this), u"newZnodeTtl"_s)),
       m_data(named(new LongLineEdit(this), u"newZnodeData"_s)),
-      m_hex(named(new QCheckBox(tr("The data above is &hex"), this), u"newZnodeHex"_s)),
+      m_hex(named(new QCheckBox(tr("Data is &hexadecimal"), this), u"newZnodeHex"_s)),
       m_acl(named(new QLineEdit(this), u"newZnodeAcl"_s)),
       m_hint(named(wrappingLabel(this), u"newZnodeHint"_s)),
       m_later(named(new QPushButton(tr("Late&r"), this), u"newZnodeLater"_s)) {
     setWindowTitle(tr("New znode under %1").arg(abbreviated(QString::fromStdString(parentPath))));
     m_name->setPlaceholderText(tr("name, or a/b"));
-    m_name->setToolTip(tr("a/b stands for b below a, which exists"));
+    m_name->setToolTip(tr("Enter a/b to create b under the existing znode a"));
     fillModes();
     m_ttl->setRange(1, std::numeric_limits<int>::max());
     m_ttl->setValue(5000);
     m_ttl->setSuffix(tr(" ms"));
-    m_data->setPlaceholderText(tr("data (may stay empty)"));
+    m_data->setPlaceholderText(tr("data (optional)"));
     m_data->setTabChangesFocus(true);
     m_data->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_acl->setPlaceholderText(u"world:anyone:cdrwa"_s);
     auto* buttons = dialogButtons(this);
     m_create = buttons->addButton(tr("&Create"), QDialogButtonBox::AcceptRole);
     m_create->setDefault(true);
-    m_later->setToolTip(tr("Closes this dialog; a click on the path behind \"Not saved\" brings it back"));
+    m_later->setToolTip(tr("Close this dialog for now. To reopen it, click the path after \"Not saved\"."));
     buttons->addButton(m_later, QDialogButtonBox::ActionRole);
     m_later->hide();
     connect(m_later, &QPushButton::clicked, this, &QWidget::hide);
@@ -55,7 +55,7 @@ CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* par
     auto* form = new QFormLayout(this);
     form->addRow(tr("&Name"), m_name);
     form->addRow(tr("&Mode"), m_mode);
-    form->addRow(tr("Gone &after"), m_ttl);
+    form->addRow(tr("Expires &after"), m_ttl);
     form->addRow(tr("&Data"), m_data);
     form->addRow(QString(), m_hex);
     form->addRow(tr("AC&L"), m_acl);
@@ -73,12 +73,12 @@ CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* par
 
 void CreateZnodeDialog::fillModes() {
     const auto add = [this](const QString& words, CreateMode mode) { m_mode->addItem(words, static_cast<int>(mode)); };
-    add(tr("Persistent: stays until it is deleted"), CreateMode::Persistent);
+    add(tr("Persistent: kept until deleted"), CreateMode::Persistent);
     add(tr("Persistent sequential: the leader appends a number"), CreateMode::PersistentSequential);
-    add(tr("Ephemeral: goes when this window's session ends"), CreateMode::Ephemeral);
+    add(tr("Ephemeral: deleted when your session ends"), CreateMode::Ephemeral);
     add(tr("Ephemeral sequential"), CreateMode::EphemeralSequential);
-    add(tr("Container: goes after its last child"), CreateMode::Container);
-    add(tr("TTL: goes when childless and unchanged for a time"), CreateMode::Ttl);
+    add(tr("Container: deleted with its last child"), CreateMode::Container);
+    add(tr("TTL: expires if unmodified and without children"), CreateMode::Ttl);
     add(tr("TTL sequential"), CreateMode::TtlSequential);
 }
 
@@ -112,23 +112,22 @@ command::ClientRequest CreateZnodeDialog::request() const {
 QString CreateZnodeDialog::problem() const {
     // A sequential name may be empty: the number alone becomes the name.
     const std::string judged = sequential() ? path() + "0000000000" : path();
-    if (m_name->text().isEmpty() && !sequential()) return tr("Give it a name.");
-    if (const char* bad = tree::pathProblem(judged)) return tr("Not a znode path: %1.").arg(QString::fromUtf8(bad));
-    if (!data()) return tr("Not hex: pairs of the digits 0-9 and a-f are needed.");
-    if (!acl()) return tr("Not an ACL: it is like world:anyone:r or auth::cdrwa, several joined by commas.");
+    if (m_name->text().isEmpty() && !sequential()) return tr("Enter a name.");
+    if (const char* bad = tree::pathProblem(judged)) return tr("Invalid path: %1.").arg(QString::fromUtf8(bad));
+    if (!data()) return tr("Invalid hex data. Use pairs of the digits 0-9 and a-f.");
+    if (!acl()) return tr("Invalid ACL. Use comma-separated entries such as world:anyone:r or auth::cdrwa.");
     return {};
 }
 
 void CreateZnodeDialog::sayRefused(const QString& why, bool isKnown, const tree::Znode*) {
     m_later->show();
-    m_hint->setText((isKnown ? tr("\u26a0 Not created: %1.") : tr("\u26a0 Perhaps not created: %1.")).arg(why));
+    m_hint->setText((isKnown ? tr("\u26a0 Not created: %1.") : tr("\u26a0 May not have been created: %1.")).arg(why));
 }
 
 void CreateZnodeDialog::reject() {
     const bool isTyped = !m_name->text().isEmpty() || !m_data->text().isEmpty() || !m_acl->text().isEmpty();
     if (!isTyped) return QDialog::reject();
-    askToDiscard(*this, tr("Discard the new znode?"), tr("What you have typed for it will be lost."),
-                 [this] { QDialog::reject(); });
+    askToDiscard(*this, tr("Discard the new znode?"), tr("Your input will be lost."), [this] { QDialog::reject(); });
 }
 
 void CreateZnodeDialog::validate() {
@@ -140,8 +139,10 @@ void CreateZnodeDialog::validate() {
     if (!wrong.isEmpty()) {
         m_hint->setText(wrong);
     } else {
-        m_hint->setText(sequential() ? tr("Creates %1 followed by ten digits.").arg(QString::fromStdString(path()))
-                                     : tr("Creates %1.").arg(QString::fromStdString(path())));
+        m_hint->setText(
+            sequential()
+                ? tr("Creates %1 with a 10-digit sequence number appended.").arg(QString::fromStdString(path()))
+                : tr("Creates %1.").arg(QString::fromStdString(path())));
     }
 }
 

@@ -15,13 +15,14 @@ using namespace Qt::StringLiterals;
 namespace {
 
 QString howWords(const WritePlan& plan) {
-    if (plan.deletes == 1) return DeleteDialog::tr("It goes only if it still has the version it has now.");
+    if (plan.deletes == 1) return DeleteDialog::tr("The znode is deleted only if its version has not changed.");
     if (plan.atomic()) {
-        return DeleteDialog::tr("One transaction deletes all of them or, if one of them changed meanwhile, none.");
+        return DeleteDialog::tr(
+            "The znodes are deleted in one transaction. If any of them has changed, none are deleted.");
     }
     return DeleteDialog::tr(
-        "They are too many to go at once: %n transaction(s), children first. It stops at the first "
-        "refusal, and what is deleted by then stays deleted.",
+        "There are too many znodes to delete atomically, so this takes %n transaction(s), children first. It stops at "
+        "the first error, without restoring what was already deleted.",
         nullptr, static_cast<int>(plan.requests.size()));
 }
 
@@ -35,18 +36,17 @@ DeleteDialog::DeleteDialog(const QStringList& paths, const WritePlan& plan, QWid
     const auto others = static_cast<int>(paths.size()) - MostNames;
     if (others > 0) names = tr("%1 and %n more znode(s)", nullptr, others).arg(names);
     const int below = m_count - static_cast<int>(paths.size());
-    auto* question =
-        named(wrappingLabel(below <= 0 ? tr("Delete %1?").arg(names)
-                                       : tr("Delete %1 and the %n znode(s) below?", nullptr, below).arg(names),
-                            this),
-              u"deleteQuestion"_s);
+    auto* question = named(wrappingLabel(below <= 0 ? tr("Delete %1?").arg(names)
+                                                    : tr("Delete %1 and %n descendant(s)?", nullptr, below).arg(names),
+                                         this),
+                           u"deleteQuestion"_s);
     QFont bold = question->font();
     bold.setBold(true);
     question->setFont(bold);
-    auto* how = wrappingLabel(tr("%1 A delete that is committed cannot be undone.").arg(howWords(plan)), this);
+    auto* how = wrappingLabel(tr("%1 A committed deletion cannot be undone.").arg(howWords(plan)), this);
     auto* column = vbox(this, {question, how});
     if (m_count >= LargeCount) {
-        auto* ask = new Label(tr("&Type %1, the number of znodes that go:").arg(m_count), this);
+        auto* ask = new Label(tr("&Type the number of znodes (%1) to confirm:").arg(m_count), this);
         m_typed = named(new QLineEdit(this), u"deleteCount"_s);
         ask->setBuddy(m_typed);
         column->addWidget(ask);

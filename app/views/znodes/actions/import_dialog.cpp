@@ -18,20 +18,20 @@ ImportDialog::ImportDialog(SubtreeFile file, const std::string& target, const tr
       m_file(std::make_shared<SubtreeFile>(std::move(file))),
       m_tree(tree),
       m_target(named(new QLineEdit(QString::fromStdString(target), this), u"importTarget"_s)),
-      m_overwrite(named(new QCheckBox(tr("&Overwrite the data of znodes that exist"), this), u"importOverwrite"_s)),
-      m_ephemerals(named(new QCheckBox(tr("&Ephemerals become persistent, instead of being left out"), this),
+      m_overwrite(named(new QCheckBox(tr("&Overwrite the data of existing znodes"), this), u"importOverwrite"_s)),
+      m_ephemerals(named(new QCheckBox(tr("Import &ephemerals as persistent instead of skipping them"), this),
                          u"importEphemerals"_s)),
       m_summary(named(wrappingLabel(this), u"importSummary"_s)) {
     setWindowTitle(tr("Import znodes"));
     auto* from =
-        wrappingLabel(tr("%n znode(s) of %1, as of zxid %2", nullptr, static_cast<int>(m_file->znodes.size()))
+        wrappingLabel(tr("%n znode(s) from %1, as of zxid %2", nullptr, static_cast<int>(m_file->znodes.size()))
                           .arg(QString::fromStdString(m_file->root), QString::fromStdString(toString(m_file->zxid))),
                       this);
     auto* buttons = dialogButtons(this);
     m_import = named(buttons->addButton(tr("&Import"), QDialogButtonBox::AcceptRole), u"importConfirm"_s);
     auto* form = new QFormLayout(this);
     form->addRow(tr("From"), from);
-    form->addRow(tr("Becomes the &znode"), m_target);
+    form->addRow(tr("Target &znode"), m_target);
     form->addRow(QString(), m_overwrite);
     form->addRow(QString(), m_ephemerals);
     form->addRow(QString(), m_summary);
@@ -53,10 +53,10 @@ std::string ImportDialog::target() const {
 
 QString ImportDialog::problem() const {
     const std::string path = target();
-    if (const char* bad = tree::pathProblem(path)) return tr("Not a znode path: %1.").arg(QString::fromUtf8(bad));
-    if (ownedByServer(path)) return tr("/zookeeper is the server's own.");
+    if (const char* bad = tree::pathProblem(path)) return tr("Invalid path: %1.").arg(QString::fromUtf8(bad));
+    if (ownedByServer(path)) return tr("/zookeeper is reserved for the server.");
     if (path != "/" && !m_tree.find(tree::parentPath(path))) {
-        return tr("There is no znode %1 to stand under.")
+        return tr("The parent znode %1 does not exist.")
             .arg(QString::fromStdString(std::string(tree::parentPath(path))));
     }
     return {};
@@ -78,9 +78,8 @@ void ImportDialog::showPlan() {
     const QString wrong = problem();
     const std::optional<WritePlan>& plan = m_plan.result();
     m_import->setEnabled(plan && !plan->requests.empty());
-    if (!plan) return m_summary->setText(wrong.isEmpty() ? tr("Going through the znodes…") : wrong);
-    m_summary->setText(tr("Creates %1, overwrites %2, leaves %3 as they are; %n request(s), and it stops at the first "
-                          "refusal.",
+    if (!plan) return m_summary->setText(wrong.isEmpty() ? tr("Scanning znodes…") : wrong);
+    m_summary->setText(tr("Creates %1, overwrites %2 and skips %3, using %n request(s). Stops at the first error.",
                           nullptr, static_cast<int>(plan->requests.size()))
                            .arg(plan->creates)
                            .arg(plan->sets)

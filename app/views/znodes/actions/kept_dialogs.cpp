@@ -81,7 +81,7 @@ std::vector<std::string> KeptDialogs::paths() const {
 bool KeptDialogs::reopen(const std::string& path) {
     const auto kept = std::ranges::find_if(m_kept, [&path](const Kept& each) { return each.sent.path == path; });
     if (kept == m_kept.end()) return false;
-    if (!kept->isAnswered) kept->dialog->sayRefused(tr("no answer has come yet"), false, nullptr);
+    if (!kept->isAnswered) kept->dialog->sayRefused(tr("no response yet"), false, nullptr);
     kept->dialog->comeBack();
     return true;
 }

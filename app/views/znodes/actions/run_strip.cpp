@@ -25,7 +25,7 @@ RunStrip::RunStrip(WriteRun& run, QWidget* parent)
       m_stop(named(new QPushButton(tr("Stop"), this), u"runStop"_s)) {
     m_words->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_bar->setFormat(tr("%v of %m"));
-    m_stop->setToolTip(tr("Send no more; the request under way may still happen"));
+    m_stop->setToolTip(tr("Stop sending requests. The request in flight may still be applied."));
     auto* grid = new QGridLayout(this);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->addWidget(m_words, 0, 0, 1, 2);
@@ -53,7 +53,7 @@ void RunStrip::refresh() {
     m_stop->setVisible(m_run.running());
     if (!m_run.running()) return;
     m_words->setText(m_run.title());
-    m_bar->setToolTip(tr("%1 (waits for the ensemble's answers)").arg(m_run.title()));
+    m_bar->setToolTip(tr("%1 (waiting for the ensemble)").arg(m_run.title()));
     m_bar->setRange(0, m_run.total());
     m_bar->setValue(m_run.done());
 }

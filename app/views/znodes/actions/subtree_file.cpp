@@ -50,7 +50,7 @@ public:
         const bool hasPath = m_value.value("path"_L1).isString();
         const char* bad = out.path.empty() ? nullptr : tree::pathProblem(out.path);
         if (!hasPath || out.path == "/") fail("expected \"path\": \"\" for the root, or \"/a/b\"");
-        if (bad) fail(std::string("the path is wrong: ") + bad);
+        if (bad) fail(std::string("invalid path: ") + bad);
         out.data = data();
         out.acl = acl();
         out.kind = kind();
@@ -80,7 +80,7 @@ private:
         if (value.isUndefined()) return tree::openAcl();
         auto parsed = tree::parseAcl(value.toString().toStdString());
         if (!parsed) {
-            fail("expected \"acl\" to be like world:anyone:r");
+            fail("expected \"acl\" in a form such as world:anyone:r");
             return tree::openAcl();
         }
         return tree::makeAcl(std::move(*parsed));
@@ -96,7 +96,8 @@ private:
     }
     std::int64_t ttl() {
         const auto ms = m_value.value("ttlMs"_L1).toInteger();
-        if (ms < 1 || ms > tree::MaxTtlMs) fail("expected \"ttlMs\" from 1 to " + std::to_string(tree::MaxTtlMs));
+        if (ms < 1 || ms > tree::MaxTtlMs)
+            fail("expected \"ttlMs\" to be between 1 and " + std::to_string(tree::MaxTtlMs));
         return ms;
     }
 
@@ -117,12 +118,12 @@ Result<std::vector<SubtreeZnode>> readZnodes(const QJsonArray& array) {
         ZnodeReader reader(array[i]);
         SubtreeZnode znode = reader.read();
         if (!reader.problem().empty()) return badAt(i, reader.problem());
-        if (i == 0 && !znode.path.empty()) return badAt(i, "the first znode is the root: its path is \"\"");
+        if (i == 0 && !znode.path.empty()) return badAt(i, "the first znode must be the root, with path \"\"");
         const auto slash = znode.path.rfind('/');
         if (i > 0 && (slash == std::string::npos || !seen.contains(znode.path.substr(0, slash)))) {
-            return badAt(i, "its parent does not stand before it");
+            return badAt(i, "the parent must be listed before its children");
         }
-        if (!seen.insert(znode.path).second) return badAt(i, "the path stands there twice");
+        if (!seen.insert(znode.path).second) return badAt(i, "duplicate path");
         out.push_back(std::move(znode));
     }
     return out;
@@ -151,20 +152,20 @@ Result<SubtreeFile> readSubtree(const QByteArray& bytes) {
         return Error{"line " + std::to_string(line), error.errorString().toStdString()};
     }
     if (document.value("format"_L1).toString() != FormatName || document.value("version"_L1).toInt() != 1) {
-        return Error{"line 1", "this is no file of exported znodes of version 1"};
+        return Error{"line 1", "not a version 1 znode export file"};
     }
     SubtreeFile out;
     out.root = document.value("root"_L1).toString().toStdString();
-    if (tree::pathProblem(out.root)) return Error{"root", "expected the path that was exported"};
+    if (tree::pathProblem(out.root)) return Error{"root", "expected a valid znode path"};
     out.zxid = parseZxid(document.value("zxid"_L1).toString().toStdString()).value_or(Zxid{});
     auto znodes = readZnodes(document.value("znodes"_L1).toArray());
     if (!znodes) return znodes.error();
     out.znodes = std::move(znodes).value();
-    if (out.znodes.empty()) return Error{"znodes", "expected at least the root"};
+    if (out.znodes.empty()) return Error{"znodes", "expected at least one znode"};
     // The file stores the root path once, but an import repeats it in the request for every znode.
     constexpr std::size_t MaxRootMiB = 64;
     if (out.root.size() * out.znodes.size() > MaxRootMiB << 20U)
-        return Error{"root", "the paths expand by more than the limit of " + std::to_string(MaxRootMiB) + " MiB"};
+        return Error{"root", "the expanded paths exceed the limit of " + std::to_string(MaxRootMiB) + " MiB"};
     return out;
 }
 

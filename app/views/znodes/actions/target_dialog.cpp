@@ -42,10 +42,10 @@ std::string TargetDialog::target() const {
 
 QString TargetDialog::problem() const {
     const std::string path = target();
-    if (const char* bad = tree::pathProblem(path)) return tr("Not a znode path: %1.").arg(QString::fromUtf8(bad));
-    if (m_tree.find(path)) return tr("There already is such a znode.");
-    if (path.starts_with(m_path + "/")) return tr("It would stand below itself.");
-    if (!m_tree.find(tree::parentPath(path))) return tr("There is no znode for it to stand under.");
+    if (const char* bad = tree::pathProblem(path)) return tr("Invalid path: %1.").arg(QString::fromUtf8(bad));
+    if (m_tree.find(path)) return tr("This znode already exists.");
+    if (path.starts_with(m_path + "/")) return tr("The new path cannot be inside the source subtree.");
+    if (!m_tree.find(tree::parentPath(path))) return tr("The parent znode does not exist.");
     return {};
 }
 
@@ -67,16 +67,16 @@ void TargetDialog::showPlan() {
     const std::optional<WritePlan>& plan = m_plan.result();
     m_go->setEnabled(plan && !plan->requests.empty());
     if (!plan) {
-        m_hint->setText(wrong.isEmpty() ? tr("Going through the znodes…") : wrong);
+        m_hint->setText(wrong.isEmpty() ? tr("Scanning znodes…") : wrong);
     } else if (plan->requests.empty()) {
         m_hint->setText(
-            tr("Cannot be moved at once: a move creates no ephemerals, containers, TTL znodes or ACLs, and at most 250 "
-               "znodes. Duplicate it and delete the old one."));
+            tr("This subtree cannot be moved atomically. A move supports at most 250 znodes, and no ephemeral, "
+               "container or TTL znodes or custom ACLs. Duplicate it and delete the original instead."));
     } else {
-        m_hint->setText(moves
-                            ? tr("%n znode(s) will move in one multi: all or nothing, with new zxids and versions.",
-                                 nullptr, plan->creates)
-                            : tr("%n znode(s) will be created; ephemerals become persistent.", nullptr, plan->creates));
+        m_hint->setText(
+            moves ? tr("%n znode(s) will be moved atomically in one multi, with new zxids and versions.", nullptr,
+                       plan->creates)
+                  : tr("%n znode(s) will be created. Ephemeral znodes become persistent.", nullptr, plan->creates));
         m_go->setToolTip(WindowClient::text(plan->requests.front()));
     }
 }

@@ -10,7 +10,7 @@ namespace qs::app {
 
 QString refusalInWords(const command::ClientRequest& request, tree::ErrorCode error) {
     // The window names the version that it has read.
-    if (error == tree::ErrorCode::BadVersion) return WriteRun::tr("somebody else has changed it meanwhile");
+    if (error == tree::ErrorCode::BadVersion) return WriteRun::tr("another client has modified the znode");
     if (request.verb != command::ClientVerb::Create || error != tree::ErrorCode::NoNode) return reasonInWords(error);
     const std::string parent(tree::parentPath(request.path));
     return WriteRun::tr("the parent %1 does not exist").arg(QString::fromStdString(parent));
@@ -49,15 +49,15 @@ bool WriteRun::awaits(const command::ClientRequest& request) const {
 void WriteRun::refused(const command::ClientRequest& request, const QString& why) {
     if (!awaits(request)) return;
     const QString reason =
-        request.path.empty() ? why : tr("at %1: %2").arg(abbreviated(QString::fromStdString(request.path)), why);
-    stop(false, tr("%1: refused at step %2 of %3, %4.")
+        request.path.empty() ? why : tr("%1: %2").arg(abbreviated(QString::fromStdString(request.path)), why);
+    stop(false, tr("%1: step %2 of %3 failed (%4).")
                     .arg(m_title, QString::number(m_next), QString::number(m_requests.size()), reason));
 }
 
 void WriteRun::answered(const RequestAnswer& answer) {
     if (!awaits(answer.request)) return;
     if (!answer.known) {
-        stop(false, tr("%1: the connection was lost. Whether step %2 of %3 happened is unknown.")
+        stop(false, tr("%1: connection lost. The outcome of step %2 of %3 is unknown.")
                         .arg(m_title, QString::number(m_next), QString::number(m_requests.size())));
     } else if (answer.error != tree::ErrorCode::Ok) {
         refused(answer.request, reasonInWords(answer.error));
@@ -70,7 +70,7 @@ void WriteRun::answered(const RequestAnswer& answer) {
 
 void WriteRun::cancel() {
     if (!running()) return;
-    stop(false, tr("%1: stopped. %2 of %3 steps are done; the one under way may still happen.")
+    stop(false, tr("%1: stopped after %2 of %3 steps. The request in flight may still be applied.")
                     .arg(m_title, QString::number(done()), QString::number(total())));
 }
 

@@ -84,12 +84,12 @@ void ZnodeActions::makeActions() {
                      [this] { QGuiApplication::clipboard()->setText(highlighted().join(u'\n')); });
     m_copyPath->setShortcutContext(Qt::WidgetWithChildrenShortcut);
     m_readActions << add(tr("&Copy data"), u"znodeCopyData"_s, {}, [this] { copyData(); });
-    m_readActions << add(tr("Copy with all &below"), u"znodeCopyTree"_s, {}, [this] { copySubtree(); });
-    m_pasteTree = add(tr("Pas&te below…"), u"znodePasteTree"_s, {}, [this] { pasteSubtree(); });
-    m_readActions << add(tr("Data to a &file…"), u"znodeToFile"_s, {}, [this] { writeDataFile(); });
-    m_fromFile = add(tr("Data from a fi&le…"), u"znodeFromFile"_s, {}, [this] { readDataFile(); });
-    m_readActions << add(tr("&Export…"), u"znodeExport"_s, {}, [this] { askExport(); });
-    m_import = add(tr("&Import…"), u"znodeImport"_s, {}, [this] { askImport(); });
+    m_readActions << add(tr("Copy su&btree"), u"znodeCopyTree"_s, {}, [this] { copySubtree(); });
+    m_pasteTree = add(tr("Pas&te as child…"), u"znodePasteTree"_s, {}, [this] { pasteSubtree(); });
+    m_readActions << add(tr("Export data to &file…"), u"znodeToFile"_s, {}, [this] { writeDataFile(); });
+    m_fromFile = add(tr("&Load data from file…"), u"znodeFromFile"_s, {}, [this] { readDataFile(); });
+    m_readActions << add(tr("&Export subtree…"), u"znodeExport"_s, {}, [this] { askExport(); });
+    m_import = add(tr("&Import subtree…"), u"znodeImport"_s, {}, [this] { askImport(); });
     addSeparator();
     makeWatchMenu();
     m_acl = add(tr("&ACL…"), u"znodeAcl"_s, {}, [this] { editAcl(); });
@@ -99,7 +99,7 @@ void ZnodeActions::makeActions() {
     m_delete->setIconText(tr("Delete"));
     m_delete->setShortcutContext(Qt::WidgetWithChildrenShortcut);
     addSeparator();
-    add(tr("&Go to a path"), u"znodeGoTo"_s, Qt::CTRL | Qt::Key_L, [this] { emit pathAsked(); });
+    add(tr("&Go to path"), u"znodeGoTo"_s, Qt::CTRL | Qt::Key_L, [this] { emit pathAsked(); });
     add(tr("Sea&rch all znodes"), u"znodeSearchAll"_s, Qt::CTRL | Qt::SHIFT | Qt::Key_F,
         [this] { emit searchAsked(); });
     add(tr("Compare with an&other node"), u"znodeCompare"_s, {}, [this] { emit comparisonAsked(); });
@@ -151,7 +151,7 @@ void ZnodeActions::setReadOnly(const QString& why) {
 void ZnodeActions::setPossible(QAction* action, bool possible, const QString& tip) {
     const bool waits = m_run.running();
     action->setEnabled(possible && m_readOnly.isEmpty() && !waits);
-    action->setToolTip(!m_readOnly.isEmpty() ? m_readOnly : waits ? tr("Wait for: %1").arg(m_run.title()) : tip);
+    action->setToolTip(!m_readOnly.isEmpty() ? m_readOnly : waits ? tr("Busy: %1").arg(m_run.title()) : tip);
 }
 
 void ZnodeActions::refresh() {
@@ -166,13 +166,13 @@ void ZnodeActions::refresh() {
         m_create, free && node->kind != tree::ZnodeKind::Ephemeral,
         tr("New child (Ctrl+N): %1").arg(WindowClient::text(createRequest(child, "DATA", CreateMode::Persistent))));
     setPossible(m_save, m_savable, tr("Save (Ctrl+S): %1").arg(WindowClient::text(setRequest(path, "DATA", version))));
-    setPossible(m_duplicate, notRoot, tr("client window: multi create …"));
-    setPossible(m_move, notRoot, tr("client window: multi create …; delete …"));
-    setPossible(m_import, here, tr("client window: multi create …"));
-    setPossible(m_pasteTree, free, tr("Znodes that were copied here or in the window of another ensemble"));
-    setPossible(m_fromFile, here, tr("The data stand in the editor, to be looked at before they are saved"));
+    setPossible(m_duplicate, notRoot, tr("client you: multi create …"));
+    setPossible(m_move, notRoot, tr("client you: multi create …; delete …"));
+    setPossible(m_import, here, tr("client you: multi create …"));
+    setPossible(m_pasteTree, free, tr("Paste znodes copied from this or another ensemble"));
+    setPossible(m_fromFile, here, tr("Load the file into the editor for review before saving"));
     setPossible(m_acl, here, WindowClient::text(setAclRequest(path, "ACL", node ? node->aversion : -1)));
-    setPossible(m_watchMenu.menuAction(), here, tr("The window's own client waits for a change"));
+    setPossible(m_watchMenu.menuAction(), here, tr("Set a watch to be notified of changes"));
     setPossible(m_delete, canDelete(), tr("Delete (Del): %1").arg(WindowClient::text(deleteRequest(path, version))));
     m_copyPath->setEnabled(chosen());
     m_history->setEnabled(chosen());
@@ -278,7 +278,7 @@ void ZnodeActions::finishAcl(const RequestDialog& dialog) {
     const auto* access = qobject_cast<const AclDialog*>(&dialog);
     if (!access) return;
     const std::string path = access->request().path;
-    if (!access->isForAllBelow()) return emit said(tr("The ACL of %1 is saved.").arg(QString::fromStdString(path)));
+    if (!access->isForAllBelow()) return emit said(tr("Saved the ACL of %1.").arg(QString::fromStdString(path)));
     m_aclsBelow.make(hasManyBelow(m_tree(), path), [path, tree = m_tree(), acl = access->acl()] {
         return std::pair(path, aclRequestsBelow(tree, path, acl));
     });
@@ -286,8 +286,9 @@ void ZnodeActions::finishAcl(const RequestDialog& dialog) {
 
 void ZnodeActions::setAclsBelow() {
     auto [path, requests] = m_aclsBelow.take();
-    const QString title = tr("Setting the ACLs below %1").arg(QString::fromStdString(path));
-    if (m_run.running()) return emit said(tr("%1: not begun, because this is under way: %2").arg(title, m_run.title()));
+    const QString title = tr("Setting ACLs under %1").arg(QString::fromStdString(path));
+    if (m_run.running())
+        return emit said(tr("%1: not started because another operation is in progress (%2)").arg(title, m_run.title()));
     m_run.start(title, std::move(requests));
 }
 
@@ -301,8 +302,8 @@ void ZnodeActions::copyData() {
     const bool text = isEditableText(bytes);
     mime->setText(text ? QString::fromStdString(bytes) : shownText(bytes, {DataFormat::Hex}));
     QGuiApplication::clipboard()->setMimeData(mime);
-    emit said(text ? tr("The data of %1 is on the clipboard.").arg(QString::fromStdString(m_path))
-                   : tr("The data of %1 is on the clipboard, as hex.").arg(QString::fromStdString(m_path)));
+    emit said(text ? tr("Copied the data of %1 to the clipboard.").arg(QString::fromStdString(m_path))
+                   : tr("Copied the data of %1 to the clipboard as hex.").arg(QString::fromStdString(m_path)));
 }
 
 void ZnodeActions::writeDataFile() {
@@ -315,18 +316,18 @@ void ZnodeActions::writeDataFile() {
     if (file.isEmpty() || !node) return;
     const std::string_view bytes = *node->data;
     if (const QString problem = saveFile(file, bytes); !problem.isEmpty())
-        return void(QMessageBox::warning(m_window, tr("Not saved"), problem));
+        return void(QMessageBox::warning(m_window, tr("Save failed"), problem));
     emit said(tr("%n byte(s) saved to %1.", nullptr, static_cast<int>(bytes.size())).arg(file));
 }
 
 void ZnodeActions::readDataFile() {
-    const QString file = FileDialog(m_window, tr("Data from a file"), tr("All files (*)")).ask();
+    const QString file = FileDialog(m_window, tr("Load data from file"), tr("All files (*)")).ask();
     if (file.isEmpty()) return;
     constexpr std::size_t Most =
         std::size_t{16} * 1024 * 1024;  // more than a znode can hold; the editor names the limit
     const auto data = io::readFile(file.toStdString(), Most);
     if (data) return emit dataRead(*data);
-    QMessageBox::warning(m_window, tr("Not read"), QString::fromStdString(data.error().message()));
+    QMessageBox::warning(m_window, tr("Could not read file"), QString::fromStdString(data.error().message()));
 }
 
 /// Puts the content of an exported file on the clipboard, from which the window of another ensemble can take it.
@@ -337,7 +338,7 @@ void ZnodeActions::copySubtree() {
     auto* mime = new QMimeData;
     mime->setData(SubtreeMime, copy->first);
     QGuiApplication::clipboard()->setMimeData(mime);
-    emit said(tr("%n znode(s) are on the clipboard; paste them in the window of any ensemble.", nullptr, copy->second));
+    emit said(tr("Copied %n znode(s) to the clipboard for pasting into any ensemble.", nullptr, copy->second));
 }
 
 void ZnodeActions::pasteSubtree() {
@@ -348,8 +349,7 @@ void ZnodeActions::pasteSubtree() {
     auto& subtree = *read;
     if (!subtree) {
         QMessageBox::information(m_window, tr("Nothing to paste"),
-                                 tr("Choose a znode, here or in the window of another ensemble, and \"Copy with all "
-                                    "below\". Then paste it here."));
+                                 tr("First select a znode in this or another ensemble and click \"Copy subtree\"."));
         return;
     }
     const std::string name(tree::baseName(subtree->root));
@@ -371,8 +371,8 @@ void ZnodeActions::exportTo(const QString& file) {
         awaitAside(m_window, isLong, [tree = m_tree(), path = m_path] { return exportOf(tree, path); });
     if (!content) return;
     const auto problem = awaitAside(m_window, isLong, [file, bytes = content->first] { return saveFile(file, bytes); });
-    if (!problem) return emit said(tr("%1 may be written all the same.").arg(file));
-    if (!problem->isEmpty()) return void(QMessageBox::warning(m_window, tr("Not exported"), *problem));
+    if (!problem) return emit said(tr("Export canceled, but %1 may still be written.").arg(file));
+    if (!problem->isEmpty()) return void(QMessageBox::warning(m_window, tr("Export failed"), *problem));
     emit said(tr("%n znode(s) exported to %1.", nullptr, content->second).arg(file));
 }
 
@@ -391,7 +391,7 @@ void ZnodeActions::importFrom(const QString& file) {
     auto& subtree = *read;
     if (!subtree) {
         const QString why = QString::fromStdString(subtree.error().message());
-        QMessageBox::warning(m_window, tr("Not imported"), tr("%1: %2").arg(file, why));
+        QMessageBox::warning(m_window, tr("Import failed"), tr("%1: %2").arg(file, why));
         return;
     }
     const std::string target = subtree->root;

@@ -73,7 +73,7 @@ std::vector<ZnodeChange> changesOf(const tree::Txn& txn, const std::string& path
 }
 
 HistoryModel::HistoryModel(const trace::Tables& tables, QObject* parent)
-    : TableModel({tr("zxid"), tr("When"), tr("Change"), tr("Data"), tr("By")}, parent), m_tables(tables) {
+    : TableModel({tr("zxid"), tr("Time"), tr("Change"), tr("Data"), tr("Client")}, parent), m_tables(tables) {
     m_timer.setInterval(0);
     connect(&m_timer, &QTimer::timeout, this, &HistoryModel::step);
 }
@@ -155,12 +155,12 @@ QString HistoryModel::words(const ZnodeChange& change) const {
         case ZnodeChange::What::AclSet:
             return tr("ACL set, version %1").arg(change.version);
         case ZnodeChange::What::Deleted:
-            return change.sessionEnded ? tr("deleted: its session ended") : tr("deleted");
+            return change.sessionEnded ? tr("deleted (session ended)") : tr("deleted");
         case ZnodeChange::What::ChildCreated:
             return tr("child %1 created").arg(QString::fromStdString(change.child));
         case ZnodeChange::What::ChildDeleted:
             return change.sessionEnded
-                       ? tr("child %1 deleted: its session ended").arg(QString::fromStdString(change.child))
+                       ? tr("child %1 deleted (session ended)").arg(QString::fromStdString(change.child))
                        : tr("child %1 deleted").arg(QString::fromStdString(change.child));
     }
     return {};
@@ -168,7 +168,7 @@ QString HistoryModel::words(const ZnodeChange& change) const {
 
 QString HistoryModel::actor(const Row& row) const {
     const SessionId session = m_tables.txn(row.txn)->session;
-    if (!session) return tr("the leader itself");
+    if (!session) return tr("leader");
     return m_names ? m_names(session) : toText(session);
 }
 

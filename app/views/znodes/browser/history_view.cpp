@@ -31,24 +31,24 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientFacts& facts, View
       m_model(new HistoryModel(index.tables(), this)),
       m_words(named(wrappingLabel(this), u"historyWords"_s)),
       m_view(named(new LowList(this), u"znodeHistory"_s)),
-      m_children(named(new QCheckBox(tr("&Children, too"), this), u"historyChildren"_s)),
+      m_children(named(new QCheckBox(tr("Show &children"), this), u"historyChildren"_s)),
       m_compare(named(new QPushButton(tr("Compare…"), this), u"historyCompare"_s)),
-      m_take(named(new QPushButton(tr("To &editor"), this), u"historyTake"_s)),
-      m_go(named(new QPushButton(tr("Sh&ow write"), this), u"historyGo"_s)) {
+      m_take(named(new QPushButton(tr("&Edit"), this), u"historyTake"_s)),
+      m_go(named(new QPushButton(tr("G&o to write"), this), u"historyGo"_s)) {
     m_model->setNames([this](SessionId session) {
-        return isWindowClient(m_facts.requests.clientOf(session)) ? tr("this window")
+        return isWindowClient(m_facts.requests.clientOf(session)) ? tr("you")
                                                                   : shortSessionName(session, m_facts.requests);
     });
-    m_view->setAccessibleName(tr("History of the znode"));
+    m_view->setAccessibleName(tr("Znode history"));
     m_view->setModel(m_model);
     m_view->setRootIsDecorated(false);
     m_view->setUniformRowHeights(true);
     m_view->header()->resizeSection(HistoryModel::ZxidColumn, 56);
     // The time goes last, as a narrow panel shows only the first columns.
     m_view->header()->moveSection(m_view->header()->visualIndex(HistoryModel::When), HistoryModel::By);
-    m_compare->setToolTip(tr("Show the data of this change beside the present data"));
-    m_take->setToolTip(tr("Put the data of this change into the editor, to look at them or to save them again"));
-    m_go->setToolTip(tr("Show the moment at which this write was proposed (Enter)"));
+    m_compare->setToolTip(tr("Compare this version's data with the current data"));
+    m_take->setToolTip(tr("Load this version's data into the editor to view or restore it"));
+    m_go->setToolTip(tr("Go to the proposal of this write (Enter)"));
     auto* head = hbox({{m_words, 1}, m_children});
     auto* bar = hbox({Spacer{1}, m_compare, m_take, m_go});
     vbox(this, {0, 4, 0, 0}, {head, {m_view, 1}, bar})->setSpacing(2);
@@ -86,11 +86,11 @@ void HistoryView::select(Zxid zxid, bool ofChild) {
 void HistoryView::showState() {
     const int rows = m_model->rowCount();
     if (m_path.empty()) {
-        m_words->setText(tr("Choose a znode to see its history."));
+        m_words->setText(tr("Select a znode to see its history."));
     } else if (m_model->walking()) {
         m_words->setText(tr("%n change(s) so far…", nullptr, rows));
     } else {
-        m_words->setText(rows == 0 ? tr("No transaction of this run changed it.") : tr("%n change(s)", nullptr, rows));
+        m_words->setText(rows == 0 ? tr("No changes in this run.") : tr("%n change(s)", nullptr, rows));
     }
     const int wanted = m_wanted == Zxid{} ? -1 : m_model->rowOf(m_wanted);
     if (wanted >= 0) {

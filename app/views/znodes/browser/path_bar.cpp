@@ -19,9 +19,9 @@ constexpr qsizetype MostNames = 200;
 PathBar::PathBar(std::function<const tree::Tree&()> tree, QWidget* parent)
     : QLineEdit(parent), m_tree(std::move(tree)) {
     setObjectName(u"znodePath"_s);
-    setAccessibleName(tr("Path of the znode"));
+    setAccessibleName(tr("Znode path"));
     setPlaceholderText(u"/"_s);
-    setToolTip(tr("Path of the chosen znode; type another and press Enter (Ctrl+L)"));
+    setToolTip(tr("Path of the selected znode. Type a path and press Enter to go to it (Ctrl+L)."));
     auto* completer = new QCompleter(&m_names, this);
     completer->setCompletionMode(QCompleter::PopupCompletion);
     setCompleter(completer);

@@ -21,10 +21,10 @@ ReplicaBar::ReplicaBar(const TraceIndex& index, QWidget* parent)
       m_previous(toolButton(u"znodePreviousDifference"_s, u"\u25b2"_s, tr("Previous difference (Shift+F8)"), this)),
       m_next(toolButton(u"znodeNextDifference"_s, u"\u25bc"_s, tr("Next difference (F8)"), this)),
       m_first(hbox({m_replica})) {
-    m_replica->setAccessibleName(tr("Node whose tree is shown"));
-    m_replica->setToolTip(tr("Node whose tree is shown"));
+    m_replica->setAccessibleName(tr("Node to show"));
+    m_replica->setToolTip(tr("Node to show"));
     m_other->setAccessibleName(tr("Node to compare with"));
-    m_other->setToolTip(tr("Node whose tree is compared with the one above"));
+    m_other->setToolTip(tr("Node to compare with the one above"));
     for (QComboBox* box : {m_replica, m_other})
         box->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_other->setMinimumWidth(fontMetrics().averageCharWidth() * 8);  // a long count must not widen the panel
@@ -46,13 +46,13 @@ QString ReplicaBar::words(const NodeView& node) const {
         case trace::Role::Down:
             break;
         case trace::Role::Looking:
-            return tr("Node %1 (electing)").arg(spelt(node.id));
+            return tr("Node %1 (LOOKING)").arg(spelt(node.id));
         case trace::Role::Leading:
-            return tr("Node %1 (leading)").arg(spelt(node.id));
+            return tr("Node %1 (leader)").arg(spelt(node.id));
         case trace::Role::Following:
-            return tr("Node %1 (following)").arg(spelt(node.id));
+            return tr("Node %1 (follower)").arg(spelt(node.id));
         case trace::Role::Observing:
-            return tr("Node %1 (observing)").arg(spelt(node.id));
+            return tr("Node %1 (observer)").arg(spelt(node.id));
     }
     return tr("Node %1 (crashed)").arg(spelt(node.id));
 }
@@ -67,7 +67,7 @@ void ReplicaBar::refresh() {
         }
     }
     const NodeId leader = m_index.leader();
-    m_replica->setItemText(0, leader ? tr("Leader (node %1)").arg(spelt(leader)) : tr("Leader (none now)"));
+    m_replica->setItemText(0, leader ? tr("Leader (node %1)").arg(spelt(leader)) : tr("Leader (none)"));
     for (int i = 1; i < m_replica->count(); ++i) {
         const NodeView& node = m_index.node(NodeId{static_cast<std::uint8_t>(m_replica->itemData(i).toInt())});
         m_replica->setItemText(i, words(node));
@@ -104,7 +104,7 @@ void ReplicaBar::setDifferences(std::optional<int> found, int current) {
         m_count->setToolTip({});
     } else if (count == 0) {
         m_count->setText(tr("= same"));
-        m_count->setToolTip(tr("The two nodes hold the same znodes"));
+        m_count->setToolTip(tr("Both nodes have identical znodes"));
     } else {
         m_count->setText(current > 0 ? tr("\u2260 %1 of %2").arg(current).arg(count) : tr("\u2260 %1").arg(count));
         m_count->setToolTip(tr("%n znode(s) differ between the two nodes", nullptr, count));

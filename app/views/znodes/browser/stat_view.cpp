@@ -14,9 +14,9 @@ using namespace Qt::StringLiterals;
 
 StatView::StatView(QWidget* parent)
     : SteadyScrollArea(parent),
-      m_empty(wrappingLabel(tr("Choose a znode to see its stat."), this)),
+      m_empty(wrappingLabel(tr("Select a znode to see its stat."), this)),
       m_form(new QFormLayout),
-      m_epoch(named(new QCheckBox(tr("Times in &ms since 1970"), this), u"statEpoch"_s)) {
+      m_epoch(named(new QCheckBox(tr("Show Unix time in &ms"), this), u"statEpoch"_s)) {
     m_form->setHorizontalSpacing(10);
     m_form->setVerticalSpacing(4);
     m_form->setRowWrapPolicy(QFormLayout::DontWrapRows);

@@ -96,7 +96,7 @@ TreePage::TreePage(QWidget* parent)
 }
 
 void TreePage::sayTooMany() {
-    emit said(tr("At most %1 znodes can be highlighted at once. For all children, choose their parent.")
+    emit said(tr("You can select at most %1 znodes at a time. To include all children, select their parent.")
                   .arg(MostHighlighted));
 }
 

@@ -14,7 +14,7 @@ QString who(SessionId session, const RequestLedger& requests, int role) {
 }  // namespace
 
 WatchHolders::WatchHolders(const TraceIndex& index, const ClientFacts& facts, QObject* parent)
-    : TableModel({tr("Who watches"), tr("At"), tr("What")}, parent), m_index(index), m_facts(facts) {}
+    : TableModel({tr("Client"), tr("Server"), tr("Type")}, parent), m_index(index), m_facts(facts) {}
 
 void WatchHolders::refresh(const std::string& path) {
     std::vector<Row> rows;
@@ -47,11 +47,11 @@ QVariant WatchHolders::data(const QModelIndex& index, int role) const {
     if (row.above.empty()) return watchInWords(row.kind, row.tables);
     const QString above = QString::fromStdString(row.above);
     const bool deletions = row.tables == tree::WatcherType::ChildWatches;
-    return deletions ? tr("deletions below %1").arg(above) : tr("all below %1").arg(above);
+    return deletions ? tr("deletions under %1").arg(above) : tr("recursive on %1").arg(above);
 }
 
 FiredWatches::FiredWatches(const TraceIndex& index, const ClientFacts& facts, QObject* parent)
-    : TableModel({tr("When"), tr("Event"), tr("Znode"), tr("Who was told")}, parent), m_index(index), m_facts(facts) {}
+    : TableModel({tr("Time"), tr("Event"), tr("Znode"), tr("Client")}, parent), m_index(index), m_facts(facts) {}
 
 bool FiredWatches::shown(const WatchEvent& event) const {
     return event.at <= m_upTo && (m_onlyPath.empty() || m_index.tables().text(event.path) == m_onlyPath);

@@ -21,12 +21,12 @@ WatchView::WatchView(const TraceIndex& index, const ClientFacts& facts, ViewStat
       m_holders(new WatchHolders(index, facts, this)),
       m_fired(new FiredWatches(index, facts, this)),
       m_nobody(named(wrappingLabel(this), u"watchNobody"_s)),
-      m_holdersView(makeTable(u"watchHolders"_s, tr("Who holds a watch on this znode"), m_holders)),
+      m_holdersView(makeTable(u"watchHolders"_s, tr("Watches on this znode"), m_holders)),
       m_kind(named(new QComboBox(this), u"watchKind"_s)),
       m_arm(named(new QPushButton(tr("&Watch"), this), u"watchArm"_s)),
       m_disarm(named(new QPushButton(tr("S&top"), this), u"watchDisarm"_s)),
-      m_onlyThis(named(new QCheckBox(tr("Fired on this znode &alone"), this), u"watchOnlyThis"_s)),
-      m_firedView(makeTable(u"watchFired"_s, tr("Watches that have fired, newest first"), m_fired)) {
+      m_onlyThis(named(new QCheckBox(tr("Fired on this z&node only"), this), u"watchOnlyThis"_s)),
+      m_firedView(makeTable(u"watchFired"_s, tr("Fired watches, newest first"), m_fired)) {
     vbox(this, {0, 4, 0, 0}, {makeArming(), m_nobody, {m_holdersView, 1}, m_onlyThis, {m_firedView, 1}});
     connect(m_onlyThis, &QCheckBox::toggled, this, [this] { refresh(m_path); });
     connect(m_holdersView, &QTreeView::activated, this,
@@ -38,7 +38,7 @@ WatchView::WatchView(const TraceIndex& index, const ClientFacts& facts, ViewStat
 
 QWidget* WatchView::makeArming() {
     using enum tree::WatchKind;
-    m_kind->setAccessibleName(tr("What this window's client waits for"));
+    m_kind->setAccessibleName(tr("Watch type"));
     for (const auto kind : {DataWatch, ExistsWatch, ChildWatch, Persistent, PersistentRecursive}) {
         m_kind->addItem(watchInWords(kind), static_cast<int>(kind));
     }
@@ -81,8 +81,8 @@ void WatchView::refresh(const std::string& path) {
     const bool nobody = m_holders->rowCount() == 0;
     m_nobody->setVisible(nobody);
     m_holdersView->setVisible(!nobody);
-    m_nobody->setText(path.empty() ? tr("Choose a znode to see who watches it.")
-                                   : tr("Nobody watches %1.").arg(QString::fromStdString(path)));
+    m_nobody->setText(path.empty() ? tr("Select a znode to see its watches.")
+                                   : tr("No watches on %1.").arg(QString::fromStdString(path)));
     refreshButtons();
 }
 

@@ -32,7 +32,7 @@ ZnodeBrowser::ZnodeBrowser(ZnodeSource* source, QTreeView* view, QWidget* parent
     m_view->setAccessibleName(tr("Znodes"));
     m_view->setUniformRowHeights(true);
 
-    m_results->setAccessibleName(tr("Znodes that were found"));
+    m_results->setAccessibleName(tr("Search results"));
     m_results->setModel(m_search);
     m_results->setRootIsDecorated(false);
     m_results->setTextElideMode(Qt::ElideLeft);  // Results differ mostly at the end of the path.
@@ -98,7 +98,7 @@ void ZnodeBrowser::showSearchState() {
     if (m_find->mode() == FindBar::Mode::Filter) return;
     const bool awaitsRequest = m_model->source().isRemote() && !m_isQueryStarted;
     m_find->setState(
-        awaitsRequest ? tr("Enter starts it. The server is asked for each znode.") : m_search->statusText(),
+        awaitsRequest ? tr("Press Enter to search. This sends a request for each znode.") : m_search->statusText(),
         m_search->running());
 }
 

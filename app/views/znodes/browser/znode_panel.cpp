@@ -178,11 +178,11 @@ QHBoxLayout* ZnodePanel::makeTools() {
     create->setDefaultAction(m_actions->create());
     create->setFocusPolicy(Qt::TabFocus);
     auto* search = toolButton(u"znodeSearch"_s, {},
-                              tr("Search all znodes (Ctrl+Shift+F); Ctrl+F filters the children of one"), this);
+                              tr("Search all znodes (Ctrl+Shift+F) or filter one znode's children (Ctrl+F)"), this);
     search->setIcon(lineIcon(Icon::Search));
     search->setAccessibleName(tr("Search all znodes"));
     connect(search, &QToolButton::clicked, m_tree, &TreePage::openSearch);
-    auto* more = toolButton(u"znodeMore"_s, u"\u22ee"_s, tr("What can be done with the chosen znode"), this);
+    auto* more = toolButton(u"znodeMore"_s, u"\u22ee"_s, tr("Znode actions"), this);
     more->setAccessibleName(more->toolTip());
     more->setPopupMode(QToolButton::InstantPopup);
     auto* menu = new QMenu(more);
@@ -234,7 +234,7 @@ void ZnodePanel::connectDetails() {
         const tree::Znode* now = m_tree->source().find(m_tree->path());
         if (!now) return;
         compareValues(QString::fromStdString(m_tree->path()), {title, bytes},
-                      {tr("Now: version %1").arg(now->version), std::string(*now->data)}, this);
+                      {tr("Current: version %1").arg(now->version), std::string(*now->data)}, this);
     });
     connect(m_actions, &ZnodeActions::watchAsked, m_watches, &WatchView::arm);
     connect(m_actions, &ZnodeActions::unwatchAsked, m_watches, &WatchView::disarm);
@@ -309,7 +309,7 @@ bool ZnodePanel::takeKey(const QKeyEvent& event) {
     if (!isPanelKey(event)) return false;
     const bool shift = (event.modifiers() & Qt::ShiftModifier) != 0;
     if (isUndoKey(event)) {
-        emit said(tr("A write to a znode cannot be undone. History has its earlier values."));
+        emit said(tr("Znode writes cannot be undone. See the History tab for earlier values."));
     } else if (event.key() == Qt::Key_F5 || event.key() == Qt::Key_R) {
         refreshNow();
     } else if (event.key() == Qt::Key_F8) {
@@ -382,9 +382,8 @@ void ZnodePanel::refreshTrees() {
     const NodeId wanted = m_replicas->replica();
     if (!wanted || !m_index.node(wanted).alive) {
         if (m_shown) return;
-        m_tree->clear(
-            wanted ? tr("Node %1 has crashed, so it shows no tree. Restart it or choose another.").arg(spelt(wanted))
-                   : tr("No leader yet. As soon as one serves, its znodes stand here."));
+        m_tree->clear(wanted ? tr("Node %1 has crashed. Restart it or select another node.").arg(spelt(wanted))
+                             : tr("No leader yet. Znodes will appear here once a leader is serving."));
         return;
     }
     m_shown = wanted;
@@ -407,12 +406,12 @@ void ZnodePanel::showPosition() {
     const NodeId wanted = m_replicas->replica();
     QString position;
     if (!wanted) {
-        position = tr("No leader now: this is what node %1 held.").arg(spelt(m_shown));
+        position = tr("No leader. Showing the last state of node %1.").arg(spelt(m_shown));
     } else if (!m_index.node(wanted).alive) {
-        position = tr("Node %1 has crashed: this is what it held.").arg(spelt(m_shown));
+        position = tr("Node %1 has crashed. Showing its last state.").arg(spelt(m_shown));
     } else {
         const Zxid at = m_index.node(wanted).applied;
-        position = at == Zxid{} ? tr("Nothing written yet.") : tr("As of zxid %1.").arg(toText(at));
+        position = at == Zxid{} ? tr("No writes yet.") : tr("As of zxid %1.").arg(toText(at));
     }
     if (!m_readOnly.isEmpty()) position = tr("%1 %2").arg(position, m_readOnly);
     m_position->setText(m_shown ? position : m_readOnly);  // without a tree, a sentence in its place says why
@@ -461,7 +460,7 @@ void ZnodePanel::compareData() {
     const DifferenceKind kind = m_tree->source().comparison().diff().kindOf(path);
     if (!other || kind == DifferenceKind::None) return;
     const auto side = [&](NodeId node, const tree::Znode* znode) -> TitledValue {
-        if (!znode) return {tr("Node %1 does not have it").arg(spelt(node)), {}};
+        if (!znode) return {tr("Node %1: znode does not exist").arg(spelt(node)), {}};
         const bool isOfData = kind != DifferenceKind::Acl && kind != DifferenceKind::Stat;
         return {tr("Node %1: version %2").arg(spelt(node)).arg(znode->version),
                 isOfData ? std::string(*znode->data) : linesAbout(*znode)};
@@ -477,7 +476,7 @@ void ZnodePanel::goTo(const std::string& path) {
     } else if (std::ranges::find(unsaved, path) != unsaved.end()) {
         showKeptText(path);
     } else {
-        m_path->refuse(tr("There is no znode %1 here.").arg(QString::fromStdString(path)));
+        m_path->refuse(tr("Znode %1 does not exist.").arg(QString::fromStdString(path)));
     }
 }
 
@@ -512,7 +511,7 @@ void ZnodePanel::showDetails() {
 // --- Answers and events --------------------------------------------------------------------------------------------
 
 void ZnodePanel::setPaused(bool paused) {
-    m_editor->setWait(paused ? tr("Time is paused: your text is saved when it goes on.") : QString());
+    m_editor->setWait(paused ? tr("The run is paused. Your changes will be saved when it resumes.") : QString());
 }
 
 void ZnodePanel::takeVerdict(const QString& command, bool ok, const QString& text) {
@@ -533,7 +532,7 @@ void ZnodePanel::takeAnswer(const RequestAnswer& answer) {
     QString why = refused        ? refusalInWords(answer.request, answer.error)
                   : answer.known ? QString()
                                  : tr("the connection was lost");
-    if (refused && answer.error == tree::ErrorCode::NoAuth) why = tr("%1; sign in under Znode > ACL").arg(why);
+    if (refused && answer.error == tree::ErrorCode::NoAuth) why = tr("%1 (sign in using Znode > ACL)").arg(why);
     const std::string& path = answer.request.path;
     if (isSave || answer.request.verb == command::ClientVerb::Create)
         m_editor->answered(path, answer.request.data, why, answer.known);
@@ -545,11 +544,11 @@ void ZnodePanel::takeAnswer(const RequestAnswer& answer) {
     if (inRun) return;                 // the run reports its own end
     if (!m_client.hasAsked()) return;  // servers that were kept running tell the answers to earlier windows, too
     if (isSave) {
-        const QString words = refused ? tr("%1 is not saved: %2.") : tr("%1 is perhaps not saved: %2.");
+        const QString words = refused ? tr("%1 was not saved: %2.") : tr("%1 may not have been saved: %2.");
         return emit said(words.arg(QString::fromStdString(path), why));
     }
     const QString what = WindowClient::text(answer.request).left(120).section(u": "_s, 1);
-    emit said(refused ? tr("Refused, %1: %2").arg(what, why) : tr("Unknown, %1: %2").arg(what, why));
+    emit said(refused ? tr("%1 failed: %2").arg(what, why) : tr("The outcome of %1 is unknown: %2").arg(what, why));
 }
 
 /// Reports the watches of the window's own client that have fired: those in ClientIndex::fired() from index `before`

@@ -22,7 +22,7 @@ bool holds(std::string_view bytes, const std::string& lowerNeedle) {
 }  // namespace
 
 ZnodeSearch::ZnodeSearch(ZnodeSource& source, QObject* parent)
-    : TableModel({tr("Found"), tr("Data")}, parent), m_source(source) {}
+    : TableModel({tr("Path"), tr("Data")}, parent), m_source(source) {}
 
 void ZnodeSearch::start(const std::string& root, const QString& text, bool inData) {
     clear();
@@ -105,12 +105,12 @@ void ZnodeSearch::report() {
 
 QString ZnodeSearch::statusText() const {
     if (m_state == State::None) return {};
-    const QString counts = running()                   ? tr("%1 found, %2 looked at…")
-                           : m_state == State::Stopped ? tr("Stopped: %1 found, %2 looked at.")
-                                                       : tr("%1 found, %2 looked at.");
-    QStringList sentences{m_rows == MostMatches ? tr("The first %1; a longer text finds fewer.").arg(m_rows)
+    const QString counts = running()                   ? tr("%1 found, %2 searched…")
+                           : m_state == State::Stopped ? tr("Stopped: %1 found, %2 searched.")
+                                                       : tr("%1 found, %2 searched.");
+    QStringList sentences{m_rows == MostMatches ? tr("First %1 matches. Refine the search.").arg(m_rows)
                                                 : counts.arg(m_rows).arg(m_visited)};
-    if (m_skipped > 0) sentences << tr("Protected, and not looked into: %1.").arg(m_skipped);
+    if (m_skipped > 0) sentences << tr("%1 skipped (access denied).").arg(m_skipped);
     if (!m_problem.isEmpty()) sentences << m_problem;
     return sentences.join(u' ');
 }

@@ -13,7 +13,7 @@ template <class Work>
 auto awaitAside(QWidget* over, bool isLong, Work work) -> std::optional<decltype(work())> {
     if (!isLong) return work();
     QProgressDialog wait(over);
-    wait.setLabelText(QCoreApplication::translate("AwaitAside", "Going through the znodes…"));
+    wait.setLabelText(QCoreApplication::translate("RunWithProgress", "Scanning znodes…"));
     wait.setRange(0, 0);
     LatestAside<decltype(work())> made([&wait] { wait.accept(); });
     made.make(true, std::move(work));

@@ -160,7 +160,7 @@ std::optional<FormatProblem> problemIn(const QString& text, DataFormat format) {
             const auto bad = std::find_if(text.begin(), text.end(), [](QChar c) {
                 return !c.isSpace() && !(c.unicode() < 128 && std::isxdigit(static_cast<unsigned char>(c.toLatin1())));
             });
-            const QString words = bad == text.end() ? FormatWords::tr("half a byte: pairs of hex digits are needed")
+            const QString words = bad == text.end() ? FormatWords::tr("odd number of hex digits")
                                                     : FormatWords::tr("not a hex digit (0-9, a-f)");
             return placeOf(text, bad - text.begin(), words);
         }

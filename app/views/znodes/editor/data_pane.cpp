@@ -38,15 +38,15 @@ DataPane::DataPane(QWidget* button, QWidget* notice, QWidget* parent)
     : QWidget(parent),
       m_formatBox(named(new QComboBox(this), u"znodeFormat"_s)),
       m_pretty(toolButton(u"znodePretty"_s, tr("Pretty"),
-                          tr("One value or element a line; what you do not touch is saved as it was"), this)),
+                          tr("Show one value or element per line. Unedited parts are saved unchanged."), this)),
       m_stack(new QStackedWidget(this)),
       m_text(named(new DataEdit(m_stack), u"znodeData"_s)),
       m_prettyText(named(new LongLineEdit(m_stack), u"znodePrettyData"_s)),
       m_problem(named(wrappingLabel(this), u"znodeProblem"_s)) {
-    m_formatBox->setAccessibleName(tr("Show the data as"));
-    m_formatBox->setToolTip(tr("Show the data in this form; remembered for this znode"));
+    m_formatBox->setAccessibleName(tr("Data format"));
+    m_formatBox->setToolTip(tr("Display format, remembered for each znode"));
     m_formatBox->addItems({tr("Text"), tr("JSON"), tr("XML"), tr("Hex")});
-    m_formatBox->addItems({tr("Single bytes"), tr("Unpacked (gzip)"), tr("Decoded (base64)"), tr("Numbers")});
+    m_formatBox->addItems({tr("Hex dump"), tr("Decompressed"), tr("Decoded (base64)"), tr("Numbers")});
     m_pretty->setCheckable(true);
     for (LongLineEdit* edit : std::initializer_list<LongLineEdit*>{m_text, m_prettyText}) {
         edit->setTabChangesFocus(true);
@@ -54,8 +54,8 @@ DataPane::DataPane(QWidget* button, QWidget* notice, QWidget* parent)
         edit->setMinimumHeight(MinLines * fontMetrics().height());
         edit->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     }
-    m_text->setAccessibleName(tr("Data of the znode"));
-    m_prettyText->setAccessibleName(tr("Data of the znode, read-only"));
+    m_text->setAccessibleName(tr("Znode data"));
+    m_prettyText->setAccessibleName(tr("Znode data (read-only)"));
     m_prettyText->setReadOnly(true);
     m_problem->setTextFormat(Qt::RichText);
     m_problem->setTextInteractionFlags(Qt::TextBrowserInteraction);
@@ -160,7 +160,7 @@ void DataPane::showUnpacked() {
         m_prettyText->setText(*text);
     } else {
         m_reading.reset();
-        emit formatRejected(tr("These data cannot be read in this form."));
+        emit formatRejected(tr("The data cannot be shown in this format."));
         emit formatChanged();
     }
     selectSearchTerms();
@@ -180,11 +180,11 @@ void DataPane::changePretty(bool on) {
 void DataPane::changeFormat() {
     const int choice = m_formatBox->currentIndex();
     const std::optional<std::string> bytes = m_text->bytes();
-    if (!bytes) return rejectFormat(tr("Not hex yet: pairs of the digits 0-9 and a-f are needed."));
+    if (!bytes) return rejectFormat(tr("Invalid hex data. Use pairs of the digits 0-9 and a-f."));
     const bool isRead = showReading(*bytes, choice);
-    if (!isRead && choice >= FirstReading) return rejectFormat(tr("These data cannot be read in this form."));
+    if (!isRead && choice >= FirstReading) return rejectFormat(tr("The data cannot be shown in this format."));
     if (!isRead && choice != static_cast<int>(DataFormat::Hex) && !isEditableText(*bytes))
-        return rejectFormat(tr("These bytes are not text; shown as text, saving would change them."));
+        return rejectFormat(tr("The data is binary. Saving it as text would corrupt it."));
     m_formats[m_path] = choice;
     if (!isRead) {
         m_reading.reset();
@@ -225,19 +225,20 @@ void DataPane::showProblem() {
     m_pretty->setEnabled(!problem);
     QString words;
     if (isTooLong()) {
-        words = tr("\u26a0 %1 bytes: this znode can hold %2, so the text cannot be saved.")
+        words = tr("\u26a0 Too large to save: %1 bytes (the limit for this znode is %2).")
                     .arg(locale().toString(qulonglong(m_text->bytes()->size())),
                          locale().toString(qulonglong(maxDataSize(m_path))));
     } else if (m_previewed) {
-        words = tr("Start of %1 bytes: click for all.").arg(locale().toString(qulonglong(m_previewed->data.size())));
+        words = tr("Preview of %1 bytes. Click to load.").arg(locale().toString(qulonglong(m_previewed->data.size())));
     } else if (m_reading == Reading::Plain) {
-        words = tr("Not UTF-8, or with line ends or spaces that would not survive here: choose Hex to change it.");
+        words =
+            tr("Read-only: the data is not UTF-8, or has whitespace that editing would change. Select Hex to edit it.");
     } else if (m_reading == Reading::Unpacked) {
-        words = tr("For reading only: this editor does not pack. Hex changes the packed bytes.");
+        words = tr("Read-only: the editor cannot compress. Select Hex to edit the compressed bytes.");
     } else if (m_reading && m_text->view().format == DataFormat::Hex) {
-        words = tr("For reading only: choose Hex to change the data.");
+        words = tr("Read-only. Select Hex to edit the data.");
     } else if (m_reading) {
-        words = tr("For reading only: choose Text or Hex to change the data.");
+        words = tr("Read-only. Select Text or Hex to edit the data.");
     } else if (problem) {
         words = tr("\u26a0 <a href=\"problem\">Line %1, column %2</a>: %3")
                     .arg(problem->line)
@@ -273,7 +274,7 @@ void DataPane::openFind() {
 void DataPane::findFrom(int position) {
     emit fullDataRequested();
     const bool isMissing = !m_find->text().isEmpty() && !selectNext(shownEdit(), {m_find->text()}, position);
-    m_find->setState(isMissing ? tr("Not in this value.") : QString(), false);
+    m_find->setState(isMissing ? tr("No matches.") : QString(), false);
 }
 
 /// Handles Ctrl+F, overriding the shortcut of the window.

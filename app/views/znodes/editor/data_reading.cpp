@@ -108,9 +108,9 @@ QString timeOf(std::int64_t number) {
     constexpr std::int64_t Earliest = 946'684'800 * Second;  // 2000
     constexpr std::int64_t Latest = 4'102'444'800 * Second;  // 2100
     if (number >= Earliest && number < Latest)
-        return ReadingWords::tr("ms since 1970: %1").arg(instantText(number, false));
+        return ReadingWords::tr("Unix time (ms): %1").arg(instantText(number, false));
     if (number >= Earliest / Second && number < Latest / Second)
-        return ReadingWords::tr("s since 1970: %1").arg(instantText(number * Second, false));
+        return ReadingWords::tr("Unix time (s): %1").arg(instantText(number * Second, false));
     return {};
 }
 
@@ -132,10 +132,10 @@ QString numbers(const std::string& bytes) {
         const std::uint64_t number = numberOf(bytes, bigEndian);
         const bool isShort = bytes.size() == 4;
         const auto value = isShort ? static_cast<std::int32_t>(number) : static_cast<std::int64_t>(number);
-        add((bigEndian ? ReadingWords::tr("%1 bits, big endian: %2") : ReadingWords::tr("%1 bits, little endian: %2"))
+        add((bigEndian ? ReadingWords::tr("%1-bit big-endian: %2") : ReadingWords::tr("%1-bit little-endian: %2"))
                 .arg(bytes.size() * 8),
             value);
-        if (value < 0) lines << u"    "_s + ReadingWords::tr("without a sign: %1").arg(number);
+        if (value < 0) lines << u"    "_s + ReadingWords::tr("unsigned: %1").arg(number);
     }
     return lines.join(u'\n');
 }

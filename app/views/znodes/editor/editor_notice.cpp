@@ -16,13 +16,13 @@ EditorNotice::EditorNotice(QWidget* parent) : QWidget(parent), m_label(named(wra
         return button;
     };
     m_merge = addButton(tr("Merge…"), u"znodeMerge"_s, &EditorNotice::mergeRequested);
-    m_merge->setToolTip(tr("Mine, theirs and what both began from, side by side"));
+    m_merge->setToolTip(tr("Show your version, their version and the common base side by side"));
     m_theirs = addButton(tr("Discard mine…"), u"znodeTheirs"_s,
-                         [this] { emit discardRequested(tr("Their version takes its place.")); });
-    m_create = addButton(tr("Create it again"), u"znodeCreateAgain"_s, &EditorNotice::createRequested);
-    m_create->setToolTip(tr("Create it again with this text and the ACL that it had"));
+                         [this] { emit discardRequested(tr("The other client's version will be loaded instead.")); });
+    m_create = addButton(tr("Recreate"), u"znodeCreateAgain"_s, &EditorNotice::createRequested);
+    m_create->setToolTip(tr("Recreate the znode with this text and its previous ACL"));
     m_discard = addButton(tr("Discard…"), u"znodeDiscard"_s,
-                          [this] { emit discardRequested(tr("The znode stays as it is.")); });
+                          [this] { emit discardRequested(tr("The znode will not be changed.")); });
     vbox(this, NoMargins, {m_label, hbox({m_merge, m_theirs, m_create, m_discard, Spacer{1}})});
 }
 
@@ -38,12 +38,12 @@ void EditorNotice::showMessage(const QString& text, Offer offer, Kind kind) {
 }
 
 void EditorNotice::showSent() {
-    showMessage(m_delayReason.isEmpty() ? tr("Sent to the ensemble; saved once a quorum has it.") : m_delayReason,
+    showMessage(m_delayReason.isEmpty() ? tr("Saving… Waiting for a quorum to acknowledge.") : m_delayReason,
                 Offer::None, Kind::Sent);
 }
 
 void EditorNotice::showSyntaxWarning(Offer offer) {
-    showMessage(tr("The text has a syntax error, see below. Save again to save it all the same."), offer,
+    showMessage(tr("The text has a syntax error (see below). Click Save again to save it anyway."), offer,
                 Kind::SyntaxWarning);
 }
 

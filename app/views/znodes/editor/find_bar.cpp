@@ -18,7 +18,7 @@ FindBar::FindBar(QWidget* parent)
     : QWidget(parent),
       m_where(wrappingLabel(this)),
       m_edit(named(new QLineEdit(this), u"znodeFind"_s)),
-      m_data(named(new QCheckBox(tr("Also &in data"), this), u"znodeFindData"_s)),
+      m_data(named(new QCheckBox(tr("&Include data"), this), u"znodeFindData"_s)),
       m_state(named(new Label(this), u"znodeFindState"_s)),
       m_start(toolButton(u"znodeFindStart"_s, tr("Search"), {}, this)),
       m_stop(named(new QToolButton(this), u"znodeFindStop"_s)) {
@@ -72,7 +72,7 @@ void FindBar::open(Mode mode, const QString& folder) {
 
 void FindBar::setFolder(const QString& folder) {
     const QString words = m_mode == Mode::Search    ? tr("Search all znodes")
-                          : m_mode == Mode::Subtree ? tr("Search %1 and all below it").arg(folder)
+                          : m_mode == Mode::Subtree ? tr("Search the subtree at %1").arg(folder)
                           : m_mode == Mode::Value   ? tr("Find in this value")
                                                     : tr("Filter the children of %1").arg(folder);
     m_where->setText(words);
@@ -81,10 +81,10 @@ void FindBar::setFolder(const QString& folder) {
 }
 
 void FindBar::showWanted() {
-    m_edit->setPlaceholderText(m_mode == Mode::Filter  ? tr("part of a name")
-                               : m_mode == Mode::Value ? tr("text in this value; Enter: next")
-                               : inData()              ? tr("words of a path or of the data")
-                                                       : tr("words of a path"));
+    m_edit->setPlaceholderText(m_mode == Mode::Filter  ? tr("Filter by name")
+                               : m_mode == Mode::Value ? tr("Find text (Enter for next)")
+                               : inData()              ? tr("Search paths and data")
+                                                       : tr("Search paths"));
 }
 
 QString FindBar::text() const {
@@ -101,7 +101,7 @@ void FindBar::setState(const QString& words, bool stoppable) {
     m_start->setEnabled(!stoppable && !text().trimmed().isEmpty());
     m_stop->setProperty("stops", stoppable);
     m_stop->setText(stoppable ? tr("Stop") : tr("Close"));
-    m_stop->setToolTip(stoppable ? tr("Stop searching; what was found stays") : tr("Close (Esc)"));
+    m_stop->setToolTip(stoppable ? tr("Stop searching and keep the results so far") : tr("Close (Esc)"));
 }
 
 void FindBar::close() {

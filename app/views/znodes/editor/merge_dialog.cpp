@@ -29,19 +29,19 @@ MergeDialog::MergeDialog(const QString& path, MergeSides sides, DataView view, Q
     auto* theirs = named(buttons->addButton(tr("&Discard mine…"), QDialogButtonBox::ActionRole), u"mergeTheirs"_s);
     auto* cancel = buttons->addButton(QDialogButtonBox::Cancel);
     auto* overwrite = named(new QPushButton(tr("&Overwrite theirs with mine"), this), u"mergeOverwrite"_s);
-    overwrite->setToolTip(tr("Saves your text as it was before the merge, without any of their changes"));
+    overwrite->setToolTip(tr("Save your text from before the merge, discarding all of their changes"));
     for (QPushButton* button : {m_save, theirs, cancel, overwrite})
         button->setAutoDefault(false);
     vbox(this, {m_hint, {m_panes, 1}, m_newer, hbox({{buttons, 1}, overwrite})});
     connect(m_save, &QPushButton::clicked, this, [this] { finish(Choice::SaveMerged); });
     connect(theirs, &QPushButton::clicked, this, [this] {
-        askToDiscard(*this, tr("Discard your text?"), tr("Their version takes its place."),
+        askToDiscard(*this, tr("Discard your changes?"), tr("The other client's version will be loaded instead."),
                      [this] { finish(Choice::TakeTheirs); });
     });
     connect(overwrite, &QPushButton::clicked, this, [this] {
         if (!isEdited()) return finish(Choice::Overwrite);
-        askToDiscard(*this, tr("Discard their changes, and what you typed here?"),
-                     tr("Your text from before the merge is saved over theirs."),
+        askToDiscard(*this, tr("Discard their changes and your edits to the merge?"),
+                     tr("Your text from before the merge will overwrite their version."),
                      [this] { finish(Choice::Overwrite); });
     });
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
@@ -52,9 +52,9 @@ MergeDialog::MergeDialog(const QString& path, MergeSides sides, DataView view, Q
 }
 
 void MergeDialog::fillPanes() {
-    m_mine = m_panes->addPane(tr("To save"), u"mergeMine"_s);
-    m_theirs = m_panes->addPane(tr("Theirs, version %1").arg(m_sides.theirVersion), u"mergeTheirText"_s);
-    m_base = m_panes->addPane(tr("Before both changes, version %1").arg(m_sides.baseVersion), u"mergeBaseText"_s);
+    m_mine = m_panes->addPane(tr("Merge result"), u"mergeMine"_s);
+    m_theirs = m_panes->addPane(tr("Theirs (version %1)").arg(m_sides.theirVersion), u"mergeTheirText"_s);
+    m_base = m_panes->addPane(tr("Base (version %1)").arg(m_sides.baseVersion), u"mergeBaseText"_s);
     m_panes->then([this] { m_base->setText(m_baseText = shownText(m_sides.base, m_panes->view())); });
     m_panes->then([this] { m_theirs->setText(m_theirText = shownText(m_sides.theirs, m_panes->view())); });
     m_panes->then([this] { merge(); });
@@ -77,19 +77,18 @@ void MergeDialog::merge() {
         if (json.conflicts == 0 && !problemIn(json.text, DataFormat::Json)) merged = std::move(json);
     }
     m_merged = merged.text;
-    m_hint->setText(
-        merged.conflicts == 0
-            ? tr("Both changed this znode, in different places: the text on the left holds both changes. It is "
-                 "saved only if the znode still has version %1.")
-                  .arg(m_sides.theirVersion)
-            : tr("\u26a0 %n conflict(s), from line %1 on: you both changed the same lines. The text on the left has "
-                 "yours there, so saving it undoes their change of those lines.",
-                 nullptr, merged.conflicts)
-                  .arg(merged.firstConflict));
+    m_hint->setText(merged.conflicts == 0
+                        ? tr("The changes do not conflict, and the text on the left includes both. It will be saved "
+                             "only if the znode is still at version %1.")
+                              .arg(m_sides.theirVersion)
+                        : tr("\u26a0 %n conflict(s), starting at line %1. Where both sides changed the same lines, the "
+                             "text on the left uses yours, so saving it will overwrite theirs.",
+                             nullptr, merged.conflicts)
+                              .arg(merged.firstConflict));
 }
 
 void MergeDialog::sayOutdated(const QString& why) {
-    m_newer->setText(tr("\u26a0 %1 So nothing is saved yet: your text goes back to the editor.").arg(why));
+    m_newer->setText(tr("\u26a0 %1 Your text will be returned to the editor without being saved.").arg(why));
     m_newer->show();
     m_save->setText(tr("&Keep this text"));
 }

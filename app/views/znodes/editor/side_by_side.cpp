@@ -241,7 +241,7 @@ int SideBySide::firstColumn() const {
 }
 
 void SideBySide::showCount() {
-    m_count->setText(m_differences.empty() ? tr("No difference in the text")
+    m_count->setText(m_differences.empty() ? tr("No differences")
                                            : tr("Difference %1 of %2").arg(m_present + 1).arg(m_differences.size()));
     for (QAction* action : actions())
         action->setEnabled(!m_differences.empty());

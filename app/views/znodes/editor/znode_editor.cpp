@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 ZnodeEditor::ZnodeEditor(QWidget* parent)
     : QWidget(parent),
-      m_empty(named(wrappingLabel(tr("Choose a znode to see its data."), this), u"znodeTitle"_s)),
+      m_empty(named(wrappingLabel(tr("Select a znode to see its data."), this), u"znodeTitle"_s)),
       m_save(named(new QPushButton(tr("Save"), this), u"znodeSave"_s)),
       m_notice(new EditorNotice(this)),
       m_pane(new DataPane(m_save, m_notice, this)),
@@ -94,7 +94,7 @@ void ZnodeEditor::setPastZnode(const std::string& path, const tree::Znode* znode
     storeDraft();
     reset(path);
     znode ? load(*znode) : showDeleted();
-    if (m_drafts.contains(path)) m_notice->showMessage(tr("Your unsaved text waits in the present."));
+    if (m_drafts.contains(path)) m_notice->showMessage(tr("Go to live to return to your unsaved changes."));
     m_isPast = true;
     refreshState();
 }
@@ -113,7 +113,7 @@ bool ZnodeEditor::restoreDraft(const tree::Znode* znode) {
     if (m_document.inFlight()) {
         m_notice->showSent();
     } else {
-        m_notice->showMessage(tr("Your unsaved text is back."), Offer::Discard);
+        m_notice->showMessage(tr("Restored your unsaved changes."), Offer::Discard);
     }
     if (znode) applyUpdate(*znode);
     refreshState();
@@ -166,7 +166,7 @@ bool ZnodeEditor::tryPreview(const tree::Znode& znode) {
     const auto stored = m_drafts.find(path());
     const DataDraft* draft = stored == m_drafts.end() ? nullptr : &stored->second.draft();
     m_pane->showPreview(znode, draft);
-    m_notice->showMessage(draft ? tr("Your unsaved text is back.") : QString());
+    m_notice->showMessage(draft ? tr("Restored your unsaved changes.") : QString());
     refreshState();
     return true;
 }
@@ -193,9 +193,8 @@ void ZnodeEditor::applyUpdate(const tree::Znode& znode) {
             m_notice->clear();
             break;
         case EarlierTextSaved:
-            m_notice->showMessage(
-                tr("Version %1 has the text that you had sent, without your later changes.").arg(znode.version),
-                Offer::None, EditorNotice::Kind::Saved);
+            m_notice->showMessage(tr("Saved as version %1, without your later changes.").arg(znode.version),
+                                  Offer::None, EditorNotice::Kind::Saved);
             if (!m_document.hasQueuedSave()) break;
             m_document.beginQueuedSave();
             send(m_document.currentSave());
@@ -219,11 +218,11 @@ void ZnodeEditor::showDeleted() {
     m_document.markDeleted();
     m_pane->setPreviewed(std::nullopt);
     if (isDirty()) {
-        const QString acl = m_acls.contains(path()) ? tr("Created again, it has the ACL that was seen last.")
-                                                    : tr("Created again, it is open to all.");
-        m_notice->showMessage(tr("This znode was deleted. Your text is kept. %1").arg(acl), Offer::Create);
+        const QString acl = m_acls.contains(path()) ? tr("Recreating it will use the last known ACL.")
+                                                    : tr("Recreating it will use the open ACL.");
+        m_notice->showMessage(tr("This znode was deleted. Your changes have been kept. %1").arg(acl), Offer::Create);
     } else {
-        m_notice->showMessage(tr("This znode is gone on the chosen node."));
+        m_notice->showMessage(tr("This znode no longer exists on the selected node."));
     }
     refreshState();
 }
@@ -231,8 +230,8 @@ void ZnodeEditor::showDeleted() {
 void ZnodeEditor::showConflict() {
     const QString message =
         m_document.isRecreated()
-            ? tr("This znode was deleted and created again meanwhile, with other data. Your text is kept.")
-            : tr("Somebody saved version %1 meanwhile; your text began from version %2 and is kept.")
+            ? tr("This znode was deleted and recreated with different data. Your changes have been kept.")
+            : tr("Another client saved version %1 while you edited version %2. Your changes have been kept.")
                   .arg(m_document.latest()->version)
                   .arg(m_document.base()->version);
     m_notice->showMessage(message, Offer::Merge);
@@ -309,7 +308,7 @@ void ZnodeEditor::save() {
     if (!confirmSyntax()) return;
     if (m_document.inFlight()) {
         m_document.queueSave(*bytes);
-        return m_notice->showMessage(tr("Your last changes are saved next."));
+        return m_notice->showMessage(tr("Your latest changes will be saved next."));
     }
     m_document.beginSave(*bytes);
     send(m_document.currentSave());
@@ -336,7 +335,8 @@ void ZnodeEditor::releaseHeldSave() {
     }
     answered(held->path, held->bytes, tr("the text has a syntax error"));
     if (!isShown)
-        return emit said(tr("%1 is not saved: its text has a syntax error.").arg(QString::fromStdString(held->path)));
+        return emit said(
+            tr("%1 was not saved because its text has a syntax error.").arg(QString::fromStdString(held->path)));
     if (m_text.bytes() == held->bytes) m_notice->showSyntaxWarning(m_document.latest() ? Offer::None : Offer::Create);
 }
 
@@ -366,7 +366,8 @@ void ZnodeEditor::answered(const std::string& path, const std::string& bytes, co
     if (path != m_document.path() || m_document.inFlight() != bytes || problem.isEmpty()) return;
     m_document.cancelSaves();
     const Offer offer = !m_document.latest() ? Offer::Create : m_document.hasConflict() ? Offer::Merge : Offer::None;
-    m_notice->showMessage((isKnown ? tr("Not saved: %1") : tr("Perhaps not saved: %1")).arg(problem), offer);
+    m_notice->showMessage(
+        (isKnown ? tr("Could not save the report: %1") : tr("May not have been saved: %1")).arg(problem), offer);
     refreshState();
 }
 
@@ -393,9 +394,10 @@ void ZnodeEditor::openMerge() {
     connect(this, &ZnodeEditor::stateChanged, &dialog, [&] {
         if (m_document.isLatest(theirs)) return;
         const std::optional<tree::Znode>& now = m_document.latest();
-        dialog.sayOutdated(!now                         ? tr("The znode has been deleted since.")
-                           : now->czxid != theirs.czxid ? tr("The znode has been deleted and created again since.")
-                                                        : tr("Somebody has saved version %1 since.").arg(now->version));
+        dialog.sayOutdated(!now ? tr("The znode has since been deleted.")
+                           : now->czxid != theirs.czxid
+                               ? tr("The znode has since been deleted and recreated.")
+                               : tr("Another client has since saved version %1.").arg(now->version));
     });
     if (dialog.exec() != QDialog::Accepted || mergedPath != path()) return;
     if (dialog.choice() == MergeDialog::Choice::TakeTheirs) return reload();
@@ -411,7 +413,7 @@ void ZnodeEditor::openMerge() {
 
 void ZnodeEditor::putBytes(const std::string& bytes) {
     m_pane->putBytes(bytes);
-    m_notice->showMessage(tr("Not saved yet. Ctrl+Z takes this back while you stay at this znode."));
+    m_notice->showMessage(tr("Not saved yet. Press Ctrl+Z to undo before leaving this znode."));
 }
 
 void ZnodeEditor::offerBytes(const std::string& bytes) {
@@ -419,14 +421,14 @@ void ZnodeEditor::offerBytes(const std::string& bytes) {
     if (!canEdit()) return;
     m_text.settle();
     if (!isDirty()) return putBytes(bytes);
-    confirmDiscard(tr("The other value takes its place."), [this, bytes] {
+    confirmDiscard(tr("They will be replaced by the new data."), [this, bytes] {
         if (canEdit()) putBytes(bytes);
     });
 }
 
 void ZnodeEditor::confirmDiscard(const QString& consequence, const std::function<void()>& then) {
-    askToDiscard(*this, tr("Discard your text?"),
-                 tr("Your text for %1 is not saved. %2").arg(QString::fromStdString(path()), consequence),
+    askToDiscard(*this, tr("Discard your changes?"),
+                 tr("Your changes to %1 have not been saved. %2").arg(QString::fromStdString(path()), consequence),
                  [this, asked = path(), then] {
                      if (asked == path()) then();
                  });

@@ -126,7 +126,7 @@ private slots:
         QSignalSpy said(&watcher.ensemble, &Backend::logged);
         QSignalSpy failed(&watcher.ensemble, &Backend::failed);
         QVERIFY(said.wait(10'000));
-        QVERIFY(english(said.first().first()).contains(QStringLiteral("is silent")));
+        QVERIFY(english(said.first().first()).contains(QStringLiteral("is not responding")));
         QCOMPARE(failed.count(), 0);
     }
     /// A window gives up a peer that sends malformed messages, and does not connect again.
@@ -154,7 +154,7 @@ private slots:
 
     /// A window receives the records from before it connected, and all later ones.
     void allIsTold() {
-        m_server->feed({VirtualTime{}, {}, {"a text alone"}, {}, {}, {}, {}});
+        m_server->feed({VirtualTime{}, {}, {"a text without records"}, {}, {}, {}, {}});
         happens(3);
         happens(10'000);
         Watcher first(m_options);
@@ -265,7 +265,7 @@ private slots:
         QTRY_COMPARE(asked.size(), 1);
         m_server.reset();
         QTRY_COMPARE(ended.size(), 1);
-        QCOMPARE(english(ended.at(0).at(0)), QStringLiteral("it was ended from here"));
+        QCOMPARE(english(ended.at(0).at(0)), QStringLiteral("the cluster was stopped on request"));
     }
     void itsEndIsNoticed() {
         Watcher watcher(m_options);
@@ -330,7 +330,7 @@ private slots:
         Watcher watcher(other);
         QSignalSpy refused(&watcher.ensemble, &Backend::failed);
         QTRY_COMPARE(refused.size(), 1);
-        QVERIFY(english(refused.at(0).at(0)).contains(QStringLiteral("other members")));
+        QVERIFY(english(refused.at(0).at(0)).contains(QStringLiteral("different members")));
     }
     /// A peer that sends malformed messages is disconnected. The windows stay connected.
     void garbageIsCutOff() {

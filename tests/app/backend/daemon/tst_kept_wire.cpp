@@ -21,20 +21,20 @@ Text problemsOfAllServers() {
     return out;
 }
 
-const std::vector<kept::Message>& examples() {
-    static const std::vector<kept::Message> all{
-        kept::Hello{},
-        kept::Trace{VirtualTime::ofMs(1234), QByteArray("\0QS\n", 4)},
-        kept::Answer{false, problemsOfAllServers()},
-        kept::Endpoints{{{NodeId{1}, 2181}, {NodeId{2}, 0}}},
-        kept::Leader{NodeId{3}},
-        kept::Rate{12.5},
-        kept::Usage{{{NodeId{1}, {0.25, 7'000'000}}}},
-        kept::Line{"仲裁"},
-        kept::Unseen{say<Phrase::BothProblems>("too much", say<Phrase::Paused>())},
-        kept::Over{"it ends"},
-        kept::Ask{QStringLiteral("kill leader")},
-        kept::End{},
+const std::vector<daemon_protocol::Message>& examples() {
+    static const std::vector<daemon_protocol::Message> all{
+        daemon_protocol::Hello{},
+        daemon_protocol::Trace{VirtualTime::ofMs(1234), QByteArray("\0QS\n", 4)},
+        daemon_protocol::Answer{false, problemsOfAllServers()},
+        daemon_protocol::Endpoints{{{NodeId{1}, 2181}, {NodeId{2}, 0}}},
+        daemon_protocol::Leader{NodeId{3}},
+        daemon_protocol::Rate{12.5},
+        daemon_protocol::Usage{{{NodeId{1}, {0.25, 7'000'000}}}},
+        daemon_protocol::Line{"仲裁"},
+        daemon_protocol::Unseen{say<Phrase::BothProblems>("too much", say<Phrase::Paused>())},
+        daemon_protocol::Over{"it ends"},
+        daemon_protocol::Ask{QStringLiteral("kill leader")},
+        daemon_protocol::End{},
     };
     return all;
 }
@@ -47,15 +47,15 @@ private slots:
     void thereAndBack_data() {
         QTest::addColumn<int>("piece");
         for (const int piece : {1, 2, 7, 1000})
-            QTest::addRow("pieces of %d", piece) << piece;
+            QTest::addRow("chunks of %d", piece) << piece;
     }
     void thereAndBack() {
         QFETCH(int, piece);
-        QCOMPARE(examples().size(), std::variant_size_v<kept::Message>);
+        QCOMPARE(examples().size(), std::variant_size_v<daemon_protocol::Message>);
         QByteArray bytes;
-        for (const kept::Message& each : examples())
-            bytes += kept::encode(each);
-        kept::Decoder decoder;
+        for (const daemon_protocol::Message& each : examples())
+            bytes += daemon_protocol::encode(each);
+        daemon_protocol::Decoder decoder;
         std::size_t read = 0;
         for (qsizetype at = 0; at < bytes.size(); at += piece) {
             decoder.feed(bytes.mid(at, piece));
@@ -72,20 +72,20 @@ private slots:
 
     void whatIsNone_data() {
         QTest::addColumn<QByteArray>("bytes");
-        QByteArray longer = kept::encode(kept::End{});
+        QByteArray longer = daemon_protocol::encode(daemon_protocol::End{});
         longer[3] = 2;
         longer += '\0';
-        QByteArray many = kept::encode(kept::Endpoints{});
+        QByteArray many = daemon_protocol::encode(daemon_protocol::Endpoints{});
         many[5] = '\x7f';  // announces more endpoints than follow
-        QTest::newRow("no length") << QByteArray(4, '\0');
+        QTest::newRow("zero length") << QByteArray(4, '\0');
         QTest::newRow("too long") << QByteArray("\x7f\0\0\0\1", 5);
         QTest::newRow("unknown kind") << QByteArray("\0\0\0\1\x63", 5);
-        QTest::newRow("more than its fields") << longer;
-        QTest::newRow("fewer than it says") << many;
+        QTest::newRow("trailing bytes") << longer;
+        QTest::newRow("truncated list") << many;
     }
     void whatIsNone() {
         QFETCH(QByteArray, bytes);
-        kept::Decoder decoder;
+        daemon_protocol::Decoder decoder;
         decoder.feed(bytes);
         QVERIFY(!decoder.next().ok());
     }

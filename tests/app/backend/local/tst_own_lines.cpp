@@ -33,18 +33,19 @@ private slots:
     void whatHasNoEffectIsWarnedOf() {
         const auto lines = readOwnLines(u"snapCount=100\nsnapcount=100"_s);
         QVERIFY(lines.ok());
-        QCOMPARE(lines->warnings, QStringList{u"own lines:2: snapcount is not known here and has no effect"_s});
+        QCOMPARE(lines->warnings, QStringList{u"extra config:2: snapcount is an unknown key and is ignored"_s});
     }
 
     void whatIsRefused_data() {
         QTest::addColumn<QString>("text");
-        QTest::addColumn<QString>("says");
-        QTest::newRow("data") << u"\ndataDir=/d"_s << u"own lines:2: dataDir is not for a line of one's own"_s;
-        QTest::newRow("port") << u"clientPort=1"_s << u"own lines:1: clientPort is not"_s;
+        QTest::addColumn<QString>("expectedError");
+        QTest::newRow("data") << u"\ndataDir=/d"_s
+                              << u"extra config:2: dataDir is managed by Quorumscope and cannot be overridden"_s;
+        QTest::newRow("port") << u"clientPort=1"_s << u"extra config:1: clientPort is managed"_s;
         QTest::newRow("as a system property")
-            << u"zookeeper.dataDir=/d"_s << u"own lines:1: zookeeper.dataDir is not"_s;
-        QTest::newRow("server") << u"a=b\nserver.4=h:1:2"_s << u"own lines:2: server.4 is not"_s;
-        QTest::newRow("value") << u"tickTime=soon"_s << u"own lines:1: "_s;
+            << u"zookeeper.dataDir=/d"_s << u"extra config:1: zookeeper.dataDir is managed"_s;
+        QTest::newRow("server") << u"a=b\nserver.4=h:1:2"_s << u"extra config:2: server.4 is managed"_s;
+        QTest::newRow("value") << u"tickTime=soon"_s << u"extra config:1: "_s;
     }
     void whatIsRefused() {
         QFETCH(QString, text);

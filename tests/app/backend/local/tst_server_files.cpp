@@ -108,7 +108,7 @@ private slots:
             const auto second = ServerFiles::open(home.path(), plan(3, 0));
             QVERIFY(!second.ok());
             QCOMPARE(QString::fromStdString(second.error().message()),
-                     home.filePath(u"lock"_s) + u": another window uses this folder"_s);
+                     home.filePath(u"lock"_s) + u": the directory is in use by another Quorumscope instance"_s);
         }
         QVERIFY(ServerFiles::open(home.path(), plan(3, 0)).ok());
     }
@@ -127,7 +127,8 @@ private slots:
         QVERIFY(!five.ok());
         QCOMPARE(
             QString::fromStdString(five.error().message()),
-            home.path() + u": it holds an ensemble of 3 voters and 0 observers, not of 3 voters and 1 observers"_s);
+            home.path() +
+                u": the existing cluster has 3 voters and 0 observers, but 3 voters and 1 observers were requested"_s);
         const auto again = ServerFiles::open(home.path(), plan(3, 0));
         QVERIFY(again.ok());
         QVERIFY(QFile::exists(kept));
@@ -182,7 +183,8 @@ private slots:
     void whatCannotBeWrittenIsNamed() {
         const auto files = ServerFiles::open(u"/proc/nowhere"_s, plan(3, 0));
         QVERIFY(!files.ok());
-        QCOMPARE(files.error().message(), std::string("/proc/nowhere: cannot be created: No such file or directory"));
+        QCOMPARE(files.error().message(),
+                 std::string("/proc/nowhere: cannot create the directory: No such file or directory"));
     }
 };
 

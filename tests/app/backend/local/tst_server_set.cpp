@@ -90,22 +90,27 @@ private slots:
     void whatMakesNoEnsemble_data() {
         QTest::addColumn<QByteArray>("second");
         QTest::addColumn<int>("secondId");
-        QTest::addColumn<QString>("says");
+        QTest::addColumn<QString>("expectedError");
         const QByteArray good = QByteArray(Three) + "clientPort=2182\n";
-        QTest::newRow("twice") << good << 1 << u"2/zoo.cfg: it is of server 1, as is HOME/1/zoo.cfg"_s;
-        QTest::newRow("nobody") << good << 5 << u"2/zoo.cfg: there is no server.5, which HOME/data5/myid says it is"_s;
-        QTest::newRow("others") << QByteArray(Three).replace("2890", "2891") + "clientPort=2182\n"
-                                << 2 << u"2/zoo.cfg: its servers are others than in HOME/1/zoo.cfg"_s;
-        QTest::newRow("another pace")
+        QTest::newRow("duplicate ID") << good << 1 << u"2/zoo.cfg: server ID 1 is also used by HOME/1/zoo.cfg"_s;
+        QTest::newRow("unknown ID") << good << 5
+                                    << u"2/zoo.cfg: missing server.5 entry for the ID in HOME/data5/myid"_s;
+        QTest::newRow("different server list")
+            << QByteArray(Three).replace("2890", "2891") + "clientPort=2182\n"
+            << 2 << u"2/zoo.cfg: the server list differs from the one in HOME/1/zoo.cfg"_s;
+        QTest::newRow("different tickTime")
             << good + "tickTime=500\n"
-            << 2 << u"2/zoo.cfg: tickTime, initLimit or syncLimit are others than in HOME/1/zoo.cfg"_s;
-        QTest::newRow("ports meet")
+            << 2 << u"2/zoo.cfg: tickTime, initLimit or syncLimit differs from the value in HOME/1/zoo.cfg"_s;
+        QTest::newRow("port conflict")
             << QByteArray(Three) + "clientPort=2181\n"
-            << 2 << u"2/zoo.cfg: port 2181 is used twice: servers 1 and 2 cannot run on one machine"_s;
-        QTest::newRow("no port") << QByteArray(Three) << 2 << u"2/zoo.cfg: there is no clientPort"_s;
-        QTest::newRow("elsewhere") << good + "clientPortAddress=10.1.2.3\n"
-                                   << 2 << u"2/zoo.cfg: clients reach it at 10.1.2.3 alone, not at 127.0.0.1"_s;
-        QTest::newRow("unreadable") << good + "syncLimit=soon\n" << 2 << u"2/zoo.cfg:9: "_s;
+            << 2
+            << u"2/zoo.cfg: port 2181 is used by both server 1 and server 2, so they cannot run on "
+               u"the same machine"_s;
+        QTest::newRow("no port") << QByteArray(Three) << 2 << u"2/zoo.cfg: clientPort is not set"_s;
+        QTest::newRow("remote listen address")
+            << good + "clientPortAddress=10.1.2.3\n"
+            << 2 << u"2/zoo.cfg: the server listens only on 10.1.2.3 and is not reachable at 127.0.0.1"_s;
+        QTest::newRow("invalid value") << good + "syncLimit=soon\n" << 2 << u"2/zoo.cfg:9: "_s;
     }
     void whatMakesNoEnsemble() {
         QFETCH(QByteArray, second);
@@ -127,7 +132,7 @@ private slots:
         const auto found = findServerSet(m_home->path());
         QVERIFY(!found.ok());
         QCOMPARE(QString::fromStdString(found.error().message()),
-                 m_home->path() + u": there is no configuration of server 2"_s);
+                 m_home->path() + u": no configuration file found for server 2"_s);
     }
 
     void noMyId() {

@@ -83,7 +83,7 @@ private slots:
         connect(&server, &QSslServer::pendingConnectionAvailable, this, [&server] {
             QTcpSocket* socket = server.nextPendingConnection();
             connect(socket, &QTcpSocket::readyRead, socket, [socket] {
-                socket->write("heard " + socket->readAll());
+                socket->write("received " + socket->readAll());
                 socket->disconnectFromHost();
             });
         });
@@ -100,7 +100,7 @@ private slots:
         QVERIFY2(problem.contains(u"host name"_s), qPrintable(problem));
         files.checksNames = false;
         askWord(at, loadTls(files, {}).tls, "srvr", MaxListingBytes, this, take);
-        QTRY_COMPARE_WITH_TIMEOUT(answer, QByteArray("heard srvr"), PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(answer, QByteArray("received srvr"), PatienceMs);
     }
 
 private:

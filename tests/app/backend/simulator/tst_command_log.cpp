@@ -129,7 +129,7 @@ private slots:
         live.run.log().setRecording(true);
         QVERIFY(!live.run.execute(command::parse("thaw 1").value(), trace::CommandSource::User, false));
         QVERIFY(live.text().find("thaw") == std::string::npos);
-        QVERIFY(live.text().find("recorded") == std::string::npos);
+        QVERIFY(live.text().find("recording") == std::string::npos);
         playsToTheSame(live);
     }
 
@@ -152,12 +152,9 @@ private slots:
 
     /// A run that is played again starts the window's client; the user may have done so before.
     void aRunPlaysOnWhenTheUserHasStartedItsClient() {
-        Live live{
-            LabRun(read("after 5s client window at all\n"
-                        "client window: create /run 1\n"
-                        "expect answer window ok\n"))};
+        Live live{LabRun(read("after 5s client you at all\nclient you: create /run 1\nexpect response you ok\n"))};
         live.pass(3000);
-        live.user("client window at all");
+        live.user("client you at all");
         live.pass(5000);
         QVERIFY(live.run.lab().treeOf(live.run.lab().leader())->find("/run"));
     }
@@ -217,9 +214,9 @@ private slots:
         live.pass(2000);
         live.run.log().setRecording(true);
         live.user("thaw 1");
-        QVERIFY(live.text().find("freeze 1\n# recorded from here on\nat 4s\nthaw 1\n") != std::string::npos);
+        QVERIFY(live.text().find("freeze 1\n# recording starts here\nat 4s\nthaw 1\n") != std::string::npos);
         live.run.log().setRecording(false);
-        QVERIFY(live.text().find("recorded") == std::string::npos);
+        QVERIFY(live.text().find("recording") == std::string::npos);
     }
 
     /// The saved run asks what the scenario asked, and says what it said, in both languages; so does one that is saved

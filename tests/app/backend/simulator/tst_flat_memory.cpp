@@ -49,7 +49,7 @@ private slots:
         command("client a at all");
         command("client a: create /x 1");
         const double each = bytesLeft(15'000, write);
-        QVERIFY2(each < 20, qPrintable(QStringLiteral("%1 bytes a write").arg(each)));
+        QVERIFY2(each < 20, qPrintable(QStringLiteral("%1 bytes per write").arg(each)));
     }
 
     /// Programs that come, ask nothing and leave, as health checks do.
@@ -78,7 +78,7 @@ private slots:
         };
         // Two transactions a session: the tables forget old ones in portions of 4096, and the counts end alike.
         const double each = bytesLeft(6'144, visit);
-        QVERIFY2(each < 40, qPrintable(QStringLiteral("%1 bytes a session").arg(each)));
+        QVERIFY2(each < 40, qPrintable(QStringLiteral("%1 bytes per session").arg(each)));
     }
 };
 

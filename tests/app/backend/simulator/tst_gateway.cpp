@@ -95,7 +95,7 @@ private slots:
             ensemble.start();
             QVERIFY(announced.isEmpty());
             QCOMPARE(told.size(), 1);
-            QVERIFY2(told[0].startsWith(QLatin1String("client port 65531 leaves no room below 65536 for 9 nodes")),
+            QVERIFY2(told[0].startsWith(QLatin1String("client port 65531 is too high for 9 nodes")),
                      qPrintable(told[0]));
             ensemble.stop();
         }
@@ -170,7 +170,7 @@ private slots:
         QTRY_COMPARE(bad.state(), QAbstractSocket::UnconnectedState);
         QCOMPARE(logged.size(), 1);
         const auto line = logged.first().first().value<Text>();
-        QVERIFY(line.english.find("at node 1 closed") != std::string::npos);
+        QVERIFY(line.english.find("to node 1 closed") != std::string::npos);
         QVERIFY(gateway.takeCommands().empty());
         QCOMPARE(gateway.clients().size(), 1);
         QCOMPARE(good.state(), QAbstractSocket::ConnectedState);
@@ -203,7 +203,7 @@ private slots:
         socket.write("srvr");
         QTRY_COMPARE(gateway.waiting(), 1);
         const auto commands = gateway.takeCommands();
-        gateway.refused(std::get<command::ConnectionOpen>(commands[0].command).connection, "2 is dead");
+        gateway.refused(std::get<command::ConnectionOpen>(commands[0].command).connection, "node 2 is down");
         QTRY_COMPARE(socket.state(), QAbstractSocket::UnconnectedState);
         QVERIFY(gateway.takeCommands().empty());
     }

@@ -78,9 +78,9 @@ private slots:
     void aWriteTakesFiveSeconds() {
         QFETCH(int, voters);
         sim::Lab lab = settled(voters);
-        order(lab, "client window at all");  // its session opens within the first write
+        order(lab, "client you at all");  // its session opens within the first write
         for (int i = 0; i < 5; ++i) {
-            order(lab, i == 0 ? "client window: create /hello a" : "client window: set /hello b");
+            order(lab, i == 0 ? "client you: create /hello a" : "client you: set /hello b");
             const double seconds = secondsUntil(lab, [&] { return lab.pendingClientRequests() == 0; });
             QVERIFY2(seconds >= 4 && seconds <= 6, qPrintable(QString::number(seconds)));
             lab.runUntil(lab.now() + VirtualTime::ofMs(300));
@@ -146,7 +146,7 @@ private slots:
         LabClock clock = calm();
         clock.follow(Write, {});
         clock.see({&commit, 1});
-        clock.grant(calm::CommitUs);
+        clock.grant(slow_motion::CommitUs);
         QCOMPARE(clock.reach({}).us, std::int64_t{0});
         clock.grant(8000);
         QCOMPARE(clock.reach({}).us, std::int64_t{100});
@@ -173,7 +173,7 @@ private slots:
         clock.grant(4000);
         QCOMPARE(clock.reach({}).us, std::int64_t{4000});
         clock.see({&takenOver, 1});
-        clock.grant(calm::TakenOverUs);
+        clock.grant(slow_motion::TakenOverUs);
         QCOMPARE(clock.reach({}).us, std::int64_t{0});
         clock.grant(4000);
         QCOMPARE(clock.reach({}).us, std::int64_t{4000});
@@ -213,10 +213,10 @@ private slots:
         LabClock clock = calm();
         QCOMPARE(clock.report(16'000).why.english, std::string("1x"));
         clock.follow(Write, {});
-        QCOMPARE(clock.report(16'000).why.english, std::string("slow: messages in flight"));
+        QCOMPARE(clock.report(16'000).why.english, std::string("slow motion: messages in flight"));
         QCOMPARE(clock.report(0).speed, 1.0 / 80);
         clock.follow(Nothing, {});
-        QCOMPARE(clock.report(16'000).why.english, std::string("slow: messages in flight"));
+        QCOMPARE(clock.report(16'000).why.english, std::string("slow motion: messages in flight"));
         QCOMPARE(clock.report(LabClock::CalmUs).why.english, std::string("1x"));
         clock.setPace(app::Pace{true, true, 1.0});
         QCOMPARE(clock.report(0).why.english, std::string("paused"));

@@ -221,7 +221,8 @@ private slots:
         LabEnsembleOptions options = quick();
         options.pace = app::Pace{};
         Consumer consumer(options);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.paces.contains(QStringLiteral("slow: messages in flight")), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.paces.contains(QStringLiteral("slow motion: messages in flight")),
+                                 PatienceMs);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, 2 * PatienceMs);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.paces.last(), QStringLiteral("1x"), PatienceMs);
     }
@@ -259,7 +260,7 @@ private slots:
         consumer.handle.call(&TimeControl::runUntil, settled);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, PatienceMs);
         consumer.handle.call(&TimeControl::stepMessage);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.log, QStringList{QStringLiteral("no message is under way")}, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.log, QStringList{QStringLiteral("no messages are in flight")}, PatienceMs);
         consumer.catchUp();
         QCOMPARE(consumer.upTo().us, settled.moment.us);
         consumer.user("kill leader");
@@ -271,8 +272,8 @@ private slots:
     /// So it is while a scenario plays, and where the next message is far away.
     void aStepNeverJumps_data() {
         QTest::addColumn<QByteArray>("scenario");
-        QTest::addRow("a scenario waits") << QByteArray("expect leader\nwait 2s\nwait 30s\nkill leader\n");
-        QTest::addRow("two of five look for a leader")
+        QTest::addRow("scenario is waiting") << QByteArray("expect leader\nwait 2s\nwait 30s\nkill leader\n");
+        QTest::addRow("two of five nodes are LOOKING")
             << QByteArray("expect leader\nkill 1,2,3\nwait 40s\nwait 100s\nheal all\n");
     }
     void aStepNeverJumps() {
@@ -296,7 +297,7 @@ private slots:
             QVERIFY2(consumer.upTo() - before <= VirtualTime::ofMs(1000),
                      qPrintable(QString::number((consumer.upTo() - before).ms())));
         }
-        QCOMPARE(consumer.log.last(), QStringLiteral("no message is under way"));
+        QCOMPARE(consumer.log.last(), QStringLiteral("no messages are in flight"));
         QCOMPARE(consumer.upTo().us, later.moment.us);
     }
 
@@ -400,7 +401,7 @@ private slots:
         socket.connectToHost(QHostAddress(QHostAddress::LocalHost), consumer.endpoints[0].port);
         socket.write("ruok");
         QTRY_VERIFY_WITH_TIMEOUT(!consumer.log.isEmpty(), PatienceMs);
-        QVERIFY(consumer.log.last().startsWith(QStringLiteral("paused: 1 outside connection waits")));
+        QVERIFY(consumer.log.last().startsWith(QStringLiteral("paused: 1 external connection is waiting")));
         QTest::qWait(100);
         QCOMPARE(socket.bytesAvailable(), 0);
         consumer.handle.call(&TimeControl::setPace, app::Pace{});
@@ -423,7 +424,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(consumer.clients.isEmpty(), PatienceMs);
         consumer.user("conn 999 close");
         QTRY_COMPARE_WITH_TIMEOUT(consumer.answers.size(), 2, PatienceMs);
-        QVERIFY(consumer.answers.last().contains(QStringLiteral("error there is no such connection")));
+        QVERIFY(consumer.answers.last().contains(QStringLiteral("error that connection does not exist")));
     }
 
     void killedNodeClosesItsPort() {
@@ -451,7 +452,7 @@ private slots:
         options.whenBusy = WhenBusy::Refuse;
         Consumer headless(options);
         QTRY_COMPARE_WITH_TIMEOUT(headless.busy.size(), 1, PatienceMs);
-        QVERIFY(headless.busy[0].contains(QStringLiteral("the next free block is")));
+        QVERIFY(headless.busy[0].contains(QStringLiteral("the next free range is")));
         QVERIFY(headless.batches.empty());
     }
 
@@ -462,7 +463,8 @@ private slots:
         Consumer healthy(quick());
         Consumer consumer(impossible);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.failures.size(), 1, PatienceMs);
-        const auto name = QRegularExpression(QStringLiteral("commands are in (\\S+)")).match(consumer.failures[0]);
+        const auto name =
+            QRegularExpression(QStringLiteral("commands were saved to (\\S+)")).match(consumer.failures[0]);
         QVERIFY2(name.hasMatch(), qPrintable(consumer.failures[0]));
         QFile report(name.captured(1));
         QVERIFY(report.open(QIODevice::ReadOnly));
@@ -652,7 +654,7 @@ private slots:
         live.handle.stop();
         QCoreApplication::sendPostedEvents();
         QCOMPARE(live.runs.size(), 1);
-        QVERIFY(live.runs[0].contains(QStringLiteral("# recorded from here on")));
+        QVERIFY(live.runs[0].contains(QStringLiteral("# recording starts here")));
 
         const auto saved = scenario::parse(live.runs[0].toStdString(), "saved");
         QVERIFY2(saved.ok(), saved.ok() ? "" : saved.error().message().c_str());
@@ -731,8 +733,8 @@ private slots:
     void aScenarioEndsWhenTheUserTakesOver_data() {
         QTest::addColumn<QString>("command");
         QTest::addColumn<QString>("scenario");
-        QTest::newRow("a fault") << QStringLiteral("kill 1") << QStringLiteral("wait 600s\nsay late\n");
-        QTest::newRow("a write, and a step fails")
+        QTest::newRow("fault") << QStringLiteral("kill 1") << QStringLiteral("wait 600s\nsay late\n");
+        QTest::newRow("write followed by a failing step")
             << QStringLiteral("client ada at 1") << QStringLiteral("expect role 1 leading within 4s\n");
     }
     void aScenarioEndsWhenTheUserTakesOver() {
@@ -770,7 +772,7 @@ private slots:
         QVERIFY(reaches(1));
         QVERIFY(reaches(2));
         QVERIFY(since.elapsed() >= readingMs);
-        QVERIFY(consumer.paces.contains(QStringLiteral("waits until the sentence can be read")));
+        QVERIFY(consumer.paces.contains(QStringLiteral("pausing so that you can read the caption")));
         consumer.user("client ada at 1");
         QVERIFY(reaches(3));
         since.start();

@@ -218,7 +218,7 @@ private slots:
         QVERIFY(c.finished());
         QVERIFY(c.abortive());
         QVERIFY(passed(c) == "<close>");
-        QVERIFY(c.complaint().english.find("silent") != std::string::npos);
+        QVERIFY(c.complaint().english.find("no data received") != std::string::npos);
     }
 
     void clientPingsKeepItAlive() {
@@ -273,7 +273,7 @@ private slots:
     void badFirstBytesNeverReachTheLab_data() {
         QTest::addColumn<QByteArray>("bytes");
         QTest::newRow("HTTP") << QByteArray("GET / HTTP/1.1\r\n\r\n");
-        QTest::newRow("unknown word") << QByteArray("quit");
+        QTest::newRow("unknown four-letter word") << QByteArray("quit");
         QTest::newRow("zero length") << QByteArray(8, '\0');
         QTest::newRow("negative length") << QByteArray(8, '\xff');
         QTest::newRow("longer than a connect request") << QByteArray("\x00\x00\x04\x01", 4);
@@ -292,7 +292,7 @@ private slots:
         QTest::addColumn<int>("length");
         QTest::newRow("negative") << -1;
         QTest::newRow("shorter than a header") << 7;
-        QTest::newRow("one too long") << 1048576;
+        QTest::newRow("one byte too long") << 1048576;
     }
     void impossibleLengthInASession() {
         QFETCH(int, length);

@@ -54,7 +54,7 @@ class TstSavedRuns : public QObject {
         if (runner.failure()) return QString::fromStdString(runner.failure()->message()) + u'\n' + saved;
         const QString played = digest(runner.takeBatch(), runner.lab().setting());
         if (played == live && runner.lab().now() == run.lab().now()) return {};
-        return u"another trace: %1, not %2\n"_s.arg(played, live) + saved;
+        return u"trace mismatch: got %1, expected %2\n"_s.arg(played, live) + saved;
     }
 
     QTemporaryDir m_folder;

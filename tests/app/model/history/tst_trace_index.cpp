@@ -153,22 +153,22 @@ private slots:
 
     void statusSaysWhatIsGoingOn() {
         TraceIndex index({Membership::ofSize(3, 0)});
-        QCOMPARE(sentence(index), QStringLiteral("Nobody can write with only 0 of 3 nodes (a quorum is 2)."));
+        QCOMPARE(sentence(index), QStringLiteral("Writes are unavailable with only 0 of 3 nodes (quorum is 2)."));
         test::Batches b;
         for (int n = 1; n <= 3; ++n) {
             b.add({}, n, trace::NodeStarted{1});
             b.add({}, n, trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, {}, {}});
         }
         index.append(b.take());
-        QCOMPARE(sentence(index), QStringLiteral("Nobody can write yet: the nodes elect a leader."));
+        QCOMPARE(sentence(index), QStringLiteral("Writes are unavailable during leader election."));
         b.add({}, 3, trace::RoleChanged{trace::Role::Leading, trace::Phase::Broadcast, NodeId{3}, Epoch{1}, {}});
         b.add({}, 3, trace::ServingStarted{Epoch{1}, {}, {}});
         index.append(b.take());
-        QCOMPARE(sentence(index), QStringLiteral("Node 3 is elected: it can write once a quorum follows it."));
+        QCOMPARE(sentence(index), QStringLiteral("Node 3 is elected and will accept writes once a quorum syncs."));
         b.add({}, 1, trace::RoleChanged{trace::Role::Following, trace::Phase::Broadcast, NodeId{3}, Epoch{1}, {}});
         b.add({}, 1, trace::ServingStarted{Epoch{1}, {}, {}});
         index.append(b.take());
-        QCOMPARE(sentence(index), QStringLiteral("Node 3 leads, and nodes 1 and 3 can write."));
+        QCOMPARE(sentence(index), QStringLiteral("Node 3 is the leader. Nodes 1 and 3 accept writes."));
     }
 
     void thePastIsWhatThePresentWas() {
@@ -274,10 +274,10 @@ private slots:
         model.setShowAll(true);
         test::finishSlicedWork();
         QCOMPARE(model.rowCount(), 2);
-        model.setFilter(QStringLiteral("KILLED"));
+        model.setFilter(QStringLiteral("CRASHED"));
         test::finishSlicedWork();
         QCOMPARE(model.rowCount(), 1);
-        QCOMPARE(model.data(model.index(0, EventLogModel::What)).toString(), QStringLiteral("node 1: is killed"));
+        QCOMPARE(model.data(model.index(0, EventLogModel::What)).toString(), QStringLiteral("node 1: crashed"));
         QCOMPARE(model.rowOf(1), 0);
         QCOMPARE(model.rowOf(2), -1);
     }
@@ -298,9 +298,9 @@ private slots:
         const auto has = [&rows](const char* text) {
             return std::ranges::any_of(rows, [text](const QString& row) { return row.endsWith(QLatin1String(text)); });
         };
-        QVERIFY2(has(": client ada asks create2 /a"), qPrintable(rows.join(u'\n')));
-        QVERIFY(has(": proposes 1:2 create /a (1 byte), for client ada"));
-        QVERIFY(has(": session of client ada opens (4000 ms)"));
+        QVERIFY2(has(": client ada requested create2 /a"), qPrintable(rows.join(u'\n')));
+        QVERIFY(has(": proposed 1:2 create /a (1 byte), for client ada"));
+        QVERIFY(has(": session of client ada opened (timeout 4000 ms)"));
         QVERIFY(!rows.join(u' ').contains(QStringLiteral("bob")));
     }
 
@@ -382,7 +382,7 @@ private slots:
         model.readTo(Many / 2);
         QCOMPARE(model.rowCount(), Many / 2);
         QCOMPARE(model.rowOf(Many / 2), Many / 2 - 1);
-        model.setFilter(QStringLiteral("no record holds this"));
+        model.setFilter(QStringLiteral("matches no record"));
         QCOMPARE(model.rowCount(), 0);
         model.setFilter({});
         test::finishSlicedWork();

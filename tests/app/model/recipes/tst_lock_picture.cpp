@@ -240,23 +240,24 @@ private slots:
         b.ensemble.pass(3000);
         b.expire(first);
         const QString untold =
-            u"Its session expired at 3.0 s. It has not been told, and may still be working. Meanwhile b took over."_s;
+            u"The client's session expired at 3.0 s. It has not been notified and may still be "
+            u"working. Meanwhile, b acquired the lock."_s;
         QCOMPARE(lossInWords(b.look().lost.at(0)), untold);
         b.ensemble.pass(12'000);
         b.refuse();
-        QCOMPARE(
-            lossInWords(b.look().lost.at(0)),
-            u"Its session expired at 3.0 s. It was told at 15.0 s, and has to stop by itself. By then it may have worked for 12.0 s after b took over."_s);
+        QCOMPARE(lossInWords(b.look().lost.at(0)),
+                 u"The client's session expired at 3.0 s. It was notified at 15.0 s and must stop on "
+                 u"its own. It may have kept working for 12.0 s after b acquired the lock."_s);
         b.ensemble.index.showMoment(VirtualTime::ofMs(9000));
         QCOMPARE(lossInWords(b.look().lost.at(0)), untold);
     }
 
     void a_holder_may_work_until_there_is_a_sign_data() {
         QTest::addColumn<QString>("sign");
-        QTest::addColumn<QString>("words");
-        QTest::newRow("it gives the lock back") << u"delete"_s << u"It may have worked until 5.0 s."_s;
-        QTest::newRow("it is told") << u"told"_s << u"It was told at 5.0 s, and has to stop by itself."_s;
-        QTest::newRow("it queues again") << u"queue"_s << u"It came back with a new session at 5.0 s."_s;
+        QTest::addColumn<QString>("expected");
+        QTest::newRow("releases the lock") << u"delete"_s << u"It may have kept working until 5.0 s."_s;
+        QTest::newRow("is notified") << u"notified"_s << u"It was notified at 5.0 s and must stop on its own."_s;
+        QTest::newRow("queues again") << u"queue"_s << u"It reconnected with a new session at 5.0 s."_s;
     }
     void a_holder_may_work_until_there_is_a_sign() {
         QFETCH(QString, sign);
@@ -268,15 +269,15 @@ private slots:
         b.expire(first);
         b.ask(next, 2, "/lock/another");
         b.ensemble.pass(4000);
-        const QString open = u"may still be working. Meanwhile b took over."_s;
+        const QString open = u"may still be working. Meanwhile, b acquired the lock."_s;
         QVERIFY2(b.story().endsWith(open), qPrintable(b.story()));
         if (sign == u"delete") b.ask(first, 2, "/lock/x__lock__0000000000");
-        if (sign == u"told") b.refuse();
+        if (sign == u"notified") b.refuse();
         if (sign == u"queue") b.joinAsProgram("a", 2);
         b.ensemble.pass(60'000);
-        QCOMPARE(
-            b.story(),
-            u"Its session expired at 1.0 s. %1 By then it may have worked for 4.0 s after b took over."_s.arg(words));
+        QCOMPARE(b.story(),
+                 u"The client's session expired at 1.0 s. %1 It may have kept working for 4.0 s after b"
+                 u" acquired the lock."_s.arg(words));
         b.ensemble.index.showMoment(VirtualTime::ofMs(3000));
         QVERIFY2(b.story().endsWith(open), qPrintable(b.story()));
     }
@@ -289,9 +290,9 @@ private slots:
         b.leave(killed);
         b.ensemble.pass(6000);
         b.expire(killed);
-        QCOMPARE(
-            b.story(),
-            u"Its session expired at 7.0 s. It had closed its connection at 1.0 s: the program has probably ended. Meanwhile b took over."_s);
+        QCOMPARE(b.story(),
+                 u"The client's session expired at 7.0 s. It disconnected at 1.0 s and has probably "
+                 u"exited. Meanwhile, b acquired the lock."_s);
         b.ensemble.pass(1000);
         b.expire(next);
         b.refuse();  // only b can have asked
@@ -299,7 +300,7 @@ private slots:
         const LockPicture lock = b.look();
         QVERIFY(lock.lost.at(0).news.kind == ExpiryNews::Kind::Told);
         QVERIFY(b.clients.expiries.refusedBy(b.ensemble.index.records().size()) == next);
-        QVERIFY(lossInWords(lock.lost.at(1)).contains(u"probably ended"_s));
+        QVERIFY(lossInWords(lock.lost.at(1)).contains(u"probably exited"_s));
     }
 
     void a_program_that_ended_while_it_waited_has_lost_no_lock() {
@@ -329,7 +330,7 @@ private slots:
             b.ensemble.pass(6000);
             b.expire(session);
             if (!isCut) b.refuse();
-            QVERIFY2(b.story().endsWith(isCut ? u"may still be working."_s : u"has to stop by itself."_s),
+            QVERIFY2(b.story().endsWith(isCut ? u"may still be working."_s : u"must stop on its own."_s),
                      qPrintable(b.story()));
         }
     }
@@ -365,7 +366,7 @@ private slots:
         b.ensemble.pass(10'000);
         b.ensemble.record({}, trace::ClientLinkChanged{b.ensemble.text("a"), 0b1110, {}});
         b.ensemble.pass(2000);
-        QCOMPARE(lifeInWords(b.look().queue.at(0).life), u"cut off, ~4 s left"_s);
+        QCOMPARE(lifeInWords(b.look().queue.at(0).life), u"isolated, ~4 s left"_s);
     }
 
     void the_holders_of_a_busy_lock_are_not_kept_for_ever() {

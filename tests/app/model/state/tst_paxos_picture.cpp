@@ -78,58 +78,61 @@ private slots:
         QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
         const QStringList headlines = run.headlines();
         QCOMPARE(headlines.first(4),
-                 (QStringList{u"Nothing is proposed yet: any value can win"_s,
-                              u"Nothing is chosen yet: any value can still win"_s, u"From now on only tea can win"_s,
-                              u"tea is chosen, and nobody knows it yet"_s}));
-        QVERIFY(headlines.last().startsWith(u"tea is chosen, and "_s) && headlines.last().contains(u"know"_s));
+                 (QStringList{u"No proposals yet: any value can be chosen"_s,
+                              u"Nothing is chosen yet: any value can still win"_s, u"Only tea can be chosen now"_s,
+                              u"tea is chosen, but no node knows it yet"_s}));
+        QVERIFY(headlines.last().startsWith(u"tea is chosen, and "_s) ||
+                headlines.last().startsWith(u"tea is chosen and "_s));
+        QVERIFY(headlines.last().contains(u"know"_s));
     }
 
     void aProposerHasToProposeTheValueOfItsRival() {
         Played run("propose P1 tea\nexpect chosen tea\nkill P1\npropose P2 coffee\nexpect learned tea on P2");
         QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
         const QString captions = run.captions().join(u'\n');
-        for (const char* sentence :
-             {"Chosen: A1 and A2 accepted tea in ballot 1.1, and 2 of 3 are a quorum.",
-              "They tell P2 that they have accepted tea in ballot 1.1.",
-              "P2 has to propose tea: A quorum of acceptors reported accepting it in ballot 1.1. P2 must adopt the "
-              "value of the highest-numbered accepted ballot reported, not coffee. It also knows that a value is "
-              "already chosen."})
+        for (const char* sentence : {"Chosen: A1 and A2 accepted tea in ballot 1.1, forming a quorum (2 of 3).",
+                                     "They report to P2 that they accepted tea in ballot 1.1.",
+                                     "P2 must propose tea: A quorum of acceptors reported accepting it in ballot 1.1. "
+                                     "P2 must adopt the value of the highest-numbered accepted ballot reported, not "
+                                     "coffee. It also knows that a value is already chosen."})
             QVERIFY2(captions.contains(QLatin1String(sentence)), qPrintable(captions));
     }
 
     void captionsFollowWhatTheNodeKnows_data() {
         QTest::addColumn<QString>("settings");
         QTest::addColumn<QString>("steps");
-        QTest::addColumn<QString>("said");
-        QTest::addColumn<QString>("notSaid");
+        QTest::addColumn<QString>("expected");
+        QTest::addColumn<QString>("forbidden");
         const QString learned = u"propose P1 tea\nexpect learned tea on L1\nwait 1s\n"_s;
         const QString onTwo = u"hold ACCEPT P1->A3\n"_s + learned;
         const QString knows = u"knows that a value is already chosen"_s;
-        QTest::newRow("quorum of promises") << u""_s << learned + u"propose P2 coffee"_s << knows << u"cannot know"_s;
-        QTest::newRow("one promise") << u""_s << onTwo + u"cut P2<->A1\npropose P2 coffee"_s
-                                     << u"A2 has accepted it in ballot 1.1, and said so in its promise. It may be "
-                                        "chosen already, and P2 cannot know: so it gives up coffee, its own value."_s
-                                     << knows;
+        QTest::newRow("quorum of promises")
+            << u""_s << learned + u"propose P2 coffee"_s << knows << u"cannot rule out"_s;
+        QTest::newRow("one promise")
+            << u""_s << onTwo + u"cut P2<->A1\npropose P2 coffee"_s
+            << u"A2 accepted it in ballot 1.1 and reported it in its promise. P2 cannot rule out that"
+               u" it is already chosen, so it drops its own value, coffee."_s
+            << knows;
         QTest::newRow("learned before") << u""_s
                                         << u"cut P1<->A3\n"_s + learned +
                                                u"heal all\ndrop P1->A3\ncut P1<->A1\npropose P1 coffee"_s
-                                        << knows << u"cannot know"_s;
+                                        << knows << u"cannot rule out"_s;
         QTest::newRow("own promise")
             << u"replicas=3"_s
             << u"hold ACCEPTED all->all\nhold CHOSEN all->all\npropose 1 tea\nexpect chosen tea\nwait 50ms\nkill "
                "1\nkill 2\nrestart 2\nkill 3\nrestart 3\nhold ASK all->all\npropose 2 coffee"_s
-            << knows << u"cannot know"_s;
+            << knows << u"cannot rule out"_s;
         QTest::newRow("corrupted vote") << u""_s
                                         << learned + u"kill A1,A2\ndisk A1 rot\nrestart A1\npropose P2 coffee"_s
-                                        << u"A promise does not count"_s << u"P2 may propose a value once"_s;
+                                        << u"A promise does not count"_s << u"P2 can propose once"_s;
         QTest::newRow("wiped proposer") << u""_s << learned + u"kill P1\ndisk P1 wipe\nrestart P1"_s
-                                        << u"may reuse a ballot"_s << u"never uses a ballot twice"_s;
+                                        << u"may reuse a ballot"_s << u"never reuses a ballot"_s;
         QTest::newRow("lying disk") << u""_s << u"disk A1 lying\n"_s + learned + u"poweroff A1"_s << u"ignores fsync"_s
-                                    << u"Its disk keeps"_s;
+                                    << u"accepted values are on disk"_s;
         QTest::newRow("no retry") << u""_s
                                   << learned +
                                          u"propose P2 coffee\nwait 1s\npropose P2 milk\nwait 1s\npropose P1 water"_s
-                                  << u"does not retry"_s << u"P1 tries again"_s;
+                                  << u"does not retry"_s << u"P1 retries"_s;
     }
     void captionsFollowWhatTheNodeKnows() {
         QFETCH(QString, settings);
@@ -172,7 +175,7 @@ private slots:
             caption = log.at(cause);
             titles << wordsOf(*caption, run.index, {}).title;
         }
-        QVERIFY2(titles.contains(u"P2 has to propose tea"_s), qPrintable(titles.join(u'\n')));
+        QVERIFY2(titles.contains(u"P2 must propose tea"_s), qPrintable(titles.join(u'\n')));
         QCOMPARE(titles.last(), u"P2 prepares ballot 1.2"_s);
     }
 
@@ -196,40 +199,39 @@ private slots:
             caption = log.at(cause);
             if (caption) titles << wordsOf(*caption, run.index, {}).title;
         }
-        QVERIFY2(titles.contains(u"P1 has to propose coffee"_s), qPrintable(titles.join(u'\n')));
+        QVERIFY2(titles.contains(u"P1 must propose coffee"_s), qPrintable(titles.join(u'\n')));
     }
 
     /// A check says at the same time that a rule is broken.
     void halfOfThePromisesAreNotCalledEnough() {
         const std::string half = "acceptors=4 variant=half";
         const QString few = Played("cut P1<->A3\ncut P1<->A4\npropose P1 tea\nwait 100ms", half).captions().join(u'\n');
-        QVERIFY2(few.contains(u"P1 proposes tea: By the bug that is switched on, half"_s), qPrintable(few));
+        QVERIFY2(few.contains(u"P1 proposes tea: The injected bug treats half"_s), qPrintable(few));
     }
 
     void anAcceptorThatForgetsItsPromiseSaysSo() {
         const std::string steps =
             "propose P1 tea\nhold ACCEPT P1->A2\nwait 100ms\nkill A2\nwait 10ms\nrestart A2\nwait 10ms";
         const QString forgetful = Played(steps, "variant=forgetful").captions().join(u'\n');
-        QVERIFY2(
-            forgetful.contains(u"A2 starts again: It has forgotten its promise of 1.1, so it may accept a lower"_s),
-            qPrintable(forgetful));
+        QVERIFY2(forgetful.contains(u"A2 restarted: It forgot its promise for ballot 1.1, so it may accept a lower"_s),
+                 qPrintable(forgetful));
         const QString sound = Played(steps).captions().join(u'\n');
-        QVERIFY2(sound.contains(u"A2 starts again: It holds to what its disk says"_s), qPrintable(sound));
+        QVERIFY2(sound.contains(u"A2 restarted: It restores its promises and votes from disk"_s), qPrintable(sound));
     }
 
     void ofSeveralAcceptedValuesTheHighestBallotCounts() {
         Played run(TwoValuesAreAccepted);
         QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
         const QString captions = run.captions().join(u'\n');
-        QVERIFY2(captions.contains(u"P1 has to propose coffee: A2 has accepted it in ballot 1.2, and the highest "
-                                   "ballot counts."_s),
-                 qPrintable(captions));
+        QVERIFY2(
+            captions.contains(u"P1 must propose coffee: A2 accepted it in ballot 1.2, the highest ballot reported."_s),
+            qPrintable(captions));
     }
 
     void anAcceptorSaysThatItRefusesAValue() {
         Played run(TwoValuesAreAccepted);
         const QString captions = run.captions().join(u'\n');
-        QVERIFY2(captions.contains(u"A2 refuses tea: It has promised ballot 1.2, and tea comes in ballot 1.1."_s),
+        QVERIFY2(captions.contains(u"A2 rejects tea: It promised ballot 1.2, but tea was sent in ballot 1.1."_s),
                  qPrintable(captions));
     }
 
@@ -240,7 +242,7 @@ private slots:
             "100ms\nrelease ACCEPT P1->all\nwait 100ms");
         QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
         const QString captions = run.captions().join(u'\n');
-        QVERIFY2(captions.contains(u"refuse tea: They hold to a higher ballot already, while their disks write"_s),
+        QVERIFY2(captions.contains(u"reject tea: They are already persisting a promise for a higher ballot"_s),
                  qPrintable(captions));
     }
 
@@ -253,14 +255,14 @@ private slots:
         const QString again = said(
             "propose P1 tea\nexpect chosen tea\nkill P1\nhold ACCEPT P2->A2\nhold ACCEPT P2->A3\npropose P2 coffee\n"
             "wait 100ms");
-        QVERIFY2(again.contains(u"It is chosen already; this ballot only repeats it."_s), qPrintable(again));
-        QVERIFY2(!again.contains(u"It is chosen as soon as"_s), qPrintable(again));
-        QVERIFY2(again.contains(u"A quorum has promised: P2 may propose a value once it hears from them."_s),
+        QVERIFY2(again.contains(u"The value is already chosen. This ballot only repeats it."_s), qPrintable(again));
+        QVERIFY2(!again.contains(u"in this ballot to be chosen"_s), qPrintable(again));
+        QVERIFY2(again.contains(u"A quorum has promised. P2 can propose once the promises arrive."_s),
                  qPrintable(again));
         const QString busy = said("hold PREPARE P1->A1\npropose P1 tea\nwait 100ms\nkill P1");
-        QVERIFY2(busy.contains(u"P1 has crashed: What it has sent is still under way."_s), qPrintable(busy));
+        QVERIFY2(busy.contains(u"P1 crashed: Its messages are still in flight."_s), qPrintable(busy));
         const QString idle = said("propose P1 tea\nexpect learned tea on L1\nwait 3s\nkill P1");
-        QVERIFY2(idle.contains(u"P1 has crashed:  "_s), qPrintable(idle));
+        QVERIFY2(idle.contains(u"P1 crashed:  "_s), qPrintable(idle));
     }
 
     /// With an acceptor that has lost its votes, a second value can be chosen, and is.
@@ -270,8 +272,8 @@ private slots:
             "restart A2\npropose P2 coffee\nexpect chosen coffee");
         QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
         const QStringList headlines = run.headlines();
-        QVERIFY(headlines.contains(u"tea is chosen, and yet another value can still be"_s));
-        QCOMPARE(headlines.last(), u"tea and coffee are both chosen: that must never happen"_s);
+        QVERIFY(headlines.contains(u"tea is chosen, but another value can still be chosen"_s));
+        QCOMPARE(headlines.last(), u"tea and coffee are both chosen, which violates agreement"_s);
         QVERIFY(run.captions().join(u'\n').contains(u"A second value is chosen"_s));
     }
 
@@ -295,10 +297,9 @@ private slots:
     void aValueThatHasToWaitIsToldOf() {
         Played run("hold all->all\npropose P1 tea\nwait 10ms\npropose P1 coffee\nwait 10ms");
         const QString captions = run.captions().join(u'\n');
-        QVERIFY2(
-            captions.contains(u"P1 has got coffee: Its ballot 1.1 is still open, so it begins no other. It proposes "
-                              "coffee there, unless a promise tells of another value."_s),
-            qPrintable(captions));
+        QVERIFY2(captions.contains(u"P1 received coffee: Ballot 1.1 is still in progress, so no new ballot starts. It "
+                                   u"will propose coffee unless a promise reports another value."_s),
+                 qPrintable(captions));
     }
 
     /// Ballots that can no longer matter are forgotten, and what can still win stays known.

@@ -33,13 +33,13 @@ private slots:
 
     void phrasesInsideAPhraseAreTranslatedToo() {
         const Text lost = say<Phrase::FaultAtNode>(say<Phrase::DiskLostSynced>(), NodeId{3});
-        QCOMPARE(inWindowLanguage(lost), u"<<outside the model: a disk lost what it had synced>, node 3>"_s);
+        QCOMPARE(inWindowLanguage(lost), u"<<outside the fault model: a disk lost synced data>, node 3>"_s);
     }
     void aPathStaysAsItIs() {
         QCOMPARE(inWindowLanguage(say<Phrase::WatchFiresAgain>("/a%1%2")),
-                 u"<the watch on /a%1%2 fires again, and was not set again>"_s);
-        QCOMPARE(inWindowLanguage(say<Phrase::SequenceNotNext>("the client closed", 7)),
-                 u"<the client closed was given a number that does not follow 7>"_s);
+                 u"<the watch on /a%1%2 fired again without being set again>"_s);
+        QCOMPARE(inWindowLanguage(say<Phrase::SequenceNotNext>("the client closed the connection", 7)),
+                 u"<the sequence number of the client closed the connection does not follow 7>"_s);
     }
     void partsMayChangePlaces() { QCOMPARE(filled(u"%2 before %1, 5 %"_s, {u"%2"_s, u"b"_s}), u"b before %2, 5 %"_s); }
 

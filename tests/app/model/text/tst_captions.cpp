@@ -99,7 +99,7 @@ private slots:
         Fixture f;
         f.look(1, trace::TimerFired{trace::TimerKind::LearnerSilence});
         QCOMPARE(f.kind(), CaptionKind::ElectionBegun);
-        QCOMPARE(f.last().what, u"It has heard nothing from node 3 for 2 s."_s);
+        QCOMPARE(f.last().what, u"It received nothing from node 3 for 2 s."_s);
         // The cause is a message, which tells no reason. The caption must not make one up.
         f.look(2, trace::MessageReceived{1, n(3), trace::MessageKind::Commit, trace::Channel::Quorum});
         QCOMPARE(f.last().what, u"It no longer follows node 3."_s);
@@ -149,7 +149,7 @@ private slots:
         f.add(1, trace::RoleChanged{trace::Role::Following, trace::Phase::Discovery, n(3), {}, {}});
         f.add(1, trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, {}, {}});
         QCOMPARE(f.captions().back().why, GiveUp::NoConnection);
-        QVERIFY(f.last().what.contains(u"accepts no connection"_s));
+        QVERIFY(f.last().what.contains(u"is not accepting connections"_s));
     }
 
     void a_leader_without_numbers_says_so() {
@@ -159,14 +159,14 @@ private slots:
         f.add(3, trace::TxnLogged{txn, last});
         f.look(3, trace::MessageReceived{1, n(1), trace::MessageKind::Request, trace::Channel::Quorum});
         QCOMPARE(f.captions().back().why, GiveUp::CounterUsedUp);
-        QVERIFY(f.last().what.contains(u"used up"_s));
+        QVERIFY(f.last().what.contains(u"ran out of zxids"_s));
     }
 
     void those_who_look_for_the_same_reason_are_one_caption() {
         Fixture f;
         for (const int id : {1, 2})
             f.look(id, trace::TimerFired{trace::TimerKind::LearnerSilence});
-        QCOMPARE(f.last().title, u"Nodes 1 and 2 look for a new leader"_s);
+        QCOMPARE(f.last().title, u"Nodes 1 and 2 are looking for a leader"_s);
         QCOMPARE(f.captions().back().count, 2);
     }
 
@@ -175,8 +175,8 @@ private slots:
         const auto txn = f.txn(tree::CreateTxn{"/a", {}, tree::openAcl()}, Z1);
         f.add(3, trace::Proposed{txn, Z1});
         f.look(3, trace::TimerFired{trace::TimerKind::LeaderTick});
-        QCOMPARE(f.last().title, u"Node 3 leads no longer"_s);
-        QVERIFY(f.last().why.contains(u"may survive or be dropped"_s));
+        QCOMPARE(f.last().title, u"Node 3 stepped down"_s);
+        QVERIFY(f.last().why.contains(u"may be committed later or discarded"_s));
     }
 
     void a_new_epoch_keeps_what_is_in_its_history_and_cuts_off_the_rest() {
@@ -193,8 +193,8 @@ private slots:
         f.add(2, trace::EpochEstablished{Epoch{2}, txns[1], set({1, 2}).bits()});
         QCOMPARE(f.captions().back().open, 1);
         QCOMPARE(f.captions().back().dropped, 2);
-        QVERIFY(f.last().why.contains(u"1 undecided write(s) came with it"_s));
-        QVERIFY(f.last().why.contains(u"2 undecided write(s) are not in it"_s));
+        QVERIFY(f.last().why.contains(u"This commits 1 pending write(s)"_s));
+        QVERIFY(f.last().why.contains(u"2 pending write(s) not in that history"_s));
         // The caption of the next epoch does not count these proposals again.
         f.at = ms(14'000);
         f.add(2, trace::EpochEstablished{Epoch{3}, txns[1], set({1, 2}).bits()});
@@ -213,7 +213,7 @@ private slots:
         f.add(1, trace::ClientDisconnected{ConnectionId{1}, {}, {}});
         QCOMPARE(f.kind(), CaptionKind::AnswersLost);
         QCOMPARE(f.captions().back().unanswered, 1);
-        QVERIFY(f.last().why.contains(u"not a failure"_s));
+        QVERIFY(f.last().why.contains(u"Read the znode to find out"_s));
         QVERIFY(!f.last().what.contains(u"failed"_s));
     }
 
@@ -222,7 +222,7 @@ private slots:
         f.add(1, trace::ClientCall{ConnectionId{1}, {}, 1, 1, {}});
         f.add(1, trace::NodeKilled{1});
         QCOMPARE(f.captions().back().unanswered, 1);
-        QVERIFY(f.last().what.contains(u"unknown, not failed"_s));
+        QVERIFY(f.last().what.contains(u"the outcome is unknown"_s));
     }
 
     void a_lost_vote_is_within_the_model_and_a_lost_proposal_is_not() {
@@ -233,10 +233,10 @@ private slots:
         };
         drop(trace::MessageKind::Proposal, trace::DropReason::Lost);
         QCOMPARE(f.kind(), CaptionKind::MessageLost);
-        QVERIFY(f.last().what.startsWith(u"PROPOSAL is lost on 3→1"_s));
-        QVERIFY(f.last().why.contains(u"outside the model"_s));
+        QVERIFY(f.last().what.startsWith(u"PROPOSAL was dropped on 3→1"_s));
+        QVERIFY(f.last().why.contains(u"outside the fault model"_s));
         drop(trace::MessageKind::Notification, trace::DropReason::Lost);
-        QVERIFY(!f.last().why.contains(u"outside the model"_s));
+        QVERIFY(!f.last().why.contains(u"outside the fault model"_s));
         const auto before = f.captions().size();
         drop(trace::MessageKind::Proposal, trace::DropReason::ConnectionBroken);
         QCOMPARE(f.captions().size(), before);
@@ -278,11 +278,12 @@ private slots:
     void each_way_of_synchronising_has_its_words_data() {
         QTest::addColumn<int>("mode");
         QTest::addColumn<int>("replayed");
-        QTest::addColumn<QString>("words");
-        QTest::newRow("nothing missing") << int(trace::SyncMode::Diff) << 0 << u"Nothing that node 3 has is missing"_s;
+        QTest::addColumn<QString>("expected");
+        QTest::newRow("nothing missing") << int(trace::SyncMode::Diff) << 0
+                                         << u"Node 3 has no missing writes to send"_s;
         QTest::newRow("missing") << int(trace::SyncMode::Diff) << 4 << u"4 write"_s;
-        QTest::newRow("trunc") << int(trace::SyncMode::Trunc) << 0 << u"back to write 1:1"_s;
-        QTest::newRow("snap") << int(trace::SyncMode::Snap) << 0 << u"whole state"_s;
+        QTest::newRow("trunc") << int(trace::SyncMode::Trunc) << 0 << u"truncates its log to 1:1"_s;
+        QTest::newRow("snap") << int(trace::SyncMode::Snap) << 0 << u"full state"_s;
     }
     void each_way_of_synchronising_has_its_words() {
         QFETCH(int, mode);
@@ -331,16 +332,16 @@ private slots:
         Fixture f;
         const auto txn = f.txn(tree::CreateTxn{"/a", {}, tree::openAcl()}, Z1);
         f.add(3, trace::Proposed{txn, Z1});
-        QCOMPARE(f.last().why, u"It is committed as soon as its leader knows that 2 of 3 nodes have it on disk."_s);
+        QCOMPARE(f.last().why, u"The leader commits it once 2 of 3 nodes confirm it is on disk."_s);
         f.at = ms(10'010);
         for (const int node : {1, 3}) {
             f.add(node, trace::Persisted{trace::DurableKind::Txn, {}, txn, Z1});
             f.add(3, trace::ProposalAcked{n(node), Z1});
         }
         f.add(3, trace::Committed{txn, Z1, set({1, 3}).bits()});
-        QCOMPARE(f.last().title, u"Written"_s);
-        QCOMPARE(f.last().what, u"/a is there, without data: 2 of 3 nodes have confirmed it (1 and 3)."_s);
-        QVERIFY(f.last().why.contains(u"as long as these disks keep it"_s));
+        QCOMPARE(f.last().title, u"Committed"_s);
+        QCOMPARE(f.last().what, u"/a exists with no data: 2 of 3 nodes acknowledged it (1 and 3)."_s);
+        QVERIFY(f.last().why.contains(u"unless these disks lose data"_s));
         f.at = ms(10'020);
         f.add(3, trace::Committed{txn, Z1, set({3}).bits()});
         QCOMPARE(f.last().title, u"Committed without a quorum"_s);
@@ -349,8 +350,8 @@ private slots:
     /// A node that gets the write later is named as soon as the leader knows, however the node gets it.
     void a_committed_write_names_all_that_have_it_data() {
         QTest::addColumn<bool>("snapshot");
-        QTest::newRow("a late ack") << false;
-        QTest::newRow("a snapshot") << true;
+        QTest::newRow("late ACK") << false;
+        QTest::newRow("snapshot") << true;
     }
     void a_committed_write_names_all_that_have_it() {
         QFETCH(bool, snapshot);
@@ -363,14 +364,14 @@ private slots:
             f.add(3, trace::ProposalAcked{n(node), Z1});
         }
         f.add(3, trace::Committed{txn, Z1, set({1, 3}).bits()});
-        QVERIFY2(f.last().what.endsWith(u"2 of 3 nodes have confirmed it (1 and 3)."_s), qPrintable(f.last().what));
+        QVERIFY2(f.last().what.endsWith(u"2 of 3 nodes acknowledged it (1 and 3)."_s), qPrintable(f.last().what));
         if (snapshot) has.what = trace::DurableKind::Snapshot;
         f.add(2, has);
         QVERIFY2(f.last().what.contains(u"2 of 3"_s), qPrintable(f.last().what));
         const trace::MessageSent ack =
             f.b.message(3, trace::MessageKind::Ack, snapshot ? Zxid::of(Epoch{1}, 0) : Z1, f.at);
         f.add(3, trace::MessageReceived{f.add(2, ack), n(2), ack.kind, ack.channel});
-        QVERIFY2(f.last().what.endsWith(u"all 3 nodes have confirmed it."_s), qPrintable(f.last().what));
+        QVERIFY2(f.last().what.endsWith(u"all 3 nodes acknowledged it."_s), qPrintable(f.last().what));
         QCOMPARE(f.index.proposals().back().durable.size(), 3);
         f.add(2, trace::DiskLost{});
         f.index.append(f.b.take());
@@ -390,7 +391,7 @@ private slots:
         const auto txn =
             f.txn(tree::MultiTxn{{tree::DeleteTxn{"/a"}, tree::ErrorTxn{tree::ErrorCode::BadVersion}}}, Z1);
         f.add(3, trace::Committed{txn, Z1, set({1, 3}).bits()});
-        QCOMPARE(f.last().title, u"Not written"_s);
+        QCOMPARE(f.last().title, u"Write failed"_s);
     }
 
     void a_partitioned_leader_cannot_commit_and_the_client_does_not_know() {
@@ -400,12 +401,12 @@ private slots:
             f.add(0, cut(id, 3));
         }
         QCOMPARE(f.captions().back().links.size(), std::size_t{4});
-        QCOMPARE(f.last().title, u"Node 3 is cut off from 1 and 2"_s);
-        QCOMPARE(f.last().why, u"Node 3 leads, but reaches no other node: nobody can write."_s);
+        QCOMPARE(f.last().title, u"Node 3 is isolated from 1 and 2"_s);
+        QCOMPARE(f.last().why, u"The leader, node 3, is isolated. Writes cannot commit."_s);
         const auto txn = f.txn(tree::CreateTxn{"/a", {}, tree::openAcl()}, Z1);
         f.add(3, trace::Proposed{txn, Z1});
         QCOMPARE(f.kind(), CaptionKind::Stranded);
-        QVERIFY(f.last().why.contains(u"not a failure"_s));
+        QVERIFY(f.last().why.contains(u"may still be committed later"_s));
         QVERIFY(!f.last().why.contains(u"lost"_s));
     }
 
@@ -420,7 +421,7 @@ private slots:
         }
         f.add(3, trace::RequestGivenUp{f.say("ada"), 2, trace::GivenUp::NoQuorum});
         const QString refused = f.last().what;
-        QCOMPARE(refused, u"Node 3 reached no other node."_s);
+        QCOMPARE(refused, u"Node 3 could not reach any other node."_s);
         const Caption caption = f.captions().back();
         for (const int id : {1, 2}) {
             f.add(0, heal(3, id));
@@ -451,16 +452,16 @@ private slots:
     void one_cut_follower_leaves_the_leader_its_quorum() {
         Fixture f;
         f.add(0, cut(3, 1));
-        QCOMPARE(f.last().title, u"Node 1 does not hear node 3"_s);
-        QCOMPARE(f.last().why, u"Node 3 leads, and nodes 2 and 3 can write."_s);
+        QCOMPARE(f.last().title, u"Node 1 cannot receive from node 3"_s);
+        QCOMPARE(f.last().why, u"Node 3 is the leader. Nodes 2 and 3 accept writes."_s);
         f.at = ms(11'000);
         f.add(0, cut(3, 2));
-        QVERIFY(f.last().why.contains(u"nobody can write"_s));
+        QVERIFY(f.last().why.contains(u"Writes cannot commit"_s));
         f.at = ms(12'000);
         f.add(0, heal(3, 1));
         QVERIFY(f.last().what.contains(u"still cut"_s));
         f.add(0, heal(3, 2));
-        QCOMPARE(f.last().title, u"Every link works again"_s);
+        QCOMPARE(f.last().title, u"All links healed"_s);
     }
 
     void a_split_names_both_sides() {
@@ -475,7 +476,7 @@ private slots:
         index.append(b.take());
         const auto& captions = index.captions().captions();
         QCOMPARE(captions.size(), std::size_t{1});
-        QCOMPARE(wordsOf(captions.back(), index, {}).title, u"Nodes 4 and 5 are cut off from 1, 2 and 3"_s);
+        QCOMPARE(wordsOf(captions.back(), index, {}).title, u"Nodes 4 and 5 are partitioned from 1, 2 and 3"_s);
     }
 
     void links_are_written_as_commands_write_them() {
@@ -487,42 +488,42 @@ private slots:
             hold.on = hold.anyKind = true;
             f.add(0, hold);
         }
-        QCOMPARE(f.last().what, u"Those on 1↔2, 3→1 wait until they are let go."_s);
+        QCOMPARE(f.last().what, u"Messages on 1↔2, 3→1 wait until released."_s);
     }
 
     void damage_that_a_start_notices_is_within_the_model() {
         Fixture f;
         f.add(1, trace::DiskDamaged{{}, false});
-        QVERIFY(!f.last().why.contains(u"outside the model"_s));
+        QVERIFY(!f.last().why.contains(u"outside the fault model"_s));
         f.at = ms(11'000);
         f.add(1, trace::DiskDamaged{{}, true});
-        QVERIFY(f.last().why.contains(u"outside the model"_s));
+        QVERIFY(f.last().why.contains(u"outside the fault model"_s));
     }
 
     void who_has_crashed_and_what_remains() {
         Fixture f;
         f.add(3, trace::NodeKilled{1});
-        QCOMPARE(f.last().title, u"Node 3, the leader, has crashed"_s);
-        QCOMPARE(f.last().why, u"Nobody can write yet: the nodes elect a leader."_s);
+        QCOMPARE(f.last().title, u"The leader, node 3, crashed"_s);
+        QCOMPARE(f.last().why, u"Writes are unavailable during leader election."_s);
         f.at = ms(11'000);
         f.add(1, trace::NodeKilled{1});
-        QCOMPARE(f.last().title, u"Node 1 has crashed"_s);
-        QCOMPARE(f.last().why, u"Nobody can write with only 1 of 3 nodes (a quorum is 2)."_s);
+        QCOMPARE(f.last().title, u"Node 1 crashed"_s);
+        QCOMPARE(f.last().why, u"Writes are unavailable with only 1 of 3 nodes (quorum is 2)."_s);
     }
 
     void a_crashed_follower_is_not_missed() {
         Fixture f;
         f.add(1, trace::NodeKilled{1});
-        QCOMPARE(f.last().why, u"Node 3 leads, and nodes 2 and 3 can write."_s);
+        QCOMPARE(f.last().why, u"Node 3 is the leader. Nodes 2 and 3 accept writes."_s);
     }
 
     void a_frozen_leader_is_waited_for() {
         Fixture f;
         f.add(3, trace::NodeFrozen{});
         QCOMPARE(f.last().title, u"Node 3 is frozen"_s);
-        QVERIFY(f.last().why.contains(u"nobody can write before the others replace it"_s));
+        QVERIFY(f.last().why.contains(u"Writes stall until it is replaced"_s));
         f.add(3, trace::NodeThawed{});
-        QVERIFY(f.last().what.contains(u"may be old"_s));
+        QVERIFY(f.last().what.contains(u"stale reads"_s));
     }
 
     void a_disk_that_ends_a_replica_is_said_once() {
@@ -547,7 +548,7 @@ private slots:
         }
         QCOMPARE(said.size(), int(trace::DiskState::Short));
         f.add(1, trace::DiskChanged{trace::DiskState::Lying, 1});
-        QVERIFY(f.last().why.contains(u"outside the model"_s));
+        QVERIFY(f.last().why.contains(u"outside the fault model"_s));
         f.at = f.at + ms(1000);
         f.add(1, trace::DiskChanged{trace::DiskState::Ok, 1});
         QCOMPARE(f.kind(), CaptionKind::Mended);
@@ -556,22 +557,22 @@ private slots:
     void an_expiry_is_a_matter_of_clocks_and_closes_in_one_transaction() {
         Fixture f;
         f.add(3, trace::SessionExpired{SessionId{0x77}});
-        QVERIFY(f.last().why.contains(u"Clocks"_s));
+        QVERIFY(f.last().why.contains(u"may be alive and unaware"_s));
         QVERIFY(f.last().why.contains(u"unknown"_s));
         const auto txn = f.txn(tree::CloseSessionTxn{{"/e1", "/e2"}}, Z1);
         f.add(3, trace::Committed{txn, Z1, set({1, 3}).bits()});
         QVERIFY(f.last().what.contains(u"/e1, /e2"_s));
-        QCOMPARE(f.last().title, u"Client 0x77 has left"_s);
+        QCOMPARE(f.last().title, u"Client 0x77 closed its session"_s);
     }
 
     /// A lock that is gone has its reason: the client has not left, its node was unreachable.
     void an_expired_session_is_no_farewell_data() {
         QTest::addColumn<int>("fault");
         QTest::addColumn<QString>("why");
-        QTest::newRow("cut") << 0 << u"It was at node 1, from which node 3, the leader, heard nothing."_s;
-        QTest::newRow("crashed") << 1 << u"It was at node 1, which had crashed, and came to no other in time."_s;
-        QTest::newRow("frozen") << 2 << u"It was at node 1, which was frozen, and came to no other in time."_s;
-        QTest::newRow("silent") << 3 << u"Node 3, the leader, heard nothing from it until its time was over."_s;
+        QTest::newRow("cut") << 0 << u"Its server, node 1, was partitioned from the leader, node 3."_s;
+        QTest::newRow("crashed") << 1 << u"Its server, node 1, crashed, and it did not reconnect in time."_s;
+        QTest::newRow("frozen") << 2 << u"Its server, node 1, was frozen, and it did not reconnect in time."_s;
+        QTest::newRow("silent") << 3 << u"The leader, node 3, got no heartbeat within the session timeout."_s;
     }
     void an_expired_session_is_no_farewell() {
         QFETCH(int, fault);
@@ -586,12 +587,12 @@ private slots:
         if (fault == 2) cause = f.add(1, trace::NodeFrozen{});
         f.at = f.at + ms(5000);
         f.add(3, trace::SessionExpired{session});
-        QCOMPARE(f.last().title, u"Client 0x77 was silent for too long"_s);
+        QCOMPARE(f.last().title, u"Client 0x77 timed out"_s);
         QCOMPARE(f.last().what, why);
         const auto txn = f.txn(tree::CloseSessionTxn{{"/lock"}}, Z1);
         f.add(3, trace::Committed{txn, Z1, set({2, 3}).bits()});
-        QCOMPARE(f.last().title, u"Client 0x77 has lost its session"_s);
-        QCOMPARE(f.last().what, u"1 ephemeral znode(s) went with it: /lock."_s);
+        QCOMPARE(f.last().title, u"Client 0x77 lost its session"_s);
+        QCOMPARE(f.last().what, u"This deleted 1 ephemeral znode(s): /lock."_s);
         QCOMPARE(f.last().why, why);
         for (const Caption& caption : f.captions())
             if (caption.expired) QCOMPARE(causeOf(caption, f.index.captions(), f.index.records()), cause);
@@ -606,11 +607,11 @@ private slots:
         const trace::TextRef said = f.say("expire client a");
         const std::uint64_t order = f.add(0, trace::CommandIssued{trace::CommandSource::User, said});
         const std::uint64_t expired = f.add(3, trace::SessionExpired{session}, order);
-        QCOMPARE(f.last().title, u"A command took the session from 0x77"_s);
+        QCOMPARE(f.last().title, u"A command expired the session of 0x77"_s);
         QCOMPARE(causeOf(f.captions().back(), f.index.captions(), f.index.records()), order);
         const auto txn = f.txn(tree::CloseSessionTxn{{"/lock"}}, Z1);
         f.add(3, trace::Committed{txn, Z1, set({2, 3}).bits()});
-        QCOMPARE(f.last().why, u"A command ended the session, not silence."_s);
+        QCOMPARE(f.last().why, u"A command forced the session to expire."_s);
         QCOMPARE(causeOf(f.captions().back(), f.index.captions(), f.index.records()), expired);
     }
 
@@ -642,13 +643,13 @@ private slots:
         check(1, trace::NodeSlowed{ms(5)}, CaptionKind::Slowed);
         check(1, trace::NodeSlowed{{}}, CaptionKind::Mended);
         check(1, trace::ClockChanged{ms(5), 1000}, CaptionKind::Slowed);
-        QVERIFY(f.last().why.contains(u"never depend on clocks"_s));
+        QVERIFY(f.last().why.contains(u"do not depend on clocks"_s));
         check(1, trace::ClockChanged{{}, 1000}, CaptionKind::Mended);
         check(1, trace::TimersHeld{true}, CaptionKind::Slowed);
-        QVERIFY(f.last().title.contains(u"Timers"_s));
+        QVERIFY(f.last().title.contains(u"timers are paused"_s));
         check(1, trace::TimersHeld{false}, CaptionKind::Mended);
         check(1, trace::ReadOnlyChanged{true, Z1}, CaptionKind::ReadOnly);
-        QVERIFY(f.last().why.contains(u"never was committed"_s));
+        QVERIFY(f.last().why.contains(u"uncommitted data"_s));
     }
 
     void neighbours_are_found_by_record() {
@@ -715,7 +716,7 @@ private slots:
             f.add(3, trace::Committed{txn, zxid, set({1, 3}).bits()});
         }
         QCOMPARE(f.captions().size(), before + 3);
-        QCOMPARE(f.last().what, u"/hello is \"v3\": 2 of 3 nodes have confirmed it (1 and 3)."_s);
+        QCOMPARE(f.last().what, u"/hello is \"v3\": 2 of 3 nodes acknowledged it (1 and 3)."_s);
     }
 
     void a_client_that_comes_back_to_its_node_has_not_moved() {
@@ -728,12 +729,12 @@ private slots:
         const auto before = serve(1, false);
         QCOMPARE(serve(1, true), before);
         QCOMPARE(serve(2, true), before + 1);
-        QCOMPARE(f.last().title, u"Client 0x77 is now at node 2"_s);
-        QCOMPARE(f.last().what, u"Node 3 leads, and all 3 nodes can write."_s);
+        QCOMPARE(f.last().title, u"Client 0x77 connected to node 2"_s);
+        QCOMPARE(f.last().what, u"Node 3 is the leader. All 3 nodes accept writes."_s);
         f.add(3, trace::SessionOpened{ConnectionId{1}, SessionId{0x77}, 4000, true, {}});
-        QCOMPARE(f.last().title, u"Client 0x77 is now at node 3"_s);
+        QCOMPARE(f.last().title, u"Client 0x77 connected to node 3"_s);
         f.add(2, trace::SessionOpened{ConnectionId{1}, SessionId{0x78}, 4000, true, {}});
-        QCOMPARE(f.last().title, u"2 client(s) are now at other nodes"_s);
+        QCOMPARE(f.last().title, u"2 client(s) moved to other nodes"_s);
     }
 
     /// The last sentence after a crash tells of the writes that the crash left without an answer.
@@ -746,8 +747,8 @@ private slots:
         f.at = ms(11'000);
         f.add(2, trace::ClientConnected{ConnectionId{2}, false});
         f.add(2, trace::SessionOpened{ConnectionId{2}, SessionId{7}, 4000, true, {}});
-        QCOMPARE(f.last().what, u"1 write(s) have no answer: unknown, not failed."_s);
-        QCOMPARE(f.last().why, u"Node 3 leads, and nodes 2 and 3 can write."_s);
+        QCOMPARE(f.last().what, u"1 write(s) got no response, so the outcome is unknown."_s);
+        QCOMPARE(f.last().why, u"Node 3 is the leader. Nodes 2 and 3 accept writes."_s);
     }
 
     void a_client_that_the_user_puts_at_a_node_is_told_once() {
@@ -760,18 +761,18 @@ private slots:
             f.add(node, trace::ClientConnected{ConnectionId{1}, false}, cause);
             return f.captions().size();
         };
-        const std::uint64_t put = order("client amy at 1 patience 1s");
+        const std::uint64_t put = order("client amy at 1 send-timeout 1s");
         const auto told = connect(1, put);
         QCOMPARE(f.all(),
-                 u"Client amy is now at node 1 | Node 1 answers its reads, and passes its writes on to node 3, the "
-                 u"leader. | Node 3 leads, and all 3 nodes can write."_s);
+                 u"Client amy connected to node 1 | Node 1 serves its reads and forwards its writes to "
+                 u"the leader, node 3. | Node 3 is the leader. All 3 nodes accept writes."_s);
         QCOMPARE(connect(1, put), told);  // it was sent away, and comes again
         const std::uint64_t asks = order("client ben at 3");
         order("client ben: get /hello");
         QCOMPARE(connect(3, asks), told);  // what it asks has a caption of its own
         QCOMPARE(connect(3, order("client cleo at 3", trace::CommandSource::Scenario)), told);
         QCOMPARE(connect(3, order("client dan at 3")), told + 1);
-        QCOMPARE(f.last().what, u"Node 3 leads: it puts all writes in order."_s);
+        QCOMPARE(f.last().what, u"Node 3 is the leader and orders all writes."_s);
     }
 
     void a_connection_that_the_user_breaks_is_told() {
@@ -801,7 +802,7 @@ private slots:
             return f.captions().size();
         };
         const auto own = read(1);
-        QCOMPARE(f.last().what, u"Node 1 knows no /config."_s);
+        QCOMPARE(f.last().what, u"Node 1 does not have /config."_s);
         QCOMPARE(read(2), own);  // nobody in the window asked
     }
 

@@ -51,22 +51,22 @@ private slots:
         Bench b;
         b.title("delay 1->3 50ms");
         b.title("clog 1->3 9s");
-        QCOMPARE(b.title("clog 1->3 0ms"), u"One fault of a link is over"_s);
-        QCOMPARE(b.title("delay 1->3 ok"), u"A link is fast again"_s);
+        QCOMPARE(b.title("clog 1->3 0ms"), u"One link fault cleared"_s);
+        QCOMPARE(b.title("delay 1->3 ok"), u"Link delay removed"_s);
     }
 
     void only_a_quorum_of_quick_disks_need_not_wait() {
         Bench b;
-        QCOMPARE(b.said("disk 1 slow 10").why, u"Writes do not wait for it."_s);
-        QCOMPARE(b.said("disk 2 slow 10").why, u"Every quorum has such a disk in it, so each decision waits."_s);
+        QCOMPARE(b.said("disk 1 slow 10").why, u"Commits are not delayed."_s);
+        QCOMPARE(b.said("disk 2 slow 10").why, u"Every quorum includes a slow disk, so every decision is delayed."_s);
     }
 
     void only_a_quorum_of_quick_nodes_need_not_wait() {
         Bench b;
-        QCOMPARE(b.said("slow 1 5ms").why, u"Writes do not wait for it; its own clients do."_s);
-        QCOMPARE(b.said("slow 2 5ms").why, u"Every quorum has a slow node in it, so each decision waits."_s);
+        QCOMPARE(b.said("slow 1 5ms").why, u"Commits are not delayed, but its own clients are."_s);
+        QCOMPARE(b.said("slow 2 5ms").why, u"Every quorum includes a slow node, so every decision is delayed."_s);
         b.said("slow 1,2 ok");
-        QCOMPARE(b.said("slow leader 5ms").why, u"It leads, so every write goes through it and waits."_s);
+        QCOMPARE(b.said("slow leader 5ms").why, u"It is the leader, so every write is delayed."_s);
     }
 
     void a_healed_link_may_still_be_held() {
@@ -74,16 +74,16 @@ private slots:
         b.said("hold 1->3");
         b.said("cut 1<->3");
         const CaptionText healed = b.said("heal 1<->3");
-        QCOMPARE(healed.title, u"One fault of a link is over"_s);
-        QCOMPARE(healed.what, u"Another one still stops or slows messages on 1→3."_s);
+        QCOMPARE(healed.title, u"One link fault cleared"_s);
+        QCOMPARE(healed.what, u"Another fault still blocks or delays messages on 1→3."_s);
         b.said("release 1->3");
         b.said("cut 1<->3");
-        QCOMPARE(b.title("heal 1<->3"), u"Every link works again"_s);
+        QCOMPARE(b.title("heal 1<->3"), u"All links healed"_s);
 
         Bench paxos(Protocol::Paxos);
         paxos.said("hold P1->A1");
         paxos.said("cut P1<->A1");
-        QCOMPARE(paxos.said("heal P1<->A1").what, u"Another one still stops or slows messages on P1→A1."_s);
+        QCOMPARE(paxos.said("heal P1<->A1").what, u"Another fault still blocks or delays messages on P1→A1."_s);
     }
 
     /// A client that is cut off from some nodes goes on at another one.
@@ -91,11 +91,11 @@ private slots:
         Bench b;
         b.said("client a at 1");
         const CaptionText some = b.said("cut client a at 2");
-        QCOMPARE(some.title, u"Client a is cut off in part"_s);
+        QCOMPARE(some.title, u"Client a is partly isolated"_s);
         QVERIFY2(some.why.startsWith(u"To keep its session"_s), qPrintable(some.why));
         const CaptionText all = b.said("cut client a");
-        QCOMPARE(all.title, u"Client a is cut off"_s);
-        QVERIFY2(all.why.contains(u"ends its session"_s), qPrintable(all.why));
+        QCOMPARE(all.title, u"Client a is isolated"_s);
+        QVERIFY2(all.why.contains(u"expires the session"_s), qPrintable(all.why));
     }
 
     /// Whether the nodes run that the client could reach is another matter.
@@ -105,16 +105,16 @@ private slots:
         b.said("kill 1");
         b.said("cut client a");
         const CaptionText healed = b.said("heal client a");
-        QCOMPARE(healed.title, u"Client a is no longer cut off or delayed"_s);
-        QVERIFY2(!healed.what.contains(u"arrives"_s), qPrintable(healed.what));
+        QCOMPARE(healed.title, u"Client a is no longer isolated or delayed"_s);
+        QVERIFY2(!healed.what.contains(u"arrive"_s), qPrintable(healed.what));
     }
 
     void a_new_name_is_no_news_of_a_fault() {
         Bench b;
         b.said("conn 51 open 1");
         b.said("name conn 51 python3");
-        QCOMPARE(b.title("delay client python3 300ms"), u"Client python3 is far away"_s);
-        QCOMPARE(b.title("name conn 51 joe"), u"Client python3 is far away"_s);
+        QCOMPARE(b.title("delay client python3 300ms"), u"Client python3 has a slow link"_s);
+        QCOMPARE(b.title("name conn 51 joe"), u"Client python3 has a slow link"_s);
     }
 
     void a_store_without_a_leader_speaks_of_none() {
@@ -148,10 +148,10 @@ private slots:
         Bench b;
         b.title("hold 1->3");
         b.title("cut 1->3");
-        QCOMPARE(b.title("release 1->3"), u"One fault of a link is over"_s);
+        QCOMPARE(b.title("release 1->3"), u"One link fault cleared"_s);
         b.title("heal 1->3");
         b.title("hold 1->3");
-        QCOMPARE(b.title("release 1->3"), u"Messages go on"_s);
+        QCOMPARE(b.title("release 1->3"), u"Hold released"_s);
     }
 
     /// The others replace a frozen leader only if they are a quorum.
@@ -159,11 +159,11 @@ private slots:
         Bench b;
         QVERIFY(b.lab.leader() == NodeId{3});
         b.title("freeze 3");
-        QVERIFY2(b.status().contains(u"before the others replace it"_s), qPrintable(b.status()));
+        QVERIFY2(b.status().contains(u"until it is replaced"_s), qPrintable(b.status()));
         b.title("kill 1");
-        QCOMPARE(b.status(), u"Nobody can write with only 1 of 3 nodes (a quorum is 2)."_s);
+        QCOMPARE(b.status(), u"Writes are unavailable with only 1 of 3 nodes (quorum is 2)."_s);
         b.pass(10'000);
-        QCOMPARE(b.status(), u"Nobody can write with only 1 of 3 nodes (a quorum is 2)."_s);
+        QCOMPARE(b.status(), u"Writes are unavailable with only 1 of 3 nodes (quorum is 2)."_s);
     }
 };
 

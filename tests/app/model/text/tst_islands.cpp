@@ -82,30 +82,31 @@ private slots:
             QTest::newRow(name) << m << nodes << titles;
         };
         const Membership five = Membership::ofSize(5, 0);
-        row("whole", five, u"1L 2F1 3F1 4F1 5F1"_s, {});
-        row("new leader", five, u"1F3 2F3 3L | 4? 5?"_s, {u"3 of 5: can write"_s, u"2 of 5: refuses"_s});
-        row("election", five, u"1? 2? 3? | 4? 5?"_s, {u"3 of 5: electing"_s, u"2 of 5: refuses"_s});
-        row("leader not ready", five, u"1? 2? 3l | 4? 5?"_s, {u"3 of 5: electing"_s, u"2 of 5: refuses"_s});
-        row("nobody noticed", five, u"1F5 2F5 3F5 | 4F5 5L"_s,
-            {u"3 of 5: lost its leader"_s, u"2 of 5: cannot commit"_s});
-        row("one noticed", five, u"1F5 2? 3F5 | 4F5 5L"_s, {u"3 of 5: electing"_s, u"2 of 5: cannot commit"_s});
-        row("reads only", five, u"1F3 2F3 3L | 4? 5r"_s, {u"3 of 5: can write"_s, u"2 of 5: reads only"_s});
-        row("crashed", five, u"1F3 2F3 3L 4x | 5x"_s, {u"3 of 5: can write"_s, u"0 of 5: refuses"_s});
-        row("too many crashed", five, u"1? 2x 3? | 4? 5?"_s, {u"2 of 5: refuses"_s, u"2 of 5: refuses"_s});
-        row("leader frozen", five, u"1F3 2F3 3z | 4? 5?"_s, {u"2 of 5: cannot commit"_s, u"2 of 5: refuses"_s});
-        row("old leader among the new", five, u"1L 2F3 3L 4F3 | 5?"_s, {u"4 of 5: can write"_s, u"1 of 5: refuses"_s});
+        row("no partition", five, u"1L 2F1 3F1 4F1 5F1"_s, {});
+        row("new leader", five, u"1F3 2F3 3L | 4? 5?"_s, {u"3 of 5: has quorum"_s, u"2 of 5: no quorum"_s});
+        row("election", five, u"1? 2? 3? | 4? 5?"_s, {u"3 of 5: electing"_s, u"2 of 5: no quorum"_s});
+        row("leader not ready", five, u"1? 2? 3l | 4? 5?"_s, {u"3 of 5: electing"_s, u"2 of 5: no quorum"_s});
+        row("undetected", five, u"1F5 2F5 3F5 | 4F5 5L"_s, {u"3 of 5: lost its leader"_s, u"2 of 5: cannot commit"_s});
+        row("detected by one node", five, u"1F5 2? 3F5 | 4F5 5L"_s,
+            {u"3 of 5: electing"_s, u"2 of 5: cannot commit"_s});
+        row("reads only", five, u"1F3 2F3 3L | 4? 5r"_s, {u"3 of 5: has quorum"_s, u"2 of 5: read-only"_s});
+        row("crashed", five, u"1F3 2F3 3L 4x | 5x"_s, {u"3 of 5: has quorum"_s, u"0 of 5: no quorum"_s});
+        row("too many crashed", five, u"1? 2x 3? | 4? 5?"_s, {u"2 of 5: no quorum"_s, u"2 of 5: no quorum"_s});
+        row("leader frozen", five, u"1F3 2F3 3z | 4? 5?"_s, {u"2 of 5: cannot commit"_s, u"2 of 5: no quorum"_s});
+        row("stale leader on the majority side", five, u"1L 2F3 3L 4F3 | 5?"_s,
+            {u"4 of 5: has quorum"_s, u"1 of 5: no quorum"_s});
         row("three sides", five, u"1? 2? | 3? 4? | 5?"_s,
-            {u"2 of 5: refuses"_s, u"2 of 5: refuses"_s, u"1 of 5: refuses"_s});
+            {u"2 of 5: no quorum"_s, u"2 of 5: no quorum"_s, u"1 of 5: no quorum"_s});
         const Membership observers = Membership::ofSize(3, 2);
         row("observers do not vote", observers, u"1F2 2L | 3? 4? 5F2"_s,
-            {u"1 of 3 voters: cannot commit"_s, u"2 of 3 voters: can write"_s});
+            {u"1 of 3 voters: cannot commit"_s, u"2 of 3 voters: has quorum"_s});
         Membership weights = Membership::ofSize(3, 0);
         weights.weights = {{id(3), 3}};
-        row("weights count", weights, u"1? 2? | 3L"_s, {u"2 of 5 votes: refuses"_s, u"3 of 5 votes: can write"_s});
+        row("weights count", weights, u"1? 2? | 3L"_s, {u"2 of 5 votes: no quorum"_s, u"3 of 5 votes: has quorum"_s});
         Membership groups = Membership::ofSize(6, 0);
         groups.groups = {NodeSet(0b000110), NodeSet(0b0011000), NodeSet(0b1100000)};
         row("groups count", groups, u"1F4 2F4 3F4 4L | 5? 6?"_s,
-            {u"2 of 3 groups: can write"_s, u"1 of 3 groups: refuses"_s});
+            {u"2 of 3 groups: has quorum"_s, u"1 of 3 groups: no quorum"_s});
     }
     void titles() {
         QFETCH(Membership, membership);
@@ -152,7 +153,7 @@ private slots:
         QStringList titles;
         for (const Island& island : islandsOf(index.shown(), index.membership()))
             titles << islandTitle(island, index.membership());
-        QCOMPARE(titles, QStringList({u"2 of 5: refuses"_s, u"2 of 5: refuses"_s, u"0 of 5: refuses"_s}));
+        QCOMPARE(titles, QStringList({u"2 of 5: no quorum"_s, u"2 of 5: no quorum"_s, u"0 of 5: no quorum"_s}));
     }
 
     /// Links are cut in both directions, but for those after ">". The nodes after "x" have crashed.
@@ -160,20 +161,20 @@ private slots:
         QTest::addColumn<QString>("cuts");
         QTest::addColumn<QString>("title");
         QTest::addColumn<QString>("whoLeads");
-        const QString each = u"Each node still reaches a quorum, and could lead."_s;
+        const QString each = u"Every node can still reach a quorum and could lead."_s;
         const auto row = [](const char* name, const QString& cuts, const QString& title, const QString& whoLeads) {
             QTest::newRow(name) << cuts << title << whoLeads;
         };
-        row("bridge", u"14 15 24 25"_s, u"Only node 3 reaches all others"_s, each);
+        row("bridge", u"14 15 24 25"_s, u"Only node 3 can reach all others"_s, each);
         row("bridge without its middle", u"14 15 24 25 x3"_s, {}, {});
-        row("two links, and one node down", u"25 15 x3"_s, u"Only node 4 reaches all others"_s,
-            u"Only nodes 1, 2 and 4 reach a quorum, and could lead."_s);
-        row("ring", u"13 14 24 25 35"_s, u"No node reaches all others"_s, each);
-        row("chain", u"13 14 15 24 25 35"_s, u"No node reaches all others"_s,
-            u"Only nodes 2, 3 and 4 reach a quorum, and could lead."_s);
-        row("one link", u"25"_s, u"Nodes 2 and 5 do not reach each other"_s, each);
-        row("one way", u">25"_s, u"Node 5 does not hear node 2"_s, each);
-        row("two links", u"25 15"_s, u"Only nodes 3 and 4 reach all others"_s, each);
+        row("two links, and one node down", u"25 15 x3"_s, u"Only node 4 can reach all others"_s,
+            u"Only nodes 1, 2 and 4 can reach a quorum and could lead."_s);
+        row("ring", u"13 14 24 25 35"_s, u"No node can reach all others"_s, each);
+        row("chain", u"13 14 15 24 25 35"_s, u"No node can reach all others"_s,
+            u"Only nodes 2, 3 and 4 can reach a quorum and could lead."_s);
+        row("one link", u"25"_s, u"Nodes 2 and 5 cannot reach each other"_s, each);
+        row("one way", u">25"_s, u"Node 5 cannot receive from node 2"_s, each);
+        row("two links", u"25 15"_s, u"Only nodes 3 and 4 can reach all others"_s, each);
         row("sides", u"14 15 24 25 34 35"_s, {}, {});
         row("none", {}, {}, {});
     }

@@ -32,8 +32,8 @@ constexpr Zxid At = Zxid::of(Epoch{2}, 5);
 /// Intended differences, as pairs of the engine's text and the window's text.
 const std::map<QString, QString>& exceptions() {
     static const std::map<QString, QString> list{
-        {u"its disk is nofiles"_s, u"its disk opens no more files"_s},
-        {u"its disk is short"_s, u"its disk writes in pieces"_s},
+        {u"disk fault: nofiles"_s, u"is out of file descriptors"_s},
+        {u"disk fault: short"_s, u"disk is making partial writes"_s},
     };
     return list;
 }
@@ -253,7 +253,7 @@ private:
         for (const auto reason : upTo(trace::Refusal::NotLooking))
             add(trace::PacketRefused{Two, MessageKind::Ack, reason});
         add(trace::Noted{text(say<Phrase::LeaderNotHeard>())});
-        add(trace::Noted{text("a text of nobody's %1")});
+        add(trace::Noted{text("free-form text %1")});
     }
     void broadcast() {
         add(trace::Proposed{txn(), At});
@@ -373,7 +373,7 @@ private slots:
     void aLineHasTimeAndNode() {
         const trace::Tables tables;
         const trace::Record ofNode{1, VirtualTime::ofMs(12345), 0, NodeId{3}, trace::NodeFrozen{}};
-        QCOMPARE(RecordWords::line(ofNode, tables), u"12.345 s  node 3  is frozen"_s);
+        QCOMPARE(RecordWords::line(ofNode, tables), u"12.345 s  node 3  was frozen"_s);
         const trace::Record ofNone{1, VirtualTime::ofMs(12345), 0, {}, trace::LinkChanged{One, Two, {}}};
         QCOMPARE(RecordWords::line(ofNone, tables), QString::fromStdString(trace::transcriptLine(ofNone, tables)));
     }
@@ -382,7 +382,7 @@ private slots:
         trace::Tables tables;
         tables.setRoles(PaxosRules::apart(1, 3, 1));
         const trace::Record record{1, {}, 0, Two, trace::MessageReceived{9, One, MessageKind::Prepare, {}}};
-        QCOMPARE(RecordWords::line(record, tables), u"0.000 s  A1  PREPARE received from P1"_s);
+        QCOMPARE(RecordWords::line(record, tables), u"0.000 s  A1  received PREPARE from P1"_s);
     }
 
     void formsEnglishPlurals() {
@@ -400,7 +400,7 @@ private slots:
                  u"T<set /%2 (T<2 bytes>, version 3)>"_s);
         const trace::Record record{1, {}, 0, One, trace::PacketRefused{Two, MessageKind::Ack, trace::Refusal::Stale}};
         QCOMPARE(RecordWords::describe(record, trace::Tables()),
-                 u"T<refuses ACK of 2: P<%1>>"_s.arg(QString::fromUtf8(englishOf(Phrase::RefusedStale))));
+                 u"T<rejected ACK from 2: P<%1>>"_s.arg(QString::fromUtf8(englishOf(Phrase::RefusedStale))));
     }
 
     void recordsOfScenarios_data() {

@@ -28,7 +28,7 @@ private slots:
         bar.setNotice(u"Port 2181 is in use."_s);
         const int narrow = bar.plate().width();
         QVERIFY(narrow > 100 && narrow < 300);
-        bar.setNotice(u"Very much is to be told. "_s.repeated(20));
+        bar.setNotice(u"This is a very long notice. "_s.repeated(20));
         QCOMPARE(bar.plate(), QRect(0, 2, 500, 36));
         QCOMPARE(bar.sizeHint(), hint);
         QCOMPARE(bar.minimumSizeHint(), least);

@@ -12,12 +12,12 @@ class TestScreenRoom : public QObject {
 private slots:
     void aWindowStandsBesideTheOther_data() {
         QTest::addColumn<QRect>("other");
-        QTest::addColumn<QPoint>("place");
+        QTest::addColumn<QPoint>("expected");
         QTest::newRow("to the right") << QRect(0, 40, 1000, 800) << QPoint(1000, 40);
         QTest::newRow("to the left") << QRect(900, 40, 1000, 800) << QPoint(260, 40);
-        QTest::newRow("over it") << QRect(100, 40, 1720, 800) << QPoint(1180, 40);
-        QTest::newRow("over all of the screen") << QRect(0, 0, 1920, 1080) << QPoint(1280, 24);
-        QTest::newRow("not below the screen") << QRect(0, 900, 1000, 800) << QPoint(1000, 560);
+        QTest::newRow("overlapping") << QRect(100, 40, 1720, 800) << QPoint(1180, 40);
+        QTest::newRow("other window fills the screen") << QRect(0, 0, 1920, 1080) << QPoint(1280, 24);
+        QTest::newRow("clamped to the bottom edge") << QRect(0, 900, 1000, 800) << QPoint(1000, 560);
     }
     void aWindowStandsBesideTheOther() {
         QFETCH(QRect, other);

@@ -41,12 +41,12 @@ private slots:
         QAction back;
         QAction forward;
         QAction why(u"Why?"_s);
-        QAction present(u"Return"_s);
+        QAction present(u"Go to live"_s);
         SentenceBar bar({&back, &forward, &why, &present});
         bar.say({u"A title."_s, u"What happened."_s, u"Why."_s});
         const QSize hint = bar.sizeHint();
         const QSize least = bar.minimumSizeHint();
-        const QString much = u"Very much happened to very many nodes. "_s.repeated(100);
+        const QString much = u"Many things happened to many nodes. "_s.repeated(100);
         bar.say({much, much, much});
         present.setEnabled(false);
         QCOMPARE(bar.sizeHint(), hint);

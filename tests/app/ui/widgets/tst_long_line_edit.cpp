@@ -37,7 +37,7 @@ private slots:
         QTest::newRow("a megabyte") << QString(1 << 20, u'x');
         QTest::newRow("long lines") << QString(2500, u'a') + u"\n\n"_s + QString(LongLineEdit::Piece, u'b');
         QTest::newRow("many lines") << u"\n\n"_s + numberedLines() + u'\n' + QString(2500, u'a') + u"\n\nb\n"_s;
-        QTest::newRow("a pair at the end of a piece") << QString(LongLineEdit::Piece - 1, u'a') + u"😀b"_s;
+        QTest::newRow("surrogate pair at a chunk boundary") << QString(LongLineEdit::Piece - 1, u'a') + u"😀b"_s;
     }
     void theTextIsWhatWasSet() {
         QFETCH(QString, text);

@@ -115,7 +115,7 @@ private slots:
             b.panel->showSession(session);
             return b.sessions->currentIndex().siblingAtColumn(SessionModel::Life).data().toString();
         };
-        QCOMPARE(life(std::uint64_t{1} << b.ensemble.Leader.value, 0), u"cut off, ~4 s left"_s);
+        QCOMPARE(life(std::uint64_t{1} << b.ensemble.Leader.value, 0), u"isolated, ~4 s left"_s);
         QCOMPARE(life(std::uint64_t{1} << b.ensemble.Follower.value, 0), u"connected"_s);
         QCOMPARE(life(0, 500), u"delayed"_s);
         QCOMPARE(life(0, 0), u"connected"_s);
@@ -140,7 +140,7 @@ private slots:
         actions.at(2)->trigger();
         QCOMPARE(b.ensemble.commands.last(), u"reset client billing"_s);
         QVERIFY(!actions.at(3)->isEnabled());
-        QVERIFY(actions.at(3)->toolTip().startsWith(u"Only the program"_s));
+        QVERIFY(actions.at(3)->toolTip().startsWith(u"Only the client"_s));
     }
 };
 

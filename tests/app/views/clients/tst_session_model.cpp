@@ -54,7 +54,7 @@ private slots:
         QCOMPARE(b.model.rowCount(), 1);
         QVERIFY(b.model.index(0, 0).data().toString().contains(u"ada"_s));
         QCOMPARE(b.below(0),
-                 (QStringList{u"connection 2 | at node 1"_s, u"/e | ephemeral"_s, u"/e | watch: data, once"_s}));
+                 (QStringList{u"connection 2 | on node 1"_s, u"/e | ephemeral"_s, u"/e | watch: one-time data"_s}));
         QCOMPARE(b.life(0), u"connected"_s);
         QVERIFY(!b.model.index(0, SessionModel::Life).data(SessionModel::FractionRole).isValid());
     }
@@ -76,7 +76,7 @@ private slots:
         b.refresh();
         holders.refresh("/a");
         fired.refresh({});
-        QCOMPARE(b.below(0), QStringList{u"connection 2 | at node 1"_s});
+        QCOMPARE(b.below(0), QStringList{u"connection 2 | on node 1"_s});
         QCOMPARE(holders.rowCount(), 0);
         QCOMPARE(fired.rowCount(), 1);
         QCOMPARE(fired.index(0, FiredWatches::Event).data().toString(), u"NodeDataChanged"_s);
@@ -93,11 +93,11 @@ private slots:
         b.ensemble.run("client ada: addwatch /a");
         b.ensemble.run("client ada: get -w /a");
         b.refresh();
-        QCOMPARE(b.below(0).mid(1), (QStringList{u"/a | watch: children, for good"_s, u"/a | watch: data, once"_s}));
+        QCOMPARE(b.below(0).mid(1), (QStringList{u"/a | watch: persistent child"_s, u"/a | watch: one-time data"_s}));
         b.ensemble.pass(10);
         b.ensemble.run("client bob: set /a y");
         b.refresh();
-        QCOMPARE(b.below(0).mid(1), QStringList{u"/a | watch: children, for good"_s});
+        QCOMPARE(b.below(0).mid(1), QStringList{u"/a | watch: persistent child"_s});
     }
 
     void a_recursive_watch_covers_what_is_below() {
@@ -128,7 +128,7 @@ private slots:
         b.ensemble.record(b.ensemble.Leader, trace::TimerFired{});
         b.refresh();
         QCOMPARE(b.life(0), u"connected"_s);
-        QCOMPARE(b.below(0), (QStringList{u"connection 2 | at node 1"_s, u"/a | watch: data, once"_s}));
+        QCOMPARE(b.below(0), (QStringList{u"connection 2 | on node 1"_s, u"/a | watch: one-time data"_s}));
     }
 
     void a_silent_session_counts_down() {

@@ -273,7 +273,8 @@ private slots:
                 const QStringList all = is;
                 is.removeIf([&](const QString& each) { return was.contains(each); });
                 was.removeIf([&](const QString& each) { return all.contains(each); });
-                return (QStringList{u"seed %1: is"_s.arg(seed)} + is + QStringList{u"was"_s} + was + b.lines.last(12))
+                return (QStringList{u"seed %1: actual"_s.arg(seed)} + is + QStringList{u"expected"_s} + was +
+                        b.lines.last(12))
                     .join(u'\n')
                     .toUtf8();
             };

@@ -54,7 +54,7 @@ struct Bench : LabBench {
     QString done() {
         QTest::mouseClick(apply, Qt::LeftButton);
         const QString line = lines.isEmpty() ? QString() : lines.last();
-        if (line != text->text()) return u"shown: "_s + text->text() + u", done: "_s + line;
+        if (line != text->text()) return u"shown: "_s + text->text() + u", submitted: "_s + line;
         return line;
     }
     QToolButton* shape(NetworkShape shape) {
@@ -80,7 +80,8 @@ private slots:
         b.local = true;
         b.take(FaultTool::Clock);
         QVERIFY(!b.apply->isEnabled());
-        QVERIFY2(b.apply->toolTip().startsWith(u"the Local world cannot do this"_s), qPrintable(b.apply->toolTip()));
+        QVERIFY2(b.apply->toolTip().startsWith(u"a local cluster does not support this command"_s),
+                 qPrintable(b.apply->toolTip()));
         b.write(u"faultAhead"_s, u"2s"_s);
         QTest::keyClick(b.palette.findChild<QLineEdit*>(u"faultAhead"_s), Qt::Key_Return);
         QVERIFY(b.lines.isEmpty());
@@ -216,11 +217,11 @@ private slots:
     void a_shape_that_makes_no_sense_says_why() {
         Bench b(3);
         QVERIFY(!b.shape(NetworkShape::Ring)->isEnabled());
-        QVERIFY(b.shape(NetworkShape::Ring)->toolTip().contains(u"It takes"_s));
+        QVERIFY(b.shape(NetworkShape::Ring)->toolTip().contains(u"Requires at least"_s));
         QVERIFY(b.shape(NetworkShape::Split)->toolTip().contains(u"cut minority<->majority"_s));
         b.order("kill leader");
         QVERIFY(!b.shape(NetworkShape::LeaderAlone)->isEnabled());
-        QVERIFY(b.shape(NetworkShape::LeaderAlone)->toolTip().contains(u"Nobody leads"_s));
+        QVERIFY(b.shape(NetworkShape::LeaderAlone)->toolTip().contains(u"There is no leader"_s));
     }
 
     void every_input_is_named() {

@@ -69,7 +69,7 @@ private slots:
         index.append(batch);
         QStringList remedies;
         for (const ActiveFault& fault : activeFaults(index)) {
-            QVERIFY(!fault.words.contains(u'%') || fault.words.contains(u"110 %"));
+            QVERIFY(!fault.words.contains(u'%') || fault.words.contains(u"110%"));
             remedies << QString::fromStdString(command::format(fault.remedy));
         }
         QCOMPARE(remedies,
@@ -97,7 +97,7 @@ private slots:
         b.order("cut 1,2<->3,4,5");
         const auto faults = activeFaults(b.index);
         QCOMPARE(faults.size(), 1);
-        QCOMPARE(faults.first().words, u"Nodes 1 and 2 are cut off from 3, 4 and 5"_s);
+        QCOMPARE(faults.first().words, u"Nodes 1 and 2 are partitioned from 3, 4 and 5"_s);
         b.order("cut 1->2");
         QCOMPARE(activeFaults(b.index).size(), 2);  // one for each command
         b.order("heal 1->2");
@@ -124,8 +124,7 @@ private slots:
             ring.order(more);
             const auto faults = activeFaults(ring.index);
             QCOMPARE(faults.size(), 1);
-            QCOMPARE(faults.first().words,
-                     u"Ring: each node hears only its two neighbours, and 1 more link(s) are cut"_s);
+            QCOMPARE(faults.first().words, u"Ring: each node can reach only its two neighbors (1 more link(s) cut)"_s);
             ring.submit(faults.first().remedy);
             QVERIFY(ring.index.cuts().empty());
         }
@@ -133,7 +132,7 @@ private slots:
         b.order("cut 1,4<->3,5");
         b.order("cut 2->3");
         QCOMPARE(activeFaults(b.index).size(), 2);
-        QCOMPARE(activeFaults(b.index).first().words, u"Nodes 1 and 4 are cut off from 3 and 5"_s);
+        QCOMPARE(activeFaults(b.index).first().words, u"Nodes 1 and 4 are partitioned from 3 and 5"_s);
     }
 
     void what_a_film_holds_is_no_fault() {
@@ -161,7 +160,7 @@ private slots:
     void what_is_armed_has_a_row_of_its_own() {
         Bench b;
         const QSignalSpy disarmed(&b.panel, &FaultPanel::disarmAsked);
-        b.panel.setTrap(u"The leader dies with its next ack."_s);
+        b.panel.setTrap(u"The leader will crash on its next ACK."_s);
         auto* row = b.panel.findChild<QWidget*>(u"trap"_s);
         QVERIFY(row->isVisible() && !b.none->isVisible());
         QTest::mouseClick(row->findChild<QPushButton*>(), Qt::LeftButton);
@@ -189,7 +188,7 @@ private slots:
 
     void each_fault_ends_by_its_own_command() {
         Bench b;
-        b.panel.setFaults({{u"3 is dead"_s, u"Restart"_s, command::Restart{node(3)}},
+        b.panel.setFaults({{u"3 is down"_s, u"Restart"_s, command::Restart{node(3)}},
                            {u"2 is frozen"_s, u"Thaw"_s, command::Thaw{node(2)}},
                            {u"1 and 2 are cut"_s, u"Heal"_s, command::Heal{node(1), node(2), true}}});
         for (int row = 0; row < 3; ++row)
@@ -200,7 +199,7 @@ private slots:
 
     void heal_all_and_restart_all() {
         Bench b;
-        b.panel.setFaults({{u"3 is dead"_s, u"Restart"_s, command::Restart{node(3)}},
+        b.panel.setFaults({{u"3 is down"_s, u"Restart"_s, command::Restart{node(3)}},
                            {u"1 to 2 is cut"_s, u"Heal"_s, command::Heal{node(1), node(2), false}}});
         QVERIFY(!b.none->isVisible());
         QTest::mouseClick(b.healAll, Qt::LeftButton);
@@ -211,10 +210,10 @@ private slots:
     void what_is_left_of_a_fault_counts_down_and_leaves_the_keyboard() {
         Bench b;
         const command::Command end = command::Clog{node(1), node(2), false, {}};
-        b.panel.setFaults({{u"clogged: 900 ms left"_s, u"End"_s, end}});
+        b.panel.setFaults({{u"clogged: 900 ms left"_s, u"Clear"_s, end}});
         QPushButton* button = b.buttonOf(0);
         button->setFocus();
-        b.panel.setFaults({{u"clogged: 400 ms left"_s, u"End"_s, end}});
+        b.panel.setFaults({{u"clogged: 400 ms left"_s, u"Clear"_s, end}});
         QCOMPARE(b.buttonOf(0), button);
         QCOMPARE(b.panel.findChild<QWidget*>(u"fault"_s)->findChild<QLabel*>()->text(), u"clogged: 400 ms left"_s);
     }
@@ -223,7 +222,7 @@ private slots:
     void the_first_fault_moves_nothing_below() {
         Bench b;
         const int before = b.panel.minimumSizeHint().height();
-        b.panel.setFaults({{u"1 and 2 are cut off from each other: messages wait"_s, u"Heal"_s,
+        b.panel.setFaults({{u"Link between 1 and 2 is cut: messages are queued"_s, u"Heal"_s,
                             command::Heal{node(1), node(2), true}}});
         QVERIFY(!b.healAll->isVisible());
         QCOMPARE(std::max(b.panel.minimumHeight(), b.panel.minimumSizeHint().height()),
@@ -232,7 +231,7 @@ private slots:
 
     void heal_all_is_there_only_for_cuts() {
         Bench b;
-        b.panel.setFaults({{u"3 is dead"_s, u"Restart"_s, command::Restart{node(3)}}});
+        b.panel.setFaults({{u"3 is down"_s, u"Restart"_s, command::Restart{node(3)}}});
         QVERIFY(!b.healAll->isVisible());
         b.panel.setFaults({});
         QVERIFY(b.none->isVisible());

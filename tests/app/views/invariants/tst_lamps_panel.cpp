@@ -25,8 +25,8 @@ trace::CheckStatus status(std::uint64_t evaluated, std::uint64_t premise, std::u
 struct Bench {
     LampsPanel panel;
     Bench() { panel.show(); }
-    QString word() { return panel.findChild<QLabel*>(u"lampWord"_s)->text(); }
-    QString sentence() { return panel.findChild<QLabel*>(u"lampSentence"_s)->text(); }
+    QString word() { return panel.findChild<QLabel*>(u"invariantState"_s)->text(); }
+    QString sentence() { return panel.findChild<QLabel*>(u"invariantMessage"_s)->text(); }
 };
 
 }  // namespace
@@ -53,9 +53,9 @@ private slots:
         QSignalSpy jumps(&b.panel, &LampsPanel::jumpRequested);
         b.panel.setChecks({status(500, 20, 2)});
         b.panel.addFindings({{"Z-03", 41, "2 delivered 1:5 twice"}, {"Z-03", 99, "a later one"}});
-        QCOMPARE(b.word(), u"broken"_s);
+        QCOMPARE(b.word(), u"violated"_s);
         QCOMPARE(b.sentence(), u"2 delivered 1:5 twice"_s);
-        QTest::mouseClick(b.panel.findChild<QPushButton*>(u"lampJump"_s), Qt::LeftButton);
+        QTest::mouseClick(b.panel.findChild<QPushButton*>(u"invariantJump"_s), Qt::LeftButton);
         QCOMPARE(jumps.size(), 1);
         QCOMPARE(jumps.first().first().value<std::uint64_t>(), std::uint64_t(41));
     }
@@ -66,12 +66,13 @@ private slots:
         other.id = "Z-01";
         b.panel.setChecks({other, status(9, 9, 0)});
         const auto summary = [&] {
-            return QTextDocumentFragment::fromHtml(b.panel.findChild<QLabel*>(u"lampSummary"_s)->text()).toPlainText();
+            return QTextDocumentFragment::fromHtml(b.panel.findChild<QLabel*>(u"invariantSummary"_s)->text())
+                .toPlainText();
         };
         QCOMPARE(summary(), u"1 hold · 1 not tested yet"_s);
         b.panel.addFindings({{"Z-03", 41, "2 delivered 1:5 twice"}});
-        QCOMPARE(summary(), u"1 broken · 0 hold · 1 not tested yet"_s);
-        QTest::mouseClick(b.panel.findChild<QToolButton*>(u"lampsUntested"_s), Qt::LeftButton);
+        QCOMPARE(summary(), u"1 violated · 0 hold · 1 not tested yet"_s);
+        QTest::mouseClick(b.panel.findChild<QToolButton*>(u"invariantsUntested"_s), Qt::LeftButton);
         QApplication::processEvents();
         const auto rows = b.panel.findChildren<LampRow*>();
         QCOMPARE(rows.size(), 2);
@@ -91,7 +92,7 @@ private slots:
         QCOMPARE(b.word(), u"holds"_s);
         batch.findings = {{"Z-03", 41, "2 delivered 1:5 twice"}};
         index.append(batch);
-        QCOMPARE(b.word(), u"broken"_s);
+        QCOMPARE(b.word(), u"violated"_s);
         QCOMPARE(b.sentence(), u"2 delivered 1:5 twice"_s);
     }
 
@@ -105,9 +106,9 @@ private slots:
             return std::count_if(rows.begin(), rows.end(), [](const LampRow* row) { return row->isVisible(); });
         };
         QCOMPARE(shown(), 1);
-        QTest::mouseClick(b.panel.findChild<QToolButton*>(u"lampsUntested"_s), Qt::LeftButton);
+        QTest::mouseClick(b.panel.findChild<QToolButton*>(u"invariantsUntested"_s), Qt::LeftButton);
         QCOMPARE(shown(), 2);
-        QTest::mouseClick(b.panel.findChild<QToolButton*>(u"lampsUntested"_s), Qt::LeftButton);
+        QTest::mouseClick(b.panel.findChild<QToolButton*>(u"invariantsUntested"_s), Qt::LeftButton);
         QCOMPARE(shown(), 1);
         other.premiseTrue = 1;
         b.panel.setChecks({other});
@@ -118,9 +119,9 @@ private slots:
     void in_the_past_the_counts_are_those_of_the_whole_run() {
         Bench b;
         b.panel.setChecks({status(9, 9, 0)});
-        const auto summary = [&] { return b.panel.findChild<QLabel*>(u"lampSummary"_s)->text(); };
+        const auto summary = [&] { return b.panel.findChild<QLabel*>(u"invariantSummary"_s)->text(); };
         b.panel.setPast(true);
-        QCOMPARE(summary(), u"In the whole run: 1 hold"_s);
+        QCOMPARE(summary(), u"Entire run: 1 hold"_s);
         b.panel.setPast(false);
         QCOMPARE(summary(), u"1 hold"_s);
     }

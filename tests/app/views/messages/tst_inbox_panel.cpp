@@ -148,7 +148,7 @@ private slots:
         for (const auto& name :
              {u"inboxDeliver"_s, u"inboxHold"_s, u"inboxRelease"_s, u"inboxDrop"_s, u"inboxDuplicate"_s}) {
             QVERIFY(!b.button(name)->isEnabled());
-            QVERIFY(b.button(name)->toolTip().contains(u"Choose"_s));
+            QVERIFY(b.button(name)->toolTip().contains(u"Select"_s));
         }
     }
 
@@ -164,7 +164,7 @@ private slots:
         const InboxItem* behind = b.choose(InboxItem::State::Behind);
         QVERIFY(behind);
         QVERIFY(!b.button(u"inboxDeliver"_s)->isEnabled());
-        QVERIFY(b.button(u"inboxDeliver"_s)->toolTip().contains(u"First in, first out"_s));
+        QVERIFY(b.button(u"inboxDeliver"_s)->toolTip().contains(u"Connections are FIFO"_s));
         b.choose([&](const InboxItem& item) { return item.sent == sent; });
         QTest::mouseClick(b.button(u"inboxDeliver"_s), Qt::LeftButton);
         b.pass(0);
@@ -237,9 +237,9 @@ private slots:
         b.pass(1200);
         QVERIFY(b.choose(InboxItem::State::Held));
         QVERIFY(!b.button(u"inboxDrop"_s)->isEnabled());
-        QVERIFY(b.button(u"inboxDuplicate"_s)->toolTip().startsWith(u"Outside the model"_s));
+        QVERIFY(b.button(u"inboxDuplicate"_s)->toolTip().startsWith(u"Outside the fault model"_s));
         b.click(b.outside);
-        QVERIFY(b.button(u"inboxDrop"_s)->text().contains(u"outside the model"_s));
+        QVERIFY(b.button(u"inboxDrop"_s)->text().contains(u"(outside model)"_s));
         QVERIFY(b.button(u"inboxDrop"_s)->toolTip().startsWith(u"drop PING "_s));
         const std::size_t before = b.waiting();
         QTest::mouseClick(b.button(u"inboxDuplicate"_s), Qt::LeftButton);
@@ -294,7 +294,7 @@ private slots:
         b.index.showMoment(b.lab.now() - VirtualTime::ofMs(100));
         QVERIFY(b.choose(InboxItem::State::Held));
         QVERIFY(!b.button(u"inboxDeliver"_s)->isEnabled());
-        QVERIFY(b.button(u"inboxDeliver"_s)->toolTip().contains(u"past"_s));
+        QVERIFY(b.button(u"inboxDeliver"_s)->toolTip().contains(u"viewing history"_s));
         b.index.showLive();
         QVERIFY(b.button(u"inboxDeliver"_s)->isEnabled());
     }

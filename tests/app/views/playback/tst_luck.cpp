@@ -81,7 +81,7 @@ private slots:
         QVERIFY(!s.bench.lab.alive(leader));
         QVERIFY(!s.luck.pending());
         QVERIFY(s.live.trap().isEmpty());
-        QVERIFY2(!s.bar.pace().paused, "it goes on by itself");
+        QVERIFY2(!s.bar.pace().paused, "the run must resume automatically");
     }
 
     void another_than_the_best_candidate_wins() {
@@ -146,7 +146,7 @@ private slots:
         Stage s;
         s.bar.setPaused(true);
         s.luck.withholdBestVote();
-        QVERIFY2(s.bar.pace().paused && !s.goal, "time stands as before");
+        QVERIFY2(s.bar.pace().paused && !s.goal, "the run must stay paused");
         s.bar.setPaused(false);
         QTRY_VERIFY(s.goal);
     }
@@ -160,7 +160,7 @@ private slots:
             s.bench.observe();
         }
         QVERIFY(!s.luck.pending());
-        QVERIFY2(s.bar.pace().paused, "who steps goes on stepping");
+        QVERIFY2(s.bar.pace().paused, "stepping must leave the run paused");
     }
 
     void a_goal_of_somebody_else_ends_in_a_pause() {

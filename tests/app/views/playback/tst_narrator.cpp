@@ -173,7 +173,7 @@ private slots:
         QVERIFY(in.open(QIODevice::ReadOnly));
         const auto parsed = scenario::parse(in.readAll().toStdString(), file.toStdString());
         QVERIFY(parsed.ok());
-        if (parsed->config.protocol == Protocol::Eventual) QSKIP("the window plays no AP store");
+        if (parsed->config.protocol == Protocol::Eventual) QSKIP("the GUI does not play AP store scenarios");
         static const QRegularExpression Unfilled(u"%[0-9n]"_s);
         for (const scenario::Scenario& future : scenario::futures(*parsed)) {
             scenario::Runner runner(future);
@@ -200,7 +200,7 @@ private slots:
 
     void back_and_forward_walk_through_the_run() {
         Bench b;
-        QVERIFY(b.words().contains(u"starts again"_s));
+        QVERIFY(b.words().contains(u"restarted"_s));
         QVERIFY(!b.narrator->present()->isEnabled());
         QSignalSpy next(&b.live, &LiveFacts::nextSentenceAsked);
         b.narrator->forward()->trigger();  // in the present, the run goes on to the next sentence
@@ -215,7 +215,7 @@ private slots:
         QCOMPARE(b.run.state.selectedRecord(), quint64(4));
         QVERIFY(!b.narrator->back()->isEnabled());
         b.narrator->forward()->trigger();
-        QVERIFY(b.words().contains(u"starts again"_s));
+        QVERIFY(b.words().contains(u"restarted"_s));
         QVERIFY(!b.run.index.isLive());
         b.narrator->forward()->trigger();
         QVERIFY(b.run.index.isLive());
@@ -239,9 +239,9 @@ private slots:
         said.sayings.push_back({said.upTo, 6, {"Who <leads> now?"}});
         b.run.append(said);
         QTRY_VERIFY(b.words().contains(u"Who <leads> now?"_s));
-        QVERIFY(b.words().contains(u"starts again"_s));
+        QVERIFY(b.words().contains(u"restarted"_s));
         b.narrator->back()->trigger();
-        QVERIFY(b.words().contains(u"starts again"_s));
+        QVERIFY(b.words().contains(u"restarted"_s));
         QVERIFY(!b.words().contains(u"now?"_s));
         b.narrator->forward()->trigger();
         QVERIFY(b.words().contains(u"now?"_s));
@@ -295,8 +295,8 @@ private slots:
     /// Three sentences of which nobody reads the last in three seconds. The reason is read only if it is new.
     void a_long_sentence_stands_longer() {
         const Narrator::Words forced{
-            u"P2 has to propose tea."_s, u"A2 has accepted it in ballot 1.1, and said so in its promise."_s,
-            u"It may be chosen already, and P2 cannot know: so it gives up coffee, its own."_s};
+            u"P2 must propose tea."_s, u"A2 accepted it in ballot 1.1 and reported it in its promise."_s,
+            u"P2 cannot rule out that it is already chosen, so it drops its own value, coffee."_s};
         const int whole = Narrator::readingMs(forced, {});
         QVERIFY2(whole > 5000 && whole < 8000, qPrintable(QString::number(whole)));
         QVERIFY(Narrator::readingMs(forced, forced) < whole - 2000);
@@ -329,11 +329,11 @@ private slots:
             run.append(news);
         }
         waitForRefresh();
-        QCOMPARE(narrator.words().title, u"P2 has to propose tea."_s);
+        QCOMPARE(narrator.words().title, u"P2 must propose tea."_s);
         lab.runUntil(lab.now() + VirtualTime::ofMs(3000));
         run.append(lab.takeBatch());
         waitForRefresh();
-        QCOMPARE(narrator.words().title, u"P2 has to propose tea."_s);
+        QCOMPARE(narrator.words().title, u"P2 must propose tea."_s);
     }
 
     /// In Paxos a promise is a message, so no promise is "broken".
@@ -354,7 +354,7 @@ private slots:
         run.append(batch);
         const Narrator narrator(Context{run, sink, live});
         const QString why = narrator.words().why;
-        QVERIFY2(why.startsWith(u"A rule is broken: "_s) && why.endsWith(u'.'), qPrintable(why));
+        QVERIFY2(why.startsWith(u"Safety violated: "_s) && why.endsWith(u'.'), qPrintable(why));
     }
 
     /// A notice can be read even if events follow at once, and gives way to them after that.
@@ -362,7 +362,7 @@ private slots:
         Bench b;
         emit b.live.noticed(u"Saved: some file"_s);
         QCOMPARE(b.narrator->notice(), u"Saved: some file."_s);
-        QVERIFY(b.words().contains(u"starts again"_s) && !b.words().contains(u"Saved"_s));
+        QVERIFY(b.words().contains(u"restarted"_s) && !b.words().contains(u"Saved"_s));
         b.b.add(VirtualTime::ofMs(30'000), 2, trace::NodeFrozen{});
         b.run.append(b.b.take());
         b.narrator->refreshNow();
@@ -373,11 +373,11 @@ private slots:
 
     void a_notice_is_a_sentence_and_goes_with_the_next_act() {
         const auto noticed = [](Bench& b) {
-            emit b.live.noticed(u"no message is under way"_s);
+            emit b.live.noticed(u"no messages are in flight"_s);
             return b.narrator->notice();
         };
         Bench b;
-        QCOMPARE(noticed(b), u"No message is under way."_s);
+        QCOMPARE(noticed(b), u"No messages are in flight."_s);
         b.live.setPace(app::Pace{true, false, 1});
         QVERIFY(b.narrator->notice().isEmpty());
         noticed(b);
@@ -424,8 +424,8 @@ private slots:
             QVERIFY(lab.execute(command::parse(text).value(), trace::CommandSource::User).ok());
         };
         pass(3000);
-        order("client window at all");
-        order("client window: create /hello a");
+        order("client you at all");
+        order("client you: create /hello a");
         pass(3000);
         order("cut minority<->majority");
         pass(15'000);
@@ -449,7 +449,7 @@ private slots:
             }
             QVERIFY2(at != caption.record.seq, qPrintable(event));
             QVERIFY2(trace::as<trace::CommandIssued>(run.index.records().at(at)), qPrintable(event));
-            QCOMPARE(narrator.words().title, u"You did this."_s);
+            QCOMPARE(narrator.words().title, u"Your command."_s);
             ++ends;
         }
         QVERIFY(ends > 10);
@@ -482,18 +482,18 @@ private slots:
     void what_the_user_does_is_told_in_words_data() {
         QTest::addColumn<QByteArray>("command");
         QTest::addColumn<QString>("title");
-        QTest::addColumn<QString>("deed");
-        QTest::newRow("a cut") << QByteArray("cut 2<->all") << u"Node 2 is cut off from 1 and 3."_s
-                               << u"You did this. Node 2 is cut off from 1 and 3. The command: cut 2<->all"_s;
-        QTest::newRow("a client comes") << QByteArray("client ben at 2") << u"Client ben is now at node 2."_s
-                                        << u"You did this. Client ben is now at node 2. The command: client ben at 2"_s;
-        QTest::newRow("its connection breaks")
+        QTest::addColumn<QString>("cause");
+        QTest::newRow("isolate node") << QByteArray("cut 2<->all") << u"Node 2 is isolated from 1 and 3."_s
+                                      << u"Your command. Node 2 is isolated from 1 and 3. Command: cut 2<->all"_s;
+        QTest::newRow("client connects") << QByteArray("client ben at 2") << u"Client ben connected to node 2."_s
+                                         << u"Your command. Client ben connected to node 2. Command: client ben at 2"_s;
+        QTest::newRow("connection reset")
             << QByteArray("reset client amy") << u"Client amy was disconnected from node 1."_s
-            << u"You did this. Client amy was disconnected from node 1. The command: reset client amy"_s;
-        QTest::newRow("it is frozen") << QByteArray("freeze client amy") << u"Client amy is frozen."_s
-                                      << u"You did this. Client amy is frozen. The command: freeze client amy"_s;
-        QTest::newRow("it leaves") << QByteArray("client amy: close") << u"Client amy has left."_s
-                                   << u"You did this. Client amy asked for it. The command: client amy: close"_s;
+            << u"Your command. Client amy was disconnected from node 1. Command: reset client amy"_s;
+        QTest::newRow("client frozen") << QByteArray("freeze client amy") << u"Client amy is frozen."_s
+                                       << u"Your command. Client amy is frozen. Command: freeze client amy"_s;
+        QTest::newRow("session closed") << QByteArray("client amy: close") << u"Client amy closed its session."_s
+                                        << u"Your command. Client amy sent this request. Command: client amy: close"_s;
     }
     void what_the_user_does_is_told_in_words() {
         QFETCH(QByteArray, command);
@@ -515,7 +515,7 @@ private slots:
         while (narrator.why()->isEnabled())
             narrator.why()->trigger();
         const Narrator::Words& words = narrator.words();
-        QTEST(QStringList({words.title, words.what, words.why}).join(u' '), "deed");
+        QTEST(QStringList({words.title, words.what, words.why}).join(u' '), "cause");
     }
 
     void a_failure_stays() {

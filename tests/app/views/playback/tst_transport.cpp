@@ -46,7 +46,7 @@ struct Bench {
     void choose(const QString& text) {
         for (QAction* action : time.paceMenu()->actions())
             if (action->text() == text) return action->trigger();
-        qFatal("no pace %s", qPrintable(text));
+        qFatal("no speed %s", qPrintable(text));
     }
 };
 
@@ -82,7 +82,7 @@ private slots:
         QCOMPARE(b.pause->text(), u"Pause"_s);
         b.click(b.pause);
         QVERIFY(b.time.pace().paused);
-        QCOMPARE(b.pause->text(), u"Continue"_s);
+        QCOMPARE(b.pause->text(), u"Resume"_s);
         QCOMPARE(b.pause->width(), width);
         QVERIFY(b.pause->sizeHint().width() <= width);
         b.click(b.pause);
@@ -133,13 +133,13 @@ private slots:
 
     void a_pace_is_chosen_in_the_menu() {
         Bench b;
-        QCOMPARE(b.pace->text(), u"calm pace"_s);
+        QCOMPARE(b.pace->text(), u"slow motion"_s);
         b.choose(u"&Fast (10x)"_s);
         QCOMPARE(b.pace->text(), u"10x"_s);
         QCOMPARE(b.paces.last().first().value<app::Pace>(), (app::Pace{false, false, 10.0}));
         b.choose(u"&Real time"_s);
         QCOMPARE(b.pace->text(), u"real time"_s);
-        b.choose(u"&Calm: slow while messages are under way"_s);
+        b.choose(u"Slow &motion while messages are in flight"_s);
         QVERIFY(b.time.pace().automatic);
         QCOMPARE(b.paces.size(), 3);
     }
@@ -148,7 +148,7 @@ private slots:
     void one_pace_is_checked() {
         Bench b;
         for (const QString& text :
-             {u"&Real time"_s, u"By &hand: each message waits for you"_s, u"&Fast (10x)"_s, u"&Fast (10x)"_s}) {
+             {u"&Real time"_s, u"Manual delivery: &hold every message"_s, u"&Fast (10x)"_s, u"&Fast (10x)"_s}) {
             b.choose(text);
             QStringList checked;
             for (const QAction* action : b.time.paceMenu()->actions().first(4)) {
@@ -162,11 +162,11 @@ private slots:
     /// By hand is a pause in which messages are delivered. Any other pace, and Continue, let time run again.
     void by_hand_stands_until_another_pace_is_chosen() {
         Bench b;
-        for (const QString& other : {u"&Calm: slow while messages are under way"_s, u"&Real time"_s}) {
-            b.choose(u"By &hand: each message waits for you"_s);
+        for (const QString& other : {u"Slow &motion while messages are in flight"_s, u"&Real time"_s}) {
+            b.choose(u"Manual delivery: &hold every message"_s);
             QVERIFY(b.time.pace().byHand && b.time.pace().paused);
-            QCOMPARE(b.pace->text(), u"by hand"_s);
-            QCOMPARE(b.pause->text(), u"Continue"_s);
+            QCOMPARE(b.pace->text(), u"manual"_s);
+            QCOMPARE(b.pause->text(), u"Resume"_s);
             b.choose(other);
             QVERIFY(!b.time.pace().byHand && !b.time.pace().paused);
         }
@@ -245,7 +245,7 @@ private slots:
         QSignalSpy steps(&b.time, &Transport::stepEventAsked);
         b.state.setCursor(past);
         b.window.findChild<QAction*>(u"transportStepEvent"_s)->trigger();
-        QVERIFY2(b.index.isLive() && steps.isEmpty(), "a step in the past only returns to the present");
+        QVERIFY2(b.index.isLive() && steps.isEmpty(), "a step while viewing history must only go live");
     }
 
     /// Somebody who shows a moment again wants to see what came after it.
@@ -312,13 +312,13 @@ private slots:
         b.index.append(batch);
         b.time.choose({false, false, 0.5});
         b.state.setCursor(Cursor{VirtualTime::ofMs(1000), 0});
-        QVERIFY2(b.pause->toolTip().contains(u"from this moment"_s), qPrintable(b.pause->toolTip()));
+        QVERIFY2(b.pause->toolTip().contains(u"Replay from here"_s), qPrintable(b.pause->toolTip()));
         b.click(b.pause);
         QCOMPARE(b.pause->text(), u"Pause"_s);
         QTRY_VERIFY(b.index.now() > VirtualTime::ofMs(1020));
         QVERIFY(!b.index.isLive() && b.time.pace().paused);
         b.click(b.pause);
-        QCOMPARE(b.pause->text(), u"Continue"_s);
+        QCOMPARE(b.pause->text(), u"Resume"_s);
         b.state.setCursor({});
         QVERIFY(b.time.pace().paused);
         b.state.setCursor(Cursor{VirtualTime::ofMs(4990), 0});
@@ -370,7 +370,7 @@ private slots:
     void one_click_gives_a_waiting_program_real_time() {
         Bench b;
         b.live.setOutsideWaits(true);
-        QCOMPARE(b.pace->text(), u"to real time"_s);  // what a click does, not what is
+        QCOMPARE(b.pace->text(), u"use real time"_s);  // what a click does, not what is
         b.click(b.pace);
         QCOMPARE(b.time.pace(), (app::Pace{false, false, 1.0}));
         b.live.setOutsideWaits(false);
@@ -459,7 +459,7 @@ private slots:
         b.index.append(batch);
         QCOMPARE(b.shown->text(), u"12.3 s"_s);
         b.live.setSpeed({0.05, say<Phrase::SlowForMessages>(), 12345.4, 0.05});
-        QCOMPARE(b.pace->toolTip(), u"1/20x, slow: messages in flight\n12,345 events/s"_s);
+        QCOMPARE(b.pace->toolTip(), u"1/20x, slow motion: messages in flight\n12,345 events/s"_s);
         b.time.setPaused(true);
         QCOMPARE(b.shown->text(), u"12.345 s"_s);
     }

@@ -74,8 +74,8 @@ private slots:
         b.pass(1000);
         b.writer.writeNextAt(NodeId{2});
         b.pass(1000);
-        QCOMPARE(b.lines, (QStringList{u"client ben at 2 readonly patience 1s"_s, u"client ben: create /hello \"a\""_s,
-                                       u"client ben: set /hello \"b\""_s}));
+        QCOMPARE(b.lines, (QStringList{u"client ben at 2 readonly send-timeout 1s"_s,
+                                       u"client ben: create /hello \"a\""_s, u"client ben: set /hello \"b\""_s}));
         QCOMPARE(b.hello(), std::string("b"));
     }
 
@@ -146,20 +146,20 @@ private slots:
         QCOMPARE(b.hello(), std::string("a"));
         choose(u"Read"_s);
         QCOMPARE(b.lastAt(NodeId{2}).read->data, std::optional<std::string>("a"));
-        choose(u"Break its connection"_s);
+        choose(u"Break connection"_s);
         QVERIFY(holdsLock());
-        choose(u"Freeze it"_s);
+        choose(u"Freeze"_s);
         QCOMPARE(activeFaults(b.run.index).size(), 1);
-        choose(u"Thaw it"_s);
+        choose(u"Thaw"_s);
         QVERIFY(activeFaults(b.run.index).isEmpty());
-        for (const auto& [fault, end] : {std::pair(u"Cut it off from all servers"_s, u"Connect it again"_s),
-                                         std::pair(u"Delay its messages"_s, u"End its delay"_s)}) {
+        for (const auto& [fault, end] : {std::pair(u"Isolate from all servers"_s, u"Reconnect"_s),
+                                         std::pair(u"Delay messages"_s, u"Remove delay"_s)}) {
             choose(fault);
             QCOMPARE(activeFaults(b.run.index).size(), 1);
             choose(end);
             QVERIFY(activeFaults(b.run.index).isEmpty());
         }
-        choose(u"End its session"_s);
+        choose(u"Close session"_s);
         QVERIFY(!holdsLock());
     }
 
@@ -175,13 +175,13 @@ private slots:
         b.writer.putClientAt(NodeId{2});
         b.order("recipe lock /locks clients=2");
         b.pass(2000);
-        QVERIFY(offers("ben", u"End its session"_s));
-        QVERIFY(!offers("ada", u"End its session"_s));
-        QVERIFY(offers("ada", u"Freeze it"_s));
+        QVERIFY(offers("ben", u"Close session"_s));
+        QVERIFY(!offers("ada", u"Close session"_s));
+        QVERIFY(offers("ada", u"Freeze"_s));
         b.order("freeze client ben");
         b.pass(100);
-        QVERIFY(!offers("ben", u"End its session"_s));
-        QVERIFY(offers("ben", u"Thaw it"_s));
+        QVERIFY(!offers("ben", u"Close session"_s));
+        QVERIFY(offers("ben", u"Thaw"_s));
     }
 
     /// A client that was frozen for longer than its timeout learns that, and carries out what it is asked to.
@@ -210,8 +210,8 @@ private slots:
         b.writer.writeNext();  // before the session is closed
         b.pass(1000);
         QCOMPARE(b.hello(), std::string("b"));
-        QCOMPARE(b.lines.last(), u"client window-2: set /hello \"b\""_s);
-        QVERIFY(isWindowClient("window-2") && !isWindowClient("window-cleaner") && !isWindowClient("windows"));
+        QCOMPARE(b.lines.last(), u"client you-2: set /hello \"b\""_s);
+        QVERIFY(isWindowClient("you-2") && !isWindowClient("you-cleaner") && !isWindowClient("yours"));
     }
 
     /// A client that lost its session while its node was frozen opens a new one elsewhere. It stands there alone.

@@ -54,22 +54,22 @@ private slots:
         quiet.link = ClientLink::Cut;
         QCOMPARE(cardsOf({quiet}).at(0).client, u"client ada, cut off from node 4"_s);
         quiet.link = ClientLink::Delayed;
-        QCOMPARE(cardsOf({quiet}).at(0).client, u"client ada, delayed, at node 4"_s);
+        QCOMPARE(cardsOf({quiet}).at(0).client, u"client ada, on node 4, delayed"_s);
     }
 
     void answers_in_words_data() {
         QTest::addColumn<int>("what");
-        QTest::addColumn<QString>("words");
+        QTest::addColumn<QString>("text");
         QTest::addColumn<int>("sign");
         const auto row = [](int what, const QString& words, AnswerSign sign) {
             QTest::addRow("%s", qPrintable(words)) << what << words << static_cast<int>(sign);
         };
-        row(0, u"written"_s, AnswerSign::Good);
-        row(1, u"waits for an answer"_s, AnswerSign::Waits);
-        row(2, u"no answer: unknown"_s, AnswerSign::Unknown);
+        row(0, u"committed"_s, AnswerSign::Good);
+        row(1, u"pending"_s, AnswerSign::Waits);
+        row(2, u"outcome unknown"_s, AnswerSign::Unknown);
         row(3, u"refused: no quorum"_s, AnswerSign::Bad);
-        row(4, u"refused: the node does not answer"_s, AnswerSign::Bad);
-        row(5, u"read \"a\": 2 write(s) old"_s, AnswerSign::Good);
+        row(4, u"refused: node unreachable"_s, AnswerSign::Bad);
+        row(5, u"read \"a\": 2 write(s) behind"_s, AnswerSign::Good);
     }
     void answers_in_words() {
         QFETCH(int, what);
@@ -83,7 +83,7 @@ private slots:
         if (what == 4) last.withdrawn = trace::GivenUp::NoServer;
         if (what == 5) last.read = ReadResult{"a", 2};
         const ClientCard card = cardsOf({ada}).at(0);
-        QCOMPARE(card.client, u"client ada, at node 4"_s);
+        QCOMPARE(card.client, u"client ada, on node 4"_s);
         QCOMPARE(card.request, u"set /hello \"c\""_s);
         QCOMPARE(card.answer, words);
         QCOMPARE(static_cast<int>(card.sign), sign);
@@ -99,9 +99,9 @@ private slots:
     void a_write_from_before_a_cut_says_so() {
         const VirtualTime cutAt = Now - VirtualTime::ofMs(500);
         std::vector before{client("ada", Now - VirtualTime::ofMs(1000))};
-        QCOMPARE(takeCards(before, {Now, false, {}, cutAt}, {}).at(0).answer, u"written before the cut"_s);
+        QCOMPARE(takeCards(before, {Now, false, {}, cutAt}, {}).at(0).answer, u"committed before cut"_s);
         std::vector after{client("ada")};
-        QCOMPARE(takeCards(after, {Now, false, {}, cutAt}, {}).at(0).answer, u"written"_s);
+        QCOMPARE(takeCards(after, {Now, false, {}, cutAt}, {}).at(0).answer, u"committed"_s);
     }
 
     void a_refusal_is_news_until_the_client_is_served_again() {
@@ -128,7 +128,7 @@ private slots:
         QVERIFY(cardsOf({ada}).empty());
         ada.lostAt = VirtualTime::ofMs(8000);
         const ClientCard card = cardsOf({ada}).at(0);
-        QCOMPARE(card.answer, u"written; its session is lost"_s);
+        QCOMPARE(card.answer, u"committed; session lost"_s);
         QCOMPARE(static_cast<int>(card.sign), static_cast<int>(AnswerSign::Bad));
         ada.since = VirtualTime::ofMs(11'000);
         QVERIFY(cardsOf({ada}).empty());
@@ -139,7 +139,7 @@ private slots:
                                           client("old", VirtualTime::ofMs(2000))};
         const auto cards = takeCards(clients, {Now}, {});
         QCOMPARE(cards.size(), std::size_t{1});
-        QCOMPARE(cards[0].client, u"client bob, at node 4"_s);
+        QCOMPARE(cards[0].client, u"client bob, on node 4"_s);
         QCOMPARE(cards[0].others, 1);
         QCOMPARE(clients.size(), std::size_t{2});  // the others keep their symbols
     }

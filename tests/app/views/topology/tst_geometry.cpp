@@ -89,9 +89,9 @@ private slots:
             row("4 | 1", 5, 0, {0b11110, 0b100000});
             row("5 | 4", 9, 0, {0b111110, 0b1111000000});
             row("2 | 2 | 1", 5, 0, {0b110, 0b11000, 0b100000});
-            row("five alone", 5, 0, {0b10, 0b100, 0b1000, 0b10000, 0b100000});
+            row("five isolated", 5, 0, {0b10, 0b100, 0b1000, 0b10000, 0b100000});
             row("observers", 5, 2, {0b1001110, 0b10110000});
-            row("observers alone", 3, 2, {0b1110, 0b110000});
+            row("observers partitioned", 3, 2, {0b1110, 0b110000});
         }
     }
     void islandsHoldTheirNodes() {

@@ -149,7 +149,7 @@ private slots:
             QCOMPARE(promised(), u"1.1"_s);
             bench.order("kill A1");
             QCOMPARE(promised(), variant == ProtocolVariant::None ? u"1.1"_s : QString());
-            QVERIFY(!explainPaxosNode(NodeId{3}, bench.index).contains(u"It accepts"_s));
+            QVERIFY(!explainPaxosNode(NodeId{3}, bench.index).contains(u"Promised to reject"_s));
         }
     }
 
@@ -201,7 +201,7 @@ private slots:
         QTest::addColumn<int>("acceptors");
         QTest::addColumn<QSizeF>("size");
         QTest::addColumn<bool>("isCrowded");
-        QTest::newRow("room for all") << 3 << QSizeF(1004, 456) << false;
+        QTest::newRow("enough space") << 3 << QSizeF(1004, 456) << false;
         QTest::newRow("crowded") << 5 << QSizeF(720, 456) << true;
     }
     void aCardBelongsToOneLinkOrNamesIt() {
@@ -401,7 +401,7 @@ private slots:
         const auto* menu = canvas.findChild<QMenu*>();
         QVERIFY(menu);
         const auto actions = menu->actions();
-        const auto lose = std::ranges::find(actions, u"Lose it"_s, &QAction::text);
+        const auto lose = std::ranges::find(actions, u"Drop"_s, &QAction::text);
         QVERIFY(lose != actions.end());
         const std::size_t before = bench.index.flights().size();
         (*lose)->trigger();

@@ -20,11 +20,11 @@ class TestScene : public QObject {
     Q_OBJECT
 private slots:
     void linksAreWhereMessagesFlow_data() {
-        QTest::addColumn<QString>("orders");
+        QTest::addColumn<QString>("commands");
         QTest::addColumn<int>("hovered");
         QTest::addColumn<QString>("links");
         QTest::newRow("leader to followers") << u""_s << 0 << u"1-5 2-5 3-5 4-5"_s;
-        QTest::newRow("those of the node under the mouse, too") << u""_s << 1 << u"1-2 1-3 1-4 1-5 2-5 3-5 4-5"_s;
+        QTest::newRow("plus links of the hovered node") << u""_s << 1 << u"1-2 1-3 1-4 1-5 2-5 3-5 4-5"_s;
         QTest::newRow("all to all in an election") << u"kill 5"_s << 0 << u"1-2 1-3 1-4 2-3 2-4 3-4"_s;
         QTest::newRow("none between two sides") << u"cut 1,2,3<->4,5"_s << 4 << u"1-3 2-3 4-5"_s;
         QTest::newRow("each cut of a bridge once") << u"cut 1,2<->4,5"_s << 0 << u"1-2 1x4 1x5 2x4 2x5 3-5 4-5"_s;
@@ -60,7 +60,7 @@ private slots:
                 if (bench.index.node(node.id).zab.role == trace::Role::Leading && !words.contains(node.roleText))
                     words << node.roleText;
         }
-        QCOMPARE(words, (QStringList{u"Elected"_s, u"Leading"_s}));
+        QCOMPARE(words, (QStringList{u"Prospective leader"_s, u"LEADING"_s}));
     }
 
     /// Nobody asked for the write that opens a session. After a refusal it would pass for the refused one.
@@ -106,8 +106,8 @@ private slots:
         };
         answerAfter({}, 3000);
         QCOMPARE(answerAfter({u"client ada at leader"_s, u"hold PROPOSAL 3->2"_s, u"client ada: create /paid"_s}, 500),
-                 u"written"_s);
-        QCOMPARE(answerAfter({u"kill all"_s, u"disk 1 wipe"_s, u"restart 1,2"_s}, 2000), u"was written, and is lost"_s);
+                 u"committed"_s);
+        QCOMPARE(answerAfter({u"kill all"_s, u"disk 1 wipe"_s, u"restart 1,2"_s}, 2000), u"acknowledged, then lost"_s);
     }
 
     /// However many faults a link has, each can be read, in a level link as in a steep one.
@@ -218,7 +218,7 @@ private slots:
         bench.pass(500);
         bench.order("client ada: close");
         bench.pass(500);
-        QCOMPARE(sceneOf(bench.index, bench.view, {}).pies.at(0).title, u"session ends"_s);
+        QCOMPARE(sceneOf(bench.index, bench.view, {}).pies.at(0).title, u"close session"_s);
     }
 
     /// Beside "cannot commit", an older write would pass for one that was committed there.
@@ -240,11 +240,11 @@ private slots:
         LabBench bench(3);
         RequestLedger ledger(bench.index.clientIndex(), bench.index.tables());
         bench.index.attach(ledger);
-        for (const char* order : {"client ben at 2", "client window at 1,3", "client window: create /a"}) {
+        for (const char* order : {"client ben at 2", "client you at 1,3", "client you: create /a"}) {
             QVERIFY(bench.lab.execute(command::parse(order).value(), trace::CommandSource::User).ok());
             bench.lab.runUntil(bench.lab.now() + VirtualTime::ofMs(10'000));  // by then its card has folded
             bench.observe();
-            const NodeId node = nodeOf("window", bench.index.shown(), ledger);
+            const NodeId node = nodeOf("you", bench.index.shown(), ledger);
             QCOMPARE(bool(node), order != std::string_view("client ben at 2"));
             for (const NodeItem& item : sceneOf(bench.index, bench.view, {}, ledger).nodes)
                 for (const ClientItem& client : item.clients)
@@ -280,7 +280,7 @@ private slots:
         const auto isShown = [&canvas] {
             for (int y = 0; y < canvas.height(); y += 6)
                 for (int x = 0; x < canvas.width(); x += 6)
-                    if (canvas.explain(QPointF(x, y)).startsWith(u"client ada, at node"_s)) return true;
+                    if (canvas.explain(QPointF(x, y)).startsWith(u"client ada, on node"_s)) return true;
             return false;
         };
         order("client ada at " + node);

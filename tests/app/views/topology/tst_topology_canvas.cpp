@@ -173,7 +173,7 @@ private slots:
         };
         QMenu* menu = openMenu();
         QTest::keyClick(menu, Qt::Key_Down);
-        QVERIFY2(menu->activeAction() == menu->actions().at(1), "the keyboard begins below the title");
+        QVERIFY2(menu->activeAction() == menu->actions().at(1), "keyboard navigation must skip the title");
         QVERIFY(!find(menu, u"restart 1"_s));
         QAction* kill = find(menu, u"kill 1"_s);
         QVERIFY(kill && kill->isEnabled());
@@ -202,7 +202,7 @@ private slots:
         QCoreApplication::sendEvent(&f.canvas, &event);
         auto* menu = f.canvas.findChild<QMenu*>();
         for (QAction* action : menu->actions())
-            if (action->text() == u"Show its log"_s) action->trigger();
+            if (action->text() == u"Show transaction log"_s) action->trigger();
         QCOMPARE(asked.size(), 1);
         QCOMPARE(asked.first().first().toString(), u"logs"_s);
         QCOMPARE(f.state.selectedNode().value, 2);
@@ -246,7 +246,7 @@ private slots:
                 bench.pass(i < 8 ? 7 : 400);
                 if (i == 6) bench.view.selectNode(NodeId{});  // changes links, too, so the whole canvas is repainted
                 if (i == 10) bench.view.selectNode(NodeId{2});
-                QVERIFY2(asFresh(), qPrintable(u"picture %1 after %2"_s.arg(i).arg(QLatin1String(order))));
+                QVERIFY2(asFresh(), qPrintable(u"frame %1 after %2"_s.arg(i).arg(QLatin1String(order))));
             }
         }
         QCOMPARE(bench.refusals, QStringList());
@@ -288,7 +288,7 @@ private slots:
         f.canvas.setMoment(VirtualTime::ofMs(15));
         const QPoint at = f.canvas.pointOf({NodeId{1}, NodeId{2}}, 0.5).toPoint();
         QVERIFY(f.canvas.explain(at).contains(QStringLiteral("PROPOSAL 1:5")));
-        QVERIFY(f.canvas.explain(at).contains(QStringLiteral("arrives in 5 ms")));
+        QVERIFY(f.canvas.explain(at).contains(QStringLiteral("Arrives in 5 ms")));
         QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, at);
         QCOMPARE(f.state.selectedRecord(), quint64{sent});
     }
@@ -437,11 +437,11 @@ private slots:
         trigger(u"copyAsText"_s);
         const QString text = QApplication::clipboard()->text();
         QVERIFY2(text.startsWith(u"At 0.012 s:\n"_s), qPrintable(text));
-        QVERIFY(text.contains(u"Node 2 looks for a leader."_s));
+        QVERIFY(text.contains(u"Node 2 is looking for a leader."_s));
         QVERIFY(text.contains(u"Link 3 → 1 is cut"_s));
         QVERIFY(!text.contains(u"Link 1 → 3"_s));
         QVERIFY(text.contains(u"1 → 2: PROPOSAL 1:5"_s));
-        QVERIFY2(!text.contains(u"PING"_s), "heartbeats are noise");
+        QVERIFY2(!text.contains(u"PING"_s), "heartbeats must be omitted");
         trigger(u"copyPicture"_s);
         const QImage image = QApplication::clipboard()->image();
         QCOMPARE(image.size(), f.canvas.size());
@@ -546,7 +546,7 @@ private slots:
         QVERIFY2(link.contains(QStringLiteral("clogged, 1.5 s left")), qPrintable(link));
         const QString node = f.canvas.explain(f.centre(2));
         QVERIFY2(node.contains(QStringLiteral("disk full")), qPrintable(node));
-        QVERIFY2(node.contains(QStringLiteral("slow: 20 ms an event")), qPrintable(node));
+        QVERIFY2(node.contains(QStringLiteral("slow: 20 ms/event")), qPrintable(node));
     }
 };
 

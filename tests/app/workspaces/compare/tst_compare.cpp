@@ -87,7 +87,7 @@ struct Bench {
 QString figuresOf(const compare::Availability& available, compare::Consistency consistency,
                   const compare::OldReads& old, std::size_t atRisk, const compare::Lost& lost,
                   const compare::Latency& writes, const compare::Latency& reads) {
-    return u"%1 of %2, %3, %4 old by %5, %6 at risk, %7 lost, %8 writes in %9, "_s.arg(available.together.answered)
+    return u"%1 of %2, %3, %4 stale by %5, %6 at risk, %7 lost, %8 writes in %9, "_s.arg(available.together.answered)
                .arg(available.together.due)
                .arg(QLatin1String(toString(consistency).data()))
                .arg(old.count)
@@ -117,7 +117,7 @@ private slots:
         QVERIFY(b.showsCut(true));
         const QList<QLabel*> labels = b.page.findChildren<QLabel*>();
         QVERIFY(std::ranges::any_of(labels, [](const QLabel* label) {
-            return label->isVisible() && label->text() == u"Cuts happen. You choose only what to give up in one."_s;
+            return label->isVisible() && label->text() == u"Partitions happen. You only choose the trade-off."_s;
         }));
         const VirtualTime since = b.page.shown()->cut()->since;
         QVERIFY(b.passes(since + VirtualTime::ofMs(6000)));
@@ -140,12 +140,12 @@ private slots:
         }
         const ComparedSystem& zab = last->systems.at(0);
         const ComparedSystem& store = last->systems.at(1);
-        QCOMPARE(meterLinesOf(zab, *last).front().value, u"60 %"_s);
-        QCOMPARE(meterLinesOf(store, *last).front().value, u"100 %"_s);
+        QCOMPARE(meterLinesOf(zab, *last).front().value, u"60%"_s);
+        QCOMPARE(meterLinesOf(store, *last).front().value, u"100%"_s);
         QCOMPARE(zab.meters.atRisk, std::size_t{0});
         QVERIFY(store.meters.atRisk > 0);
-        QCOMPARE(answerWords(zab.answers.back(), 5), u"3 of 5 nodes answer"_s);
-        QCOMPARE(answerWords(store.answers.back(), 5), u"all nodes answer"_s);
+        QCOMPARE(answerWords(zab.answers.back(), 5), u"3 of 5 nodes available"_s);
+        QCOMPARE(answerWords(store.answers.back(), 5), u"all nodes respond"_s);
         QVERIFY(!zab.values.at(0)->isEmpty() && zab.values.at(1)->isEmpty());
         QVERIFY(!store.values.at(0)->isEmpty() && !store.values.at(1)->isEmpty());
     }
@@ -183,7 +183,7 @@ private slots:
         const ComparedMomentPtr moment = b.page.shown();
         QVERIFY(!moment->lastCut());
         QCOMPARE(moment->distances.size(), std::size_t{5});
-        QCOMPARE(faultWords(*moment), u"320 ms to a quorum and back"_s);
+        QCOMPARE(faultWords(*moment), u"320 ms quorum round trip"_s);
         QVERIFY(moment->systems[0].meters.writes.median >= VirtualTime::ofMs(300));
         QVERIFY(moment->systems[1].meters.writes.median < VirtualTime::ofMs(20));
         QVERIFY(moment->systems[0].served.size() > 15);
@@ -258,7 +258,7 @@ private slots:
         QVERIFY(zab.meters.oldReads.count > 0);
         const compare::Operation& last = zab.breach.back();
         QVERIFY2(!last.isWrite && last.node.value >= 4, qPrintable(operationWords(last)));
-        QVERIFY2(breachWords(zab).endsWith(u"had been replaced before"_s), qPrintable(breachWords(zab)));
+        QVERIFY2(breachWords(zab).endsWith(u"had already been overwritten"_s), qPrintable(breachWords(zab)));
     }
 
     void a_link_that_is_cut_makes_no_leader_where_nobody_leads() {
@@ -270,10 +270,10 @@ private slots:
             run.runFor(VirtualTime::ofMs(1000));
             return run.moment()->systems[system].scene.reach->whoLeads;
         };
-        QCOMPARE(wordsOn(0), u"Each node still reaches a quorum, and could lead."_s);
-        QCOMPARE(wordsOn(1), u"Each node answers without asking another one."_s);
+        QCOMPARE(wordsOn(0), u"Every node can still reach a quorum and could lead."_s);
+        QCOMPARE(wordsOn(1), u"Each node serves requests on its own."_s);
         plan.systems[1].lab.eventual.rules = {2, 2};
-        QCOMPARE(wordsOn(1), u"Each node still reaches enough others to answer."_s);
+        QCOMPARE(wordsOn(1), u"Every node can still reach enough peers to respond."_s);
     }
 
     /// The clients do not tell whether one order explains the reads, so the window leaves that open.
@@ -282,7 +282,7 @@ private slots:
         ComparedSystem system;
         system.meters.consistency = compare::Consistency::Undecided;
         system.meters.whole.together.due = 1;
-        QVERIFY(meterLinesOf(system, moment).at(1).details.endsWith(u"perhaps sequential"_s));
+        QVERIFY(meterLinesOf(system, moment).at(1).details.endsWith(u"possibly sequential"_s));
     }
 
     /// As for another language: the page is made anew, and the run goes on.
@@ -298,7 +298,7 @@ private slots:
         const auto& page = static_cast<ComparePage&>(*next);
         QVERIFY(QTest::qWaitFor([&] { return page.shown() && page.shown()->now > since; }, PatienceMs));
         QVERIFY(page.shown()->cut()->since == since);
-        QCOMPARE(page.findChild<QAbstractButton*>(u"compareStart"_s)->text(), u"Start again"_s);
+        QCOMPARE(page.findChild<QAbstractButton*>(u"compareStart"_s)->text(), u"Start over"_s);
     }
 
     /// Whatever breaks, also a single link: no sentence speaks of the time before it, and a node that still answers
@@ -309,17 +309,17 @@ private slots:
             FollowedRun run(kept.run().thread.plan());
             run.runFor(VirtualTime::ofMs(4000));
             QCOMPARE(sentenceOf(*run.moment(), true).what,
-                     u"In the last two seconds, both systems answered everywhere."_s);
+                     u"In the last two seconds, both systems were fully available."_s);
             for (const QString& command : QString::fromLatin1(fault).split(u"; "_s))
                 run.execute({{{}, command.toStdString()}});
             for (int ms = 0; ms < 1000; ms += 100) {
-                QCOMPARE(sentenceOf(*run.moment(), true).what, u"The next answers are not due yet."_s);
+                QCOMPARE(sentenceOf(*run.moment(), true).what, u"Waiting for responses."_s);
                 run.runFor(VirtualTime::ofMs(100));
             }
             run.runFor(VirtualTime::ofMs(600));
             const QString soon = sentenceOf(*run.moment(), true).what;
-            QVERIFY2(soon.startsWith(u"Since then, ZAB took no write"_s), qPrintable(soon));
-            QVERIFY2(soon.endsWith(u"the AP store answered everywhere."_s), qPrintable(soon));
+            QVERIFY2(soon.startsWith(u"Since then, ZAB accepted no writes"_s), qPrintable(soon));
+            QVERIFY2(soon.endsWith(u"the AP store was fully available."_s), qPrintable(soon));
             run.runFor(VirtualTime::ofMs(6000));
             const QString later = sentenceOf(*run.moment(), true).what;
             QVERIFY2(later.startsWith(u"In the last two seconds, "_s), qPrintable(later));
@@ -337,8 +337,8 @@ private slots:
         run.runFor(VirtualTime::ofMs(3000));
         const ComparedMomentPtr moment = run.moment();
         const QString details = meterLinesOf(moment->systems[1], *moment)[3].details;
-        const QString value = details.section(u" of node "_s, 0, 0);
-        QVERIFY2(details.startsWith(u"key 0 = "_s) && details.contains(u"gave way to"_s), qPrintable(details));
+        const QString value = details.section(u" on node "_s, 0, 0);
+        QVERIFY2(details.startsWith(u"key 0 = "_s) && details.contains(u"overwritten by"_s), qPrintable(details));
         QVERIFY2(std::ranges::any_of(moment->systems[1].lost,
                                      [&](const compare::LostWrite& lost) {
                                          return lost.toOtherSide && lost.write.key == ShownRegister &&
@@ -347,8 +347,8 @@ private slots:
                  qPrintable(value));
         const Sentence sentence = sentenceOf(*moment, true);
         QVERIFY2(sentence.why.startsWith(u"For example, "_s + value), qPrintable(sentence.why));
-        QVERIFY2(sentence.what.contains(u"the AP store has lost %1 confirmed write"_s.arg(
-                     moment->systems[1].meters.lost.withoutCrossed())),
+        QVERIFY2(sentence.what.contains(
+                     u"the AP store lost %1 acknowledged write"_s.arg(moment->systems[1].meters.lost.withoutCrossed())),
                  qPrintable(sentence.what));
     }
 
@@ -368,7 +368,8 @@ private slots:
         const auto toNodeAlone = std::ranges::find_if(lost, &compare::LostWrite::toOtherSide);
         QVERIFY(toNodeAlone != lost.end());
         QVERIFY(toNodeAlone->toUnconfirmed);
-        QVERIFY2(lostWords(*toNodeAlone).endsWith(u", which was not"_s), qPrintable(lostWords(*toNodeAlone)));
+        QVERIFY2(lostWords(*toNodeAlone).contains(u"overwritten by the unacknowledged write"_s),
+                 qPrintable(lostWords(*toNodeAlone)));
     }
 
     /// At the moment to which a line of Why? leads, the figures and the picture already know of the read.
@@ -426,11 +427,11 @@ private slots:
         b.page.findChild<QMenu*>(u"compareFaults"_s)->actions().at(5)->trigger();
         QVERIFY(QTest::qWaitFor([&] { return !b.page.shown()->faults.isEmpty(); }, PatienceMs));
         QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->faults.isEmpty(); }, PatienceMs));
-        QCOMPARE(sentenceOf(*b.page.shown(), true).title, u"No fault for the moment."_s);
+        QCOMPARE(sentenceOf(*b.page.shown(), true).title, u"No faults for now."_s);
         QVERIFY(!b.page.shown()->story.empty() && !b.page.shown()->story.back().until.isNever());
         b.press("compareHeal");
         QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->nextCommand().isNever(); }, PatienceMs));
-        QCOMPARE(sentenceOf(*b.page.shown(), true).title, u"No fault."_s);
+        QCOMPARE(sentenceOf(*b.page.shown(), true).title, u"No faults."_s);
     }
 
     /// Without a cut, writes give way to others that crossed them. That is told apart from a loss, and nothing is red.
@@ -448,7 +449,7 @@ private slots:
         const Sentence sentence = sentenceOf(*moment, true);
         QVERIFY2(!sentence.why.contains(u"lost"_s), qPrintable(sentence.why));
         QVERIFY2(sentence.title.contains(u"nodes 1 and 2"_s), qPrintable(sentence.title));
-        QVERIFY2(sentence.what.contains(u"at nodes 1 and 2; a write to the AP store"_s), qPrintable(sentence.what));
+        QVERIFY2(sentence.what.contains(u"on nodes 1 and 2); a write to the AP store"_s), qPrintable(sentence.what));
     }
 
     void writes_overwritten_by_earlier_ones_are_lost() {
@@ -462,7 +463,7 @@ private slots:
         const MeterLine line = meterLinesOf(store, *moment)[3];
         QVERIFY(line.isBad);
         QCOMPARE(line.value, QString::number(store.lost.size()));
-        QVERIFY2(verdictOf(store).contains(u"has lost %1 confirmed write(s)."_s.arg(store.lost.size())),
+        QVERIFY2(verdictOf(store).contains(u"lost %1 acknowledged write(s)."_s.arg(store.lost.size())),
                  qPrintable(verdictOf(store)));
         QVERIFY(lostWords(store.lost.front()).contains(u"overwritten by the earlier write"_s));
     }
@@ -475,16 +476,16 @@ private slots:
             run.runFor(VirtualTime::ofMs(4000));
             const ComparedMomentPtr some = run.moment();
             for (const ComparedSystem& system : some->systems) {
-                QCOMPARE(meterLinesOf(system, *some).front().details, u"every running node answers"_s);
-                QVERIFY2(verdictOf(system).contains(u"answered at every running node"_s),
+                QCOMPARE(meterLinesOf(system, *some).front().details, u"all running nodes respond"_s);
+                QVERIFY2(verdictOf(system).contains(u"was available on all running nodes"_s),
                          qPrintable(verdictOf(system)));
             }
-            QVERIFY(!sentenceOf(*some, true).what.contains(u"everywhere"_s));
+            QVERIFY(!sentenceOf(*some, true).what.contains(u"fully available"_s));
             run.execute({{{}, fault + " 3,4,5"}});
             run.runFor(VirtualTime::ofMs(4000));
             const ComparedMomentPtr all = run.moment();
             QCOMPARE(meterLinesOf(all->systems[1], *all).front().details, u"no node is running"_s);
-            QVERIFY(sentenceOf(*all, true).what.contains(u"had no running node"_s));
+            QVERIFY(sentenceOf(*all, true).what.contains(u"had no running nodes"_s));
         }
     }
 
@@ -502,11 +503,10 @@ private slots:
                     QVERIFY(!side || !side->isEmpty());
             }
             const ComparedMomentPtr moment = run.moment();
-            QVERIFY2(
-                conclusionOf(*moment).startsWith(u"CAP, cut 3 | 2 combined with the failure of nodes 1 and 5: ZAB"_s),
-                qPrintable(conclusionOf(*moment)));
-            QCOMPARE(answerWords(moment->systems[0].answers.back(), 5), u"no node answers"_s);
-            QCOMPARE(answerWords(moment->systems[1].answers.back(), 5), u"every running node answers"_s);
+            QVERIFY2(conclusionOf(*moment).startsWith(u"CAP, partition 3 | 2 with nodes 1 and 5 down: ZAB"_s),
+                     qPrintable(conclusionOf(*moment)));
+            QCOMPARE(answerWords(moment->systems[0].answers.back(), 5), u"no node responds"_s);
+            QCOMPARE(answerWords(moment->systems[1].answers.back(), 5), u"all running nodes respond"_s);
             CompareBand band;
             band.resize(1000, 90);
             band.showMoment(moment);
@@ -525,7 +525,7 @@ private slots:
         run.runFor(VirtualTime::ofMs(4000));
         const ComparedMomentPtr moment = run.moment();
         for (const ComparedSystem& system : moment->systems) {
-            QCOMPARE(system.scene.islands.at(0).title, u"3 of 5: can write"_s);
+            QCOMPARE(system.scene.islands.at(0).title, u"3 of 5: has quorum"_s);
             QCOMPARE(system.scene.islands.at(1).title, u"No node is running"_s);
             QVERIFY(!system.values.at(1));
         }
@@ -541,7 +541,7 @@ private slots:
             run.runFor(VirtualTime::ofMs(8000));
             return sentenceOf(*run.moment(), true).what;
         };
-        QVERIFY(cutAndHeal().endsWith(u"to the other side."_s));
+        QVERIFY(cutAndHeal().endsWith(u"to the partition."_s));
         const QString second = cutAndHeal();
         const std::size_t lost = run.moment()->systems[1].meters.cuts.back().lost;
         QVERIFY2(second.endsWith(u"in total, %1 due to the last partition."_s.arg(lost)), qPrintable(second));
@@ -554,11 +554,11 @@ private slots:
             ComparedSystem system;
             system.meters.whole.together.due = 1;
             system.meters.oldReads = {1, VirtualTime{us}};
-            return meterLinesOf(system, ComparedMoment()).at(2).details.section(u" by "_s, 1);
+            return meterLinesOf(system, ComparedMoment()).at(2).details.section(u"up to "_s, 1);
         };
-        QCOMPARE(details(300), u"less than 1 ms"_s);
-        QCOMPARE(details(12'000), u"12 ms"_s);
-        QCOMPARE(details(1'400'000), u"1.4 s"_s);
+        QCOMPARE(details(300), u"less than 1 ms stale"_s);
+        QCOMPARE(details(12'000), u"12 ms stale"_s);
+        QCOMPARE(details(1'400'000), u"1.4 s stale"_s);
     }
 
     void a_sparse_workload_claims_nothing_that_it_did_not_measure() {
@@ -571,8 +571,8 @@ private slots:
         run.runFor(VirtualTime::ofMs(6000));
         const ComparedMomentPtr moment = run.moment();
         const ComparedSystem& store = moment->systems[1];
-        QVERIFY(meterLinesOf(store, *moment).back().details.endsWith(u"no read was answered"_s));
-        QCOMPARE(answerWords(store.answers.back(), 5), u"every running node answers"_s);
+        QVERIFY(meterLinesOf(store, *moment).back().details.endsWith(u"no successful reads"_s));
+        QCOMPARE(answerWords(store.answers.back(), 5), u"all running nodes respond"_s);
         QCOMPARE(briefAnswerWords(store.answers.back(), 5), u"4 of 5"_s);
         QCOMPARE(store.answers.size(), std::size_t{1});
     }
@@ -580,39 +580,39 @@ private slots:
     void the_conclusion_follows_the_run_data() {
         QTest::addColumn<int>("preset");
         QTest::addColumn<bool>("isOtherPair");  // ZAB with sync, and the store with siblings
-        QTest::addColumn<QString>("words");
+        QTest::addColumn<QString>("expected");
         const auto row = [](const char* name, Preset preset, bool isOtherPair, const char* words) {
             QTest::newRow(name) << static_cast<int>(preset) << isOtherPair << QString::fromLatin1(words);
         };
         row("3 | 2", Preset::LeaderWithThree, false,
-            "CAP, cut 3 | 2: ZAB gave up availability at nodes 1 and 2, and fresh reads; the AP store gave up "
-            "consistency.");
+            "CAP, partition 3 | 2: ZAB gave up availability on nodes 1 and 2 as well as fresh reads; the AP store gave "
+            "up consistency.");
         row("2 | 2 | 1", Preset::NoMajority, false,
-            "CAP, cut 2 | 2 | 1: ZAB gave up availability at all nodes; the AP store gave up consistency.");
+            "CAP, partition 2 | 2 | 1: ZAB gave up availability on all nodes; the AP store gave up consistency.");
         row("sync and siblings", Preset::LeaderWithThree, true,
-            "CAP, cut 3 | 2: ZAB with sync gave up availability at nodes 1 and 2; the store with siblings gave up "
-            "consistency.");
+            "CAP, partition 3 | 2: ZAB with sync gave up availability on nodes 1 and 2; the store with siblings gave "
+            "up consistency.");
     }
     /// The conclusion waits for answers, and stands after the healing. The past has the conclusion of its time.
     void the_conclusion_follows_the_run() {
         QFETCH(int, preset);
         QFETCH(bool, isOtherPair);
-        QFETCH(QString, words);
+        QFETCH(QString, expected);
         KeptComparison kept;
         compare::Plan plan = kept.run().thread.plan();
         plan.systems[0].syncsReads = plan.systems[1].lab.eventual.rules.keepsSiblings = isOtherPair;
         FollowedRun run(plan);
         run.runFor(VirtualTime::ofMs(4000));
         const QString before = conclusionOf(*run.moment());
-        QVERIFY(before.endsWith(u"no cut has divided the nodes."_s));
+        QVERIFY(before.endsWith(u"None has occurred yet."_s));
         run.execute(ordersOf(static_cast<Preset>(preset), *run.moment()));
         run.runFor(VirtualTime::ofMs(500));
-        QVERIFY(conclusionOf(*run.moment()).contains(u"too few answers"_s));
+        QVERIFY(conclusionOf(*run.moment()).contains(u"too few requests"_s));
         run.runFor(VirtualTime::ofMs(8000));
-        QCOMPARE(conclusionOf(*run.moment()), words);
+        QCOMPARE(conclusionOf(*run.moment()), expected);
         run.execute({{{}, "heal all"}});
         for (int ms = 0; ms < 3000; ms += 100) {
-            QCOMPARE(conclusionOf(*run.moment()), words);
+            QCOMPARE(conclusionOf(*run.moment()), expected);
             run.runFor(VirtualTime::ofMs(100));
         }
         QCOMPARE(conclusionOf(*run.moment(PastMoment{VirtualTime::ofMs(5000)})), before);
@@ -636,7 +636,7 @@ private slots:
         }
         QVERIFY(refusing > 100);
         const ComparedMomentPtr last = run.moment();
-        QCOMPARE(meterLinesOf(last->systems[0], *last).front().details, u"no node answers"_s);
+        QCOMPARE(meterLinesOf(last->systems[0], *last).front().details, u"no node responds"_s);
     }
 
     void a_saved_report_can_be_opened() {
@@ -687,7 +687,7 @@ private slots:
         }
         const ComparedMomentPtr moment = run.moment();
         QVERIFY(moment->systems[0].values[0] && !moment->systems[1].values[0]->isEmpty());
-        QCOMPARE(moment->systems[1].scene.nodes.front().roleText, u"Answers with others"_s);
+        QCOMPARE(moment->systems[1].scene.nodes.front().roleText, u"Serves with peers"_s);
     }
 
     /// A tool tip stays open for as long as the mouse rests, and the numbers in it go on.
@@ -700,9 +700,9 @@ private slots:
         QHelpEvent rests(QEvent::ToolTip, at, sentence->mapToGlobal(at));
         QApplication::sendEvent(sentence, &rests);
         QVERIFY(QToolTip::isVisible());
-        QVERIFY(!QToolTip::text().contains(u"Cut 3 | 2"_s));
+        QVERIFY(!QToolTip::text().contains(u"Partition 3 | 2"_s));
         b.press("compareCut");
-        QVERIFY(QTest::qWaitFor([] { return QToolTip::text().contains(u"Cut 3 | 2"_s); }, PatienceMs));
+        QVERIFY(QTest::qWaitFor([] { return QToolTip::text().contains(u"Partition 3 | 2"_s); }, PatienceMs));
         QToolTip::hideText();
     }
 
@@ -761,13 +761,13 @@ private slots:
 
     void words_without_room_are_found() {
         MeterTable meters(nullptr);
-        meters.setLines({{u"Lost writes"_s, u"0, 4 at risk"_s, u"Heal, and see which are gone"_s, {}}});
+        meters.setLines({{u"Lost writes"_s, u"0, 4 at risk"_s, u"Heal to see which are lost"_s, {}}});
         meters.resize(600, MeterTable::RowHeight);
         QCOMPARE(meters.shortened(), QStringList());
         meters.resize(300, MeterTable::RowHeight);
-        QCOMPARE(meters.shortened(), QStringList{u"Heal, and see which are gone"_s});
-        meters.setLines({{u"Lost writes"_s, u"a value that no column has room for"_s, {}, {}}});
-        QCOMPARE(meters.shortened(), QStringList{u"a value that no column has room for"_s});
+        QCOMPARE(meters.shortened(), QStringList{u"Heal to see which are lost"_s});
+        meters.setLines({{u"Lost writes"_s, u"a value that is too wide for any column"_s, {}, {}}});
+        QCOMPARE(meters.shortened(), QStringList{u"a value that is too wide for any column"_s});
     }
 
     void spans_name_the_servers_that_do_not_answer() {
@@ -793,8 +793,8 @@ private slots:
         QStringList words;
         for (const AnswerSpan& span : answersOf(history, {}, second, VirtualTime::ofMs(2600)))
             words << u"%1 to %2: %3"_s.arg(span.from.ms()).arg(span.until.ms()).arg(answerWords(span, 2));
-        QCOMPARE(words, (QStringList{u"0 to 1000: all nodes answer"_s, u"1000 to 1500: reads only at node 2"_s,
-                                     u"1500 to 2000: 1 of 2 nodes answer"_s}));
+        QCOMPARE(words, (QStringList{u"0 to 1000: all nodes respond"_s, u"1000 to 1500: node 2 read-only"_s,
+                                     u"1500 to 2000: 1 of 2 nodes available"_s}));
     }
 };
 

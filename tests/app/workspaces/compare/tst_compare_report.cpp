@@ -40,9 +40,9 @@ private slots:
         QCOMPARE(playAndReport(Supplied.arg(u"one_cut_two_answers"_s), file), QString());
         const QString html = QString::fromUtf8(contentOf(file));
         for (const QString& words :
-             {u"One cut, two answers"_s, u"What does each system give up when the network splits?"_s,
-              u"ZAB left requests at nodes 1 and 2 without an answer"_s, u"The AP store answered everywhere"_s,
-              u"ZAB has lost no confirmed write"_s, u"at 8s cut 1,2&lt;-&gt;3,4,5"_s})
+             {u"One partition, two outcomes"_s, u"What does each system give up during a network partition?"_s,
+              u"ZAB failed some requests on nodes 1 and 2"_s, u"The AP store was fully available"_s,
+              u"ZAB lost no acknowledged writes"_s, u"at 8s cut 1,2&lt;-&gt;3,4,5"_s})
             QVERIFY2(html.contains(words), qPrintable(words));
         QVERIFY(!html.contains(u"%3"_s));
         QVERIFY(!html.contains(u"http"_s));  // nothing in the page is somewhere else
@@ -53,10 +53,11 @@ private slots:
         run.runFor(VirtualTime::ofMs(12'000));
         const ComparedMomentPtr moment = run.moment();
         const QString html = reportOf(*moment);
-        const QString risk = u"The AP store has %1 confirmed write(s) at risk."_s.arg(moment->systems[1].meters.atRisk);
+        const QString risk =
+            u"The AP store has %1 acknowledged write(s) at risk."_s.arg(moment->systems[1].meters.atRisk);
         QVERIFY2(html.contains(risk), qPrintable(risk));
-        QVERIFY(!html.contains(u"The AP store has lost no confirmed write"_s));
-        QVERIFY(html.contains(u"It stops while a fault lasts: Cut 3 | 2."_s));
+        QVERIFY(!html.contains(u"The AP store lost no acknowledged writes"_s));
+        QVERIFY(html.contains(u"A fault was still active when the run ended: Partition 3 | 2."_s));
     }
 
     void each_cut_has_a_conclusion_and_a_row() {
@@ -73,18 +74,18 @@ private slots:
         const QString html = reportOf(*run.moment());
         const QStringList sections = html.split(u"<h2>"_s);
         QCOMPARE(sections.at(1).count(u"ZAB gave up availability"_s), 2);
-        QVERIFY(sections.at(2).contains(u"The protocol of ZooKeeper"_s) &&
-                sections.at(2).contains(u"not linearizable"_s));
+        QVERIFY(sections.at(2).contains(u"ZooKeeper's protocol"_s) && sections.at(2).contains(u"not linearizable"_s));
         const QStringList rows = sections.at(3).split(u"<tr>"_s).mid(2);
         QCOMPARE(rows.size(), 2);
-        QVERIFY2(rows[0].contains(u"Cut 3 | 2"_s) && rows[0].contains(u"confirmed at nodes 1 and 2<"_s),
-                 qPrintable(rows[0]));
-        QVERIFY2(rows[1].contains(u"Cut 2 | 2 | 1"_s) && rows[1].contains(u"nodes 1, 2, 3, 4 and 5"_s),
+        QVERIFY2(
+            rows[0].contains(u"Partition 3 | 2"_s) && rows[0].contains(u"no writes acknowledged on nodes 1 and 2<"_s),
+            qPrintable(rows[0]));
+        QVERIFY2(rows[1].contains(u"Partition 2 | 2 | 1"_s) && rows[1].contains(u"nodes 1, 2, 3, 4 and 5"_s),
                  qPrintable(rows[1]));
         for (const int i : {0, 1}) {
             const QString store = rows[i].section(u"<td>"_s, -1);
             const QString lost = u"lost writes: %1<"_s.arg(atRisk[static_cast<std::size_t>(i)]);
-            QVERIFY2(store.contains(u"100 % answered"_s) && store.contains(lost), qPrintable(store + lost));
+            QVERIFY2(store.contains(u"100% available"_s) && store.contains(lost), qPrintable(store + lost));
         }
         QVERIFY(sections.at(4).contains(u"Yellow: "_s));
         QVERIFY(html.contains(u"ZAB (CP for writes only) is not linearizable"_s));

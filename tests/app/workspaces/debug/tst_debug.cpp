@@ -93,11 +93,11 @@ private slots:
         QCOMPARE(ask("create -e -s /a/l- x"), u"billing | create /a/l- | l-0000000000"_s);
         QCOMPARE(ask("set /a y"), u"billing | set /a | version 1"_s);
         QCOMPARE(ask("get -w /a"), u"billing | get /a | version 1"_s);
-        QCOMPARE(ask("ls /a"), u"billing | ls /a | 1 name(s)"_s);
+        QCOMPARE(ask("ls /a"), u"billing | ls /a | 1 child(ren)"_s);
         QCOMPARE(ask("delete /b"), u"billing | delete /b | no such znode"_s);
         QCOMPARE(ask("multi create /m; delete /b"), u"billing | multi | no such znode"_s);
-        b.order("client window at 1");
-        b.order("client window: set /a z");
+        b.order("client you at 1");
+        b.order("client you: set /a z");
         b.after(1000);
         const auto* model = static_cast<const RequestModel*>(b.requests->model());
         QStringList who;
@@ -107,7 +107,7 @@ private slots:
         QVERIFY2(who.contains(u"you set /a"_s) && who.contains(u"billing event /a"_s), qPrintable(who.join(u'\n')));
         QCOMPARE(b.session("billing", SessionModel::Owns), u"/a/l-0000000000"_s);
         QCOMPARE(b.session("billing", SessionModel::At), u"node 1"_s);
-        QCOMPARE(b.session("window", SessionModel::What), u"you"_s);
+        QCOMPARE(b.session("you", SessionModel::What), u"you"_s);
     }
 
     void a_request_without_an_answer_says_how_long_it_waits() {
@@ -118,7 +118,7 @@ private slots:
         b.order("cut all<->all");
         b.order("client billing: set /a y");
         b.after(300);
-        QCOMPARE(b.last(), u"billing | set /a | no answer yet"_s);
+        QCOMPARE(b.last(), u"billing | set /a | pending"_s);
         QVERIFY2(b.took().endsWith(u" ms"), qPrintable(b.took()));
         const VirtualTime then = b.run.index.now();
         b.after(60'000);
@@ -126,9 +126,9 @@ private slots:
         QStringList answers;
         for (int row = 0; row < model->rowCount(); ++row)
             answers << model->index(row, RequestModel::Answer).data().toString();
-        QVERIFY2(answers.contains(u"connection lost: unknown"_s), qPrintable(answers.join(u'\n')));
+        QVERIFY2(answers.contains(u"connection loss: unknown"_s), qPrintable(answers.join(u'\n')));
         b.run.index.showMoment(then);  // in the past it waits again, and nothing later is there
-        QCOMPARE(b.last(), u"billing | set /a | no answer yet"_s);
+        QCOMPARE(b.last(), u"billing | set /a | pending"_s);
         b.run.index.showMoment(VirtualTime::ofMs(1));
         QCOMPARE(model->rowCount(), 0);
         b.run.index.showLive();
@@ -143,10 +143,10 @@ private slots:
         b.run.state.selectClient("billing");
         b.press("faultDelay");
         QCOMPARE(b.lines.last(), u"delay client billing 500ms"_s);
-        QCOMPARE(b.button("faultDelay").words(), u"End its delay"_s);
+        QCOMPARE(b.button("faultDelay").words(), u"Remove delay"_s);
         b.order("client billing: set /a y");
         b.after(700);
-        QCOMPARE(b.last(), u"billing | set /a | on its way, delayed"_s);
+        QCOMPARE(b.last(), u"billing | set /a | in flight, delayed"_s);
         b.after(500);
         QCOMPARE(b.last(), u"billing | set /a | version 1"_s);
         QVERIFY2(b.took().startsWith(u"1.0 s"), qPrintable(b.took()));
@@ -192,7 +192,7 @@ private slots:
         b.press("faultCut");
         b.after(20'000);
         QVERIFY(b.session("billing", SessionModel::At) != before);
-        QCOMPARE(b.button("faultCut").words(), u"Connect it again"_s);
+        QCOMPARE(b.button("faultCut").words(), u"Reconnect"_s);
         b.press("faultCrash");
         QCOMPARE(b.lines.last(), u"kill leader"_s);
         b.press("faultHeal");
@@ -206,31 +206,32 @@ private slots:
         b.order("client billing: create -e -s /a-lock-");
         b.after(1000);
         const auto* words = b.page.findChild<QLabel*>(u"lockWords"_s);
-        QCOMPARE(words->text(), u"billing holds the lock /."_s);
+        QCOMPARE(words->text(), u"billing holds lock /."_s);
         b.run.state.selectClient("billing");
         b.press("faultCutAll");
-        QCOMPARE(b.last(), u"billing | a fault in its network | cut off from all servers"_s);
+        QCOMPARE(b.last(), u"billing | network fault | isolated from all servers"_s);
         QVERIFY(!b.button("faultCut").isEnabled());
-        QVERIFY2(b.session("billing", SessionModel::Life).startsWith(u"cut off, "_s), "the session runs out");
+        QVERIFY2(b.session("billing", SessionModel::Life).startsWith(u"isolated, "_s),
+                 "the session should be expiring");
         b.after(30'000);
-        QVERIFY2(words->text().startsWith(u"Nobody holds the lock /.\nBefore, billing lost it."_s),
+        QVERIFY2(words->text().startsWith(u"Lock / is not held.\nbilling lost it earlier."_s),
                  qPrintable(words->text()));
-        QVERIFY2(words->text().contains(u"has not been told"_s), qPrintable(words->text()));
-        QCOMPARE(b.session("billing", SessionModel::Life), u"cut off, expired"_s);
+        QVERIFY2(words->text().contains(u"has not been notified"_s), qPrintable(words->text()));
+        QCOMPARE(b.session("billing", SessionModel::Life), u"isolated, expired"_s);
         QCOMPARE(b.sessions->currentIndex().data().toString(), u"billing"_s);
-        QCOMPARE(b.button("faultCutAll").words(), u"Connect it again"_s);
+        QCOMPARE(b.button("faultCutAll").words(), u"Reconnect"_s);
         b.press("faultCutAll");
         b.after(10'000);
-        QVERIFY2(words->text().contains(u"was told at"_s), qPrintable(words->text()));
+        QVERIFY2(words->text().contains(u"was notified at"_s), qPrintable(words->text()));
         QCOMPARE(b.sessions->model()->rowCount(), 1);
         QCOMPARE(b.session("billing", SessionModel::Life), u"connected"_s);
         QStringList rows;
         for (int row = 0; row < b.requests->model()->rowCount(); ++row)
             rows << b.rowAt(row);
-        const QRegularExpression story(
-            uR"(billing \| leader ends its session \| last ping over [\d.]+ s ago.*billing \| its network is healed.*)"
-            uR"(billing \| connect node . \| told: session expired)"_s);
-        QVERIFY2(rows.join(u' ').contains(story) && !rows.join(u' ').contains(u"came back"_s),
+        const QRegularExpression expected(
+            uR"(billing \| leader expires the session \| last ping over [\d.]+ s ago.*billing \| network restored.*)"
+            uR"(billing \| connect node . \| rejected: session expired)"_s);
+        QVERIFY2(rows.join(u' ').contains(expected) && !rows.join(u' ').contains(u"resumed on another"_s),
                  qPrintable(rows.join(u'\n')));
         b.page.findChild<QAbstractButton*>(u"showLock"_s)->click();
         QCOMPARE(b.locks, QStringList{u"/"_s});
@@ -285,7 +286,8 @@ private slots:
         for (int row = 0; row < b.requests->model()->rowCount(); ++row)
             if (b.requests->model()->index(row, RequestModel::Request).data().toString() == u"disconnect node 1"_s)
                 ends << b.requests->model()->index(row, RequestModel::Answer).data().toString();
-        QVERIFY2(ends.size() == 2 && ends[0] == u"you broke it"_s && ends[1] != ends[0], qPrintable(ends.join(u'\n')));
+        QVERIFY2(ends.size() == 2 && ends[0] == u"dropped by you"_s && ends[1] != ends[0],
+                 qPrintable(ends.join(u'\n')));
     }
 
     /// Without its rows, the keyboard would go on to the search, and Space would be typed instead of pausing the run.
@@ -397,7 +399,7 @@ private slots:
         QVERIFY(model->rowCount() > Many);
         static_assert(sizeof(Call) <= 20);
         model->setFilter(u"DELETE"_s);
-        QVERIFY2(model->rowCount() < 2, "the search blocks until it has read all");
+        QVERIFY2(model->rowCount() < 2, "the search blocked until it had scanned all rows");
         QTRY_COMPARE_WITH_TIMEOUT(model->rowCount(), 1, 60'000);
         QCOMPARE(model->index(0, RequestModel::Answer).data().toString(), u"no such znode"_s);
         model->setFilter({});

@@ -94,17 +94,17 @@ private slots:
     void aLostTrySaysWhoToldWhom() {
         Table table(breaking());
         table.play(TeaIsChosen);
-        QVERIFY2(table.words(u"challengeState"_s).contains(u"Every quorum has A1 or A2 in it, and they tell of tea."_s),
+        QVERIFY2(table.words(u"challengeState"_s).contains(u"Every quorum includes A1 or A2, which will report tea."_s),
                  qPrintable(table.words(u"challengeState"_s)));
         table.play({"propose P2 coffee", "PREPARE P2->A2", "PREPARE P2->A3", "PROMISE A3->P2", "PROMISE A2->P2"});
         QCOMPARE(table.words(u"challengeState"_s),
-                 u"This try cannot succeed any more. A2 told P2 of tea, so P2 proposes tea."_s);
+                 u"This attempt can no longer succeed. A2 reported tea to P2, so P2 proposes tea."_s);
         QSignalSpy asked(&table.live, &LiveFacts::challengeAsked);
         table.button(u"challengeAgain"_s).click();
         const auto next = asked.takeFirst().first().value<Challenge>();
         QCOMPARE(next.number, 2);
         Table again(next);
-        QCOMPARE(again.words(u"challengeState"_s), u"Last time A2 told P2 of tea, so P2 had to propose tea."_s);
+        QCOMPARE(again.words(u"challengeState"_s), u"Last time, A2 reported tea to P2, so P2 had to propose tea."_s);
     }
 
     void theHintLeadsToTwoValuesIfTheRulesHaveAMistake() {
@@ -115,8 +115,7 @@ private slots:
             QTRY_VERIFY(
                 table.words(u"challengeHint"_s).contains(moves < 14 ? u"more move(s)."_s : u"the last move."_s));
             QVERIFY(!table.box.findChild<QLabel*>(u"challengeHint"_s)->isHidden());
-            if (moves == 1)
-                QCOMPARE(table.words(u"challengeHint"_s), u"Propose tea at P1. After that, 13 more move(s)."_s);
+            if (moves == 1) QCOMPARE(table.words(u"challengeHint"_s), u"Have P1 propose tea. Then 13 more move(s)."_s);
             ChallengeJudge judge(table.run.index, Challenge::Kind::BreakIt);
             judge.follow();
             const std::string advised = judge.coach().way().front().command;
@@ -125,10 +124,10 @@ private slots:
             QCOMPARE(table.live.hintedStep(), QString());
         }
         QCOMPARE(moves, 14);
-        QVERIFY(table.words(u"challengeState"_s).contains(u"two values are chosen"_s));
-        QTRY_VERIFY2(
-            table.words(u"challengeSchedule"_s).contains(u"Deliver ACCEPT 1.1 to A1 and A2\nPropose coffee at P2\n"_s),
-            qPrintable(table.words(u"challengeSchedule"_s)));
+        QVERIFY(table.words(u"challengeState"_s).contains(u"two values were chosen"_s));
+        QTRY_VERIFY2(table.words(u"challengeSchedule"_s)
+                         .contains(u"Deliver ACCEPT 1.1 to A1 and A2\nHave P2 propose coffee\n"_s),
+                     qPrintable(table.words(u"challengeSchedule"_s)));
     }
 
     /// Where an acceptor may still forget its promise, only the search tells whether the try is lost.
@@ -140,7 +139,7 @@ private slots:
         judge.follow();
         QCOMPARE(judge.verdict(), ChallengeJudge::Verdict::Doubtful);
         QVERIFY(table.button(u"challengeHelp"_s).isEnabled());
-        QTRY_VERIFY_WITH_TIMEOUT(table.words(u"challengeState"_s).contains(u"cannot succeed any more"_s), 60'000);
+        QTRY_VERIFY_WITH_TIMEOUT(table.words(u"challengeState"_s).contains(u"can no longer succeed"_s), 60'000);
         QVERIFY(!table.button(u"challengeHelp"_s).isEnabled());
     }
 
@@ -200,7 +199,7 @@ private slots:
         QVERIFY(table.words(u"challengeHint"_s).startsWith(u"Try this:"_s));  // the end is not given away at once
         table.play({"propose P1 tea"});
         table.button(u"challengeHelp"_s).click();
-        QVERIFY(table.words(u"challengeHint"_s).startsWith(u"It cannot be done."_s));
+        QVERIFY(table.words(u"challengeHint"_s).startsWith(u"This is impossible in correct Paxos."_s));
     }
 
     void theInboxDeliversAndDropsWithOneClick() {
@@ -301,7 +300,7 @@ private slots:
             QVERIFY(!table.live.hintedStep().isEmpty());
             table.submit(command::parse(table.live.hintedStep().toStdString()).value());
         }
-        QVERIFY2(table.words(u"challengeState"_s).contains(u"nothing is chosen"_s),
+        QVERIFY2(table.words(u"challengeState"_s).contains(u"no value chosen yet"_s),
                  qPrintable(table.words(u"challengeState"_s)));
         QVERIFY(table.run.index.live().paxos().ballots().size() > 5);
     }
@@ -314,9 +313,9 @@ private slots:
         table.play(TeaIsChosen);
         // 2 PREPARE, 2 PROMISE and 2 ACCEPT. What is sent again and never delivered counts for nothing.
         QCOMPARE(table.words(u"challengeState"_s),
-                 u"A value is chosen. You have delivered 6 message(s). Your best: 6."_s);
+                 u"A value was chosen after you delivered 6 message(s). Your best: 6."_s);
         QCOMPARE(best.count(), 1);
-        QVERIFY(table.words(u"challengeHint"_s).contains(u"overtake each other for ever"_s));  // what it means
+        QVERIFY(table.words(u"challengeHint"_s).contains(u"preempt each other forever"_s));  // what it means
         Table broken(stall);
         broken.play({"kill A1", "kill A2"});
         QVERIFY(broken.words(u"challengeState"_s).contains(u"does not count"_s));
@@ -330,11 +329,11 @@ private slots:
         QSignalSpy best(&helped.box, &ChallengeBox::bestBeaten);
         helped.button(u"challengeHelp"_s).click();
         helped.play(TeaIsChosen);
-        QVERIFY(helped.words(u"challengeState"_s).endsWith(u"With hints it is not your best."_s));
+        QVERIFY(helped.words(u"challengeState"_s).endsWith(u"Attempts with hints set no record."_s));
         QCOMPARE(best.count(), 0);
         Table lossy(stall);
         lossy.play({"propose P1 tea", "drop PREPARE P1->A1"});
-        QVERIFY(lossy.words(u"challengeState"_s).startsWith(u"A message was lost"_s));
+        QVERIFY(lossy.words(u"challengeState"_s).startsWith(u"A message was dropped"_s));
     }
 };
 

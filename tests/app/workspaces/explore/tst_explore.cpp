@@ -47,21 +47,21 @@ private slots:
         Bench b;
         b.writer.writeNext();
         b.pass(0);
-        QCOMPARE(b.cards(true), QStringList{u"your client, not connected: waits: time stands still"_s});
+        QCOMPARE(b.cards(true), QStringList{u"you, not connected: pending: paused"_s});
         b.pass(1000);
-        QCOMPARE(b.cards(), QStringList{u"your client, at node 1: written"_s});
+        QCOMPARE(b.cards(), QStringList{u"you, on node 1: committed"_s});
         b.pass(10'000);
         QCOMPARE(b.cards(), QStringList());
         b.writer.writeNext();
         b.pass(0);
-        QCOMPARE(b.cards(true), QStringList{u"your client, at node 1: waits: time stands still"_s});
-        QCOMPARE(b.cards(), QStringList{u"your client, at node 1: waits for an answer"_s});
+        QCOMPARE(b.cards(true), QStringList{u"you, on node 1: pending: paused"_s});
+        QCOMPARE(b.cards(), QStringList{u"you, on node 1: pending"_s});
     }
 
     /// The refusal stands for as long as the class talks about it. After healing, its card folds like any other.
     void a_refusal_stays_until_the_client_is_served_again() {
         Bench b(5);
-        const QString where = u"client %1, at node %2: "_s;
+        const QString where = u"client %1, on node %2: "_s;
         const NodeId node = b.outcast();
         const QString client = where.arg(QString::fromStdString(clientNameAt(node, 1))).arg(node.value);
         b.order("cut minority<->majority");
@@ -88,14 +88,14 @@ private slots:
         b.pass(3);  // the request has arrived at node 1
         b.order("kill 1");
         b.pass(1);
-        QCOMPARE(b.cards(), QStringList{u"your client, not connected: no answer: unknown"_s});
+        QCOMPARE(b.cards(), QStringList{u"you, not connected: outcome unknown"_s});
         b.pass(60'000);
         QCOMPARE(b.cards().size(), 1);
-        QVERIFY2(b.cards().first().endsWith(u": no answer: unknown"_s), qPrintable(b.cards().first()));
+        QVERIFY2(b.cards().first().endsWith(u": outcome unknown"_s), qPrintable(b.cards().first()));
         QVERIFY(!b.cards().first().contains(u"not connected"_s));
         b.writer.writeNext();
         b.pass(1000);
-        QVERIFY2(b.cards().first().endsWith(u": written"_s), qPrintable(b.cards().first()));
+        QVERIFY2(b.cards().first().endsWith(u": committed"_s), qPrintable(b.cards().first()));
     }
 
     /// A frozen node keeps its connections, while the client goes on at another node.
@@ -125,12 +125,12 @@ private slots:
             const Scene scene = b.scene();
             if (!scene.pies.empty())
                 since.emplace(scene.pies.back().title + u", "_s + scene.pies.back().details, play.wallUs);
-            return since.contains(u"1:2 committed, 3 of 3 acks"_s);
+            return since.contains(u"1:2 committed, 3 of 3 ACKs"_s);
         };
         play.secondsUntil(look, [&b](const trace::Batch& news) { b.run.append(news); });
-        QVERIFY(since.contains(u"1:2 proposed, 1 of 3 acks"_s));
-        QVERIFY(since.contains(u"1:2 committed, 2 of 3 acks"_s));
-        const qint64 seen = since[u"1:2 committed, 3 of 3 acks"_s] - since[u"1:2 committed, 2 of 3 acks"_s];
+        QVERIFY(since.contains(u"1:2 proposed, 1 of 3 ACKs"_s));
+        QVERIFY(since.contains(u"1:2 committed, 2 of 3 ACKs"_s));
+        const qint64 seen = since[u"1:2 committed, 3 of 3 ACKs"_s] - since[u"1:2 committed, 2 of 3 ACKs"_s];
         QVERIFY2(seen >= 1'000'000, qPrintable(QString::number(seen)));
     }
 
@@ -145,11 +145,11 @@ private slots:
             if (scene.pies.empty()) continue;
             const PieItem& pie = scene.pies.back();
             const auto have = std::ranges::count_if(pie.slices, &SliceItem::confirmed);
-            QCOMPARE(pie.details, u"%1 of 5 acks"_s.arg(have));
+            QCOMPARE(pie.details, u"%1 of 5 ACKs"_s.arg(have));
             if (said.isEmpty() || said.last() != pie.details) said << pie.details;
         }
         QVERIFY(said.size() > 3 && std::ranges::is_sorted(said));
-        QCOMPARE(said.last(), u"5 of 5 acks"_s);
+        QCOMPARE(said.last(), u"5 of 5 ACKs"_s);
     }
 
     /// Only the picture says that the ensemble is split. Other faults have their words in the row.
@@ -165,14 +165,14 @@ private slots:
         };
         b.order("kill 5");
         b.pass(10);
-        QCOMPARE(words(), u"Node 5 has crashed"_s);
+        QCOMPARE(words(), u"Node 5 crashed"_s);
         b.order("restart 5");
         b.order("cut 1,2<->3,4,5");
         b.pass(10);
-        QCOMPARE(words(), u"Split 3 | 2 is active"_s);
+        QCOMPARE(words(), u"Active: Partition 3 | 2"_s);
         b.order("heal 1<->3");  // no sides are left
         b.pass(10);
-        QCOMPARE(words(), u"2 fault(s) are active"_s);
+        QCOMPARE(words(), u"2 active fault(s)"_s);
     }
 
     void the_past_says_what_the_present_does() {
@@ -185,11 +185,11 @@ private slots:
         QVERIFY2(words->text().isEmpty(), qPrintable(words->text()));  // this sink takes commands in the past, too
         ExploreRow real(Context{b.run, sink, b.live}, b.writer);
         const auto* said = real.findChild<QLabel*>();
-        QCOMPARE(said->text(), u"This is the past. The present runs on."_s);
+        QCOMPARE(said->text(), u"Viewing history. The simulation is still running."_s);
         b.live.setPace({true, true, 1});
-        QCOMPARE(said->text(), u"This is the past. The present waits for you."_s);
+        QCOMPARE(said->text(), u"Viewing history. The simulation is paused."_s);
         b.live.setCapabilities({});
-        QCOMPARE(said->text(), u"This is the past. The servers run on."_s);
+        QCOMPARE(said->text(), u"Viewing history. The servers are still running."_s);
     }
 };
 

@@ -113,15 +113,15 @@ private slots:
     void each_guess_has_its_answer_data() {
         QTest::addColumn<int>("choice");
         QTest::addColumn<QString>("title");
-        QTest::addColumn<QString>("words");
+        QTest::addColumn<QString>("feedback");
         QTest::newRow("wrong") << 0 << u"Not quite."_s << u"because\n\nexplanation"_s;
-        QTest::newRow("right") << 1 << u"You guessed right."_s << u"explanation"_s;
+        QTest::newRow("right") << 1 << u"Correct."_s << u"explanation"_s;
         QTest::newRow("also wrong") << 2 << u"Not quite."_s << u"since\n\nexplanation"_s;
     }
     void each_guess_has_its_answer() {
         QFETCH(int, choice);
         QFETCH(QString, title);
-        QFETCH(QString, words);
+        QFETCH(QString, feedback);
         Desk d;
         d.facts.choose(choice);
         d.facts.setPlace({1, Stage::Playing});
@@ -129,7 +129,7 @@ private slots:
             QCOMPARE(each->verdict(), Verdict::Open);
         d.facts.setPlace({1, Stage::Explained});
         QCOMPARE(d.text("lessonVerdict"), title);
-        QCOMPARE(d.text("lessonWords"), words);
+        QCOMPARE(d.text("lessonWords"), feedback);
         for (int i = 0; i < 3; ++i)
             QCOMPARE(d.column.choices().at(i)->verdict(), i == 1        ? Verdict::Right
                                                           : i == choice ? Verdict::Wrong
@@ -143,11 +143,11 @@ private slots:
         Desk d;
         d.facts.setPlace({1, Stage::Task, {"kill 3"}});
         d.column.setTime(LessonColumn::Time::Past);
-        QVERIFY(d.text("lessonVerdict").contains(u"Return"_s));
+        QVERIFY(d.text("lessonVerdict").contains(u"Go to live"_s));
         d.column.setTime(LessonColumn::Time::Paused);
         QCOMPARE(d.text("lessonVerdict"), QString());
         d.facts.setPlace({1, Stage::Playing});
-        QVERIFY(d.text("lessonVerdict").contains(u"Continue"_s));
+        QVERIFY(d.text("lessonVerdict").contains(u"Resume"_s));
     }
 
     void back_leads_to_the_begin_of_a_step() {
@@ -172,7 +172,7 @@ private slots:
     /// In the words of the node's menu.
     void a_hint_names_node_and_entry() {
         const auto words = [](const std::vector<std::string>& task) { return hintFor(task, trace::Tables()).words; };
-        QCOMPARE(words({"cut 3<->1,2,3"}), u"Right-click, then Cut off"_s);
+        QCOMPARE(words({"cut 3<->1,2,3"}), u"Right-click, then Isolate"_s);
         QCOMPARE(words({"client amy at 1", "client amy: create /hello a"}), u"Right-click, then Write here"_s);
         QVERIFY(hintFor({"client amy at 1", "client amy: create /hello a"}, {}).node == NodeId{1});
         QVERIFY(hintFor({"kill 2"}, {}).node == NodeId{2});
@@ -198,7 +198,7 @@ private slots:
 
     void a_worksheet_has_its_answers_behind_all_questions() {
         const QString paper = worksheetOf(Desk().facts.lesson());
-        const qsizetype answers = paper.indexOf(u"Answers: Two"_s);
+        const qsizetype answers = paper.indexOf(u"Answer key: Two"_s);
         QVERIFY(paper.indexOf(u"second"_s) < answers);
         for (const QString& told : {u"because"_s, u"explanation"_s})
             QVERIFY(paper.indexOf(told) > answers);

@@ -83,7 +83,7 @@ private slots:
         QCOMPARE(b.lines.last(), u"recipe lock /lock"_s);
         const RecipeScene& scene = b.after(2000);
         QCOMPARE(Bench::words(scene),
-                 (QStringList{u"ada: holds the lock"_s, u"bob: waits"_s, u"cem: waits"_s, u"dan: waits"_s}));
+                 (QStringList{u"ada: holds the lock"_s, u"bob: waiting"_s, u"cem: waiting"_s, u"dan: waiting"_s}));
         QCOMPARE(Bench::count(scene, RecipeArrow::Look::Watch), 3);
         QCOMPARE(Bench::count(scene, RecipeArrow::Look::Written), 1);
         b.press("lockRelease");
@@ -107,7 +107,7 @@ private slots:
             index.showRecord(caption.record.seq);
             titles << wordsOf(caption, index, {}).title;
         }
-        QVERIFY2(titles.contains(u"bob believes that it holds the lock"_s), qPrintable(titles.join(u'\n')));
+        QVERIFY2(titles.contains(u"bob believes it holds the lock"_s), qPrintable(titles.join(u'\n')));
         QVERIFY(!titles.contains(u"bob holds the lock"_s));
     }
 
@@ -142,7 +142,7 @@ private slots:
         const RecipeScene frozen = b.after(8000);
         QCOMPARE(frozen.cards.front().who, u"bob"_s);
         QCOMPARE(frozen.cards.back().look, RecipeCard::Look::Late);
-        QVERIFY2(frozen.cards.back().state.contains(u"still believes that it holds the lock"_s),
+        QVERIFY2(frozen.cards.back().state.contains(u"still believes it holds the lock"_s),
                  qPrintable(frozen.cards.back().state));
         b.press("lockFreeze");
         QCOMPARE(b.lines.last(), u"thaw client ada"_s);
@@ -159,7 +159,7 @@ private slots:
         b.press("lockFreeze");
         for (int ms = 0; ms < 8000 && b.after(1).cards.front().who == u"ada"_s; ++ms)
             ;
-        QCOMPARE(Bench::words(b.after(0)).first(), u"bob: first, not told yet"_s);
+        QCOMPARE(Bench::words(b.after(0)).first(), u"bob: first, not notified"_s);
         QVERIFY(!b.row.findChild<QAbstractButton*>(u"lockCrash"_s)->isEnabled());
         b.press("lockFreeze");
         QCOMPARE(b.lines.last(), u"thaw client ada"_s);
@@ -180,7 +180,7 @@ private slots:
         b.press("lockFreeze");
         const RecipeScene& woken = b.after(1000);
         QCOMPARE(Bench::count(woken, RecipeArrow::Look::Over), 1);
-        QVERIFY(woken.cards.back().state.contains(u"written over"_s));
+        QVERIFY(woken.cards.back().state.contains(u"overwrote"_s));
         b.press("lockFence");
         QCOMPARE(b.lines.last(), u"recipe lock /lock fence=on"_s);
     }
@@ -191,11 +191,11 @@ private slots:
         b.order("recipe lock /lock clients=3");
         b.after(2000);
         b.press("lockRelease");
-        QCOMPARE(Bench::words(b.after(1)).first(), u"ada: gives the lock back"_s);
+        QCOMPARE(Bench::words(b.after(1)).first(), u"ada: releasing the lock"_s);
         QCOMPARE(b.after(0).cards.front().look, RecipeCard::Look::Holder);
         b.after(2000);
         b.press("lockCrash");
-        QCOMPARE(Bench::words(b.after(1)).first(), u"bob: has crashed"_s);
+        QCOMPARE(Bench::words(b.after(1)).first(), u"bob: crashed"_s);
         QCOMPARE(b.after(0).cards.front().look, RecipeCard::Look::Holder);
     }
 
@@ -215,8 +215,8 @@ private slots:
         QCOMPARE(lost.cards.front().who, u"yan"_s);
         QCOMPARE(lost.cards.back().look, RecipeCard::Look::Late);
         QCOMPARE(lost.cards.back().who, u"zoe"_s);
-        QCOMPARE(lost.rule, u"yan got the lock because the session of zoe expired"_s);
-        QVERIFY2(lost.cards.back().state.contains(u"has not been told"_s), qPrintable(lost.cards.back().state));
+        QCOMPARE(lost.rule, u"yan acquired the lock because zoe's session expired"_s);
+        QVERIFY2(lost.cards.back().state.contains(u"has not been notified"_s), qPrintable(lost.cards.back().state));
         b.press("lockAdd");  // joins the queue that is shown
         QCOMPARE(b.lines.last(), u"recipe lock /jobs clients=1"_s);
         QVERIFY(b.after(2000).cards.at(1).who == u"ada"_s);
@@ -231,14 +231,14 @@ private slots:
         b.after(1000);
         b.order("cut client zoe");
         const RecipeCard cut = b.after(1000).cards.at(0);
-        QCOMPARE(cut.state, u"holds it, cut off"_s);
+        QCOMPARE(cut.state, u"holder, isolated"_s);
         QVERIFY(cut.runsOut && cut.life.value() < 1);
         const RecipeScene& lost = b.after(20'000);
         QCOMPARE(lost.path, u"/jobs"_s);
         QCOMPARE(lost.cards.at(0).look, RecipeCard::Look::Late);
         QCOMPARE(b.run.state.selectedLock(), std::string("/jobs"));
         b.order("heal all");
-        QVERIFY2(b.after(10'000).cards.at(0).state.contains(u"was told at"_s),
+        QVERIFY2(b.after(10'000).cards.at(0).state.contains(u"was notified at"_s),
                  qPrintable(b.after(0).cards.at(0).state));
     }
 
@@ -255,7 +255,7 @@ private slots:
         b.page.setFixedWidth(800);
         QCOMPARE(button->text(), u"Config"_s);
         b.page.setFixedWidth(1200);
-        QCOMPARE(button->text(), u"Configuration centre"_s);
+        QCOMPARE(button->text(), u"Config management"_s);
     }
 
     void the_herd_is_chosen_beside_the_picture() {
@@ -284,7 +284,7 @@ private slots:
         const RecipeScene& scene = b.after(1000);
         QVERIFY(!scene.rests.empty());
         QCOMPARE(scene.cards.back().who, u"zoe"_s);
-        QCOMPARE(scene.cards.back().place, u"place 13"_s);
+        QCOMPARE(scene.cards.back().place, u"position 13"_s);
     }
 
     /// No card lies over another one or leaves the picture, in any size of the window.
@@ -306,7 +306,7 @@ private slots:
         b.press("recipe-" + recipe.left(recipe.indexOf(' ')));
         b.order("recipe " + recipe.toStdString() + " clients=20");
         b.after(2000);
-        b.order("freeze client ada");
+        b.order(recipe.startsWith("registry") ? "freeze client web-1" : "freeze client ada");
         const RecipeScene scene = b.after(8000);
         const QRectF room({}, b.page.findChild<RecipeCanvas*>()->room());
         std::vector<QRectF> boxes;
@@ -328,13 +328,14 @@ private slots:
         QCOMPARE(b.begun.last(), u"recipe election /election"_s);
         b.order("recipe lock /lock clients=2");
         b.press("electionAdd");
-        QCOMPARE(Bench::words(b.after(2000)).first(), u"cem: leads"_s);
+        QCOMPARE(Bench::words(b.after(2000)).first(), u"cem: leader"_s);
         b.press("electionResign");
-        QCOMPARE(Bench::words(b.after(2000)).first(), u"dan: leads"_s);
+        QCOMPARE(Bench::words(b.after(2000)).first(), u"dan: leader"_s);
         b.press("electionFreeze");
         const RecipeScene& scene = b.after(8000);
         QCOMPARE(scene.cards.front().who, u"eve"_s);
-        QVERIFY2(scene.cards.back().state.endsWith(u"believes that it leads."_s), qPrintable(scene.cards.back().state));
+        QVERIFY2(scene.cards.back().state.endsWith(u"believes it is the leader."_s),
+                 qPrintable(scene.cards.back().state));
         b.press("recipe-lock");
         QCOMPARE(Bench::words(b.after(0)).first(), u"ada: holds the lock"_s);
     }
@@ -346,17 +347,17 @@ private slots:
         b.press("registryAdd");
         QCOMPARE(b.lines.last(), u"recipe registry /services"_s);
         QCOMPARE(Bench::words(b.after(2000)),
-                 (QStringList{u"cem: is listed"_s, u"dan: is listed"_s, u"eve: is listed"_s,
-                              u"ada: Knows all 3 service(s)."_s, u"bob: Knows all 3 service(s)."_s}));
+                 (QStringList{u"orders-1: registered"_s, u"orders-2: registered"_s, u"orders-3: registered"_s,
+                              u"web-1: Up to date with 3 instance(s)."_s, u"web-2: Up to date with 3 instance(s)."_s}));
         b.press("registryCrash");
-        QCOMPARE(Bench::words(b.after(2000)).at(2), u"eve: crashed, still listed"_s);
+        QCOMPARE(Bench::words(b.after(2000)).at(2), u"orders-3: crashed, registered"_s);
         b.press("registryFreeze");
-        QCOMPARE(b.lines.last(), u"freeze client bob"_s);
+        QCOMPARE(b.lines.last(), u"freeze client web-2"_s);
         QCOMPARE(Bench::words(b.after(6000)),
-                 (QStringList{u"cem: is listed"_s, u"dan: is listed"_s, u"ada: Knows all 2 service(s)."_s,
-                              u"bob: Still believes in eve."_s}));
+                 (QStringList{u"orders-1: registered"_s, u"orders-2: registered"_s,
+                              u"web-1: Up to date with 2 instance(s)."_s, u"web-2: Still sees orders-3 as up."_s}));
         b.press("registryFreeze");
-        QCOMPARE(Bench::words(b.after(2000)).last(), u"bob: Knows all 2 service(s)."_s);
+        QCOMPARE(Bench::words(b.after(2000)).last(), u"web-2: Up to date with 2 instance(s)."_s);
     }
 
     /// The registry of clients that are not told to run a recipe.
@@ -369,7 +370,8 @@ private slots:
         b.order("client yan at 2");
         b.pass(500);
         b.order("client yan: ls -w /apps");
-        QCOMPARE(Bench::words(b.after(500)), (QStringList{u"billing: is listed"_s, u"yan: Knows all 1 service(s)."_s}));
+        QCOMPARE(Bench::words(b.after(500)),
+                 (QStringList{u"billing: registered"_s, u"yan: Up to date with 1 instance(s)."_s}));
         QVERIFY(b.row.findChild<QAbstractButton*>(u"registryAdd"_s)->isEnabled());
     }
 
@@ -378,12 +380,12 @@ private slots:
         b.press("recipe-config");
         b.press("configAdd");
         QCOMPARE(Bench::words(b.after(2000)),
-                 (QStringList{u"(empty): nobody has it now"_s, u"v1: 3 client(s) have it"_s, u"bob: is up to date"_s,
-                              u"cem: is up to date"_s, u"dan: is up to date"_s}));
+                 (QStringList{u"(empty): no longer in use"_s, u"v1: cached by 3 client(s)"_s, u"bob: up to date"_s,
+                              u"cem: up to date"_s, u"dan: up to date"_s}));
         b.press("configFreeze");
         b.press("configBurst");
         const QStringList words = Bench::words(b.after(2000));
-        QCOMPARE(words.mid(2, 2), (QStringList{u"v3: nobody ever saw it"_s, u"v4: 2 client(s) have it"_s}));
+        QCOMPARE(words.mid(2, 2), (QStringList{u"v3: never read"_s, u"v4: cached by 2 client(s)"_s}));
         QCOMPARE(words.last(), u"dan: still has v1"_s);
     }
 
@@ -397,7 +399,7 @@ private slots:
         QCOMPARE(names.cards.size(), std::size_t{8});
         QCOMPARE(names.cards.front().who, u"7"_s);
         b.press("namesDelete");
-        QVERIFY(b.after(1000).frames.front().title.contains(u"begins with 0"_s));
+        QVERIFY(b.after(1000).frames.front().title.contains(u"restarts at 0"_s));
         b.press("namesTake");
         const RecipeScene& again = b.after(1000);
         QCOMPARE(again.cards.size(), std::size_t{12});
@@ -413,7 +415,7 @@ private slots:
         b.order("client zoe: create -s /names/zoe-");
         b.pass(500);
         b.order("client zoe: delete /names/zoe-0000000000");
-        QCOMPARE(Bench::words(b.after(500)), (QStringList{u"1: zoe-0000000001"_s, u"0: is deleted"_s}));
+        QCOMPARE(Bench::words(b.after(500)), (QStringList{u"1: zoe-0000000001"_s, u"0: deleted"_s}));
     }
 
     void an_empty_value_is_said_to_be_empty() {
@@ -447,7 +449,7 @@ private slots:
         Bench b;
         b.live.setPace({true});
         b.press("lockAdd");
-        QVERIFY2(b.after(0).empty.contains(u"4 client(s) are on their way"_s), qPrintable(b.after(0).empty));
+        QVERIFY2(b.after(0).empty.contains(u"4 client(s) still connecting"_s), qPrintable(b.after(0).empty));
         b.press("recipeGoOn");
         QCOMPARE(b.goneOn, 1);
         b.live.setPace({});
@@ -455,7 +457,7 @@ private slots:
         b.live.setPace({true});
         QVERIFY(!b.after(0).waits);
         b.press("lockAdd");
-        QVERIFY2(b.after(0).rule.contains(u"1 client(s) are on their way"_s), qPrintable(b.after(0).rule));
+        QVERIFY2(b.after(0).rule.contains(u"1 client(s) still connecting"_s), qPrintable(b.after(0).rule));
     }
 
     void a_lock_of_two_libraries_warns() {
@@ -466,7 +468,7 @@ private slots:
         QVERIFY(!b.after(0).warns);
         b.order("client zoe: create -e -s /lock/_c_1-lock- zoe");
         const RecipeScene& scene = b.after(500);
-        QVERIFY(scene.warns && scene.rule.contains(u"do not wait for each other"_s));
+        QVERIFY(scene.warns && scene.rule.contains(u"do not exclude each other"_s));
         QCOMPARE(Bench::words(scene).last(), u"zoe: holds the lock"_s);
     }
 

@@ -191,7 +191,7 @@ private slots:
         inSearch<QToolButton>("znodeFindStart")->click();
         QTRY_VERIFY_WITH_TIMEOUT(!isSearching(), PatienceMs);
         QCOMPARE(test::textsOf(*hits->model()), (QStringList{u"/twofold"_s, u"/app/child"_s}));
-        QVERIFY(inSearch<QLabel>("znodeFindState")->text().contains(u"not looked into: 1"_s));  // /secret
+        QVERIFY(inSearch<QLabel>("znodeFindState")->text().contains(u"1 skipped (access denied)"_s));  // /secret
         hits->setCurrentIndex(hits->model()->index(1, 0));
         QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), PatienceMs);
         QCOMPARE(part<QPlainTextEdit>("znodeData")->textCursor().selectedText(), u"two"_s);
@@ -208,8 +208,8 @@ private slots:
     /// The request that ends the session comes after all others, so the count is final then.
     void aSearchAsksOnDemandAndFewAtATime_data() {
         QTest::addColumn<bool>("isAsked");
-        QTest::newRow("typed alone") << false;
-        QTest::newRow("a server that stalls") << true;
+        QTest::newRow("typed without Enter") << false;
+        QTest::newRow("stalled server") << true;
     }
     void aSearchAsksOnDemandAndFewAtATime() {
         QFETCH(bool, isAsked);
@@ -234,7 +234,7 @@ private slots:
             if (path == "/folder/1099") inSearch<QToolButton>("znodeFindStop")->click();
         });
         QTRY_VERIFY_WITH_TIMEOUT(!isSearching(), PatienceMs);
-        QCOMPARE(inSearch<QLabel>("znodeFindState")->text(), u"Stopped: 100 found, 101 looked at."_s);
+        QCOMPARE(inSearch<QLabel>("znodeFindState")->text(), u"Stopped: 100 found, 101 searched."_s);
         delete std::exchange(m_window, nullptr);
         QTRY_COMPARE_WITH_TIMEOUT(server.closedSessions.load(), 1, PatienceMs);
         QVERIFY(server.childrenAsked < 100 + SubtreeWalk::MostAsked);
@@ -482,7 +482,7 @@ private slots:
         who->trigger();
         m_window->findChild<QPushButton*>(u"signOut"_s)->click();
         QVERIFY(!who->text().contains(u"bob"_s));
-        QTRY_VERIFY_WITH_TIMEOUT(m_window->findChild<QLabel*>(u"attachAcl"_s)->text().contains(u"permit"_s),
+        QTRY_VERIFY_WITH_TIMEOUT(m_window->findChild<QLabel*>(u"attachAcl"_s)->text().contains(u"denies access"_s),
                                  PatienceMs);
     }
 

@@ -37,7 +37,7 @@ private slots:
         type(u"localObservers"_s, u"1"_s);
         type(u"localPort"_s, u"3000"_s);
         QTest::keyClicks(find<QPlainTextEdit>(u"localLines"_s), u"snapCount=50"_s);
-        QVERIFY(find<QLabel>(u"localSays"_s)->text().startsWith(u"A new ensemble"_s));
+        QVERIFY(find<QLabel>(u"localSays"_s)->text().startsWith(u"A new cluster"_s));
         QTest::mouseClick(find<QPushButton>(u"localStart"_s), Qt::LeftButton);
         QCOMPARE(m_dialog->result(), static_cast<int>(QDialog::Accepted));
         const auto chosen = std::get<OwnServers>(m_dialog->chosen().servers);
@@ -59,7 +59,7 @@ private slots:
         QTest::keyClicks(lines, u"snapCount=50"_s);
         box->click();
         QCOMPARE(lines->toPlainText(), u"tickTime=2000\ninitLimit=10\nsyncLimit=5\nfinalizeWait=500\nsnapCount=50"_s);
-        QVERIFY(!find<QLabel>(u"localSays"_s)->text().contains(u"own lines"_s));
+        QVERIFY(!find<QLabel>(u"localSays"_s)->text().contains(u"extra config"_s));
         box->click();
         QCOMPARE(lines->toPlainText(), u"snapCount=50"_s);
         box->click();
@@ -83,7 +83,7 @@ private slots:
         QCOMPARE(find<QSpinBox>(u"localObservers"_s)->value(), 2);
         QVERIFY(!find<QSpinBox>(u"localVoters"_s)->isEnabled());
         QCOMPARE(find<QPlainTextEdit>(u"localLines"_s)->toPlainText(), u"tickTime=900"_s);
-        QVERIFY(find<QLabel>(u"localSays"_s)->text().contains(u"goes on with its data"_s));
+        QVERIFY(find<QLabel>(u"localSays"_s)->text().contains(u"data will be reused"_s));
         writeFolder(m_home->filePath(u"new"_s));
         QVERIFY(find<QSpinBox>(u"localVoters"_s)->isEnabled());
     }
@@ -205,10 +205,10 @@ private slots:
         auto* lines = find<QPlainTextEdit>(u"localLines"_s);
         QTest::keyClicks(lines, u"tickTime=soon"_s);
         QVERIFY(!start->isEnabled());
-        QVERIFY(find<QLabel>(u"localSays"_s)->text().startsWith(u"own lines:1: "_s));
+        QVERIFY(find<QLabel>(u"localSays"_s)->text().startsWith(u"extra config:1: "_s));
         lines->setPlainText(u"snapcount=1"_s);
         QVERIFY(start->isEnabled());
-        QVERIFY(find<QLabel>(u"localSays"_s)->text().contains(u"own lines:1: snapcount is not known"_s));
+        QVERIFY(find<QLabel>(u"localSays"_s)->text().contains(u"extra config:1: snapcount is an unknown key"_s));
         const QString folder = brokenFolder();
         writeFolder(folder);
         QVERIFY(!start->isEnabled());

@@ -78,9 +78,10 @@ private slots:
         field<QCheckBox>(u"newReadOnly"_s)->click();
         QCOMPARE(problem(), QString());
         QCOMPARE(line(),
-                 u"ensemble zab replicas=5 observers=1 seed=18446744073709551615 latency=7ms fsync=40us tick=2s "
-                 "initLimit=6 syncLimit=3 snapCount=50 window=20 startCounter=4294967290 firstSequence=2147483600 "
-                 "finalizeWait=0s readonly=on weights=1:2,3:0 groups=1,2|3,4,5"_s);
+                 u"ensemble zab replicas=5 observers=1 seed=18446744073709551615 latency=7ms fsync=40us"
+                 u" tick=2s initLimit=6 syncLimit=3 snapCount=50 commitLogCount=20 "
+                 u"startCounter=4294967290 firstSequence=2147483600 finalizeWait=0s readonly=on "
+                 u"weights=1:2,3:0 groups=1,2|3,4,5"_s);
         const auto read = scenario::parseEnsembleLine(line().toStdString());
         QVERIFY2(read.ok(), read.ok() ? "" : read.error().message().c_str());
         QCOMPARE(scenario::ensembleLine(*read), scenario::ensembleLine(m_dialog->chosen().lab));
@@ -124,38 +125,39 @@ private slots:
         QVERIFY(chosen.eventual.entropy == VirtualTime::ofMs(300) && !chosen.eventual.handoff);
         QVERIFY((chosen.eventual.rules == StoreRules{2, 3, true}));
         type(u"newWrites"_s, u"6"_s);
-        QVERIFY(problem().contains(u"more nodes than there are"_s));
+        QVERIFY(problem().contains(u"cannot exceed the number of nodes"_s));
         type(u"newWrites"_s, u"1"_s);
         type(u"newGrace"_s, u"2 days"_s);
-        QVERIFY(problem().contains(u"Forget deletions after"_s));
+        QVERIFY(problem().contains(u"Tombstone grace period"_s));
     }
 
     void whatIsWrongIsNamedAndCannotBegin_data() {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("text");
-        QTest::addColumn<QString>("said");
+        QTest::addColumn<QString>("error");
         const auto row = [](const char* tag, const QString& name, const QString& text, const QString& said) {
             QTest::newRow(tag) << name << text << said;
         };
-        row("seed", u"newSeed"_s, u"18446744073709551616"_s, u"Seed: a whole number from 0 to"_s);
+        row("seed", u"newSeed"_s, u"18446744073709551616"_s, u"Seed: enter a whole number from 0 to"_s);
         row("no seed", u"newSeed"_s, {}, u"Seed"_s);
-        row("latency", u"newLatency"_s, u"fast"_s, u"Link delay: a duration such as 10ms"_s);
+        row("latency", u"newLatency"_s, u"fast"_s, u"Link delay: enter a duration from"_s);
         row("latency zero", u"newLatency"_s, u"0ms"_s, u"Link delay"_s);
         row("tick", u"newTick"_s, u"500"_s, u"tickTime"_s);
-        row("wait", u"newFinalizeWait"_s, u"61s"_s, u"Finalise wait: a duration such as 10ms or 2s, from 0s to 60s"_s);
-        row("counter", u"newStartCounter"_s, u"4294967295"_s, u"Counter of an epoch starts after"_s);
-        row("weights", u"newWeights"_s, u"1=2"_s, u"Weights of voters: something like 1:2,3:0"_s);
-        row("weight", u"newWeights"_s, u"1:1001"_s, u"Weights of voters"_s);
-        row("nobody's weight", u"newWeights"_s, u"4:1"_s, u"there is a weight for 4, which is no voter"_s);
-        row("groups", u"newGroups"_s, u"1|2"_s, u"a voter stands in no group"_s);
-        row("port", u"newPort"_s, u"65534"_s, u"First client port: no room below 65536 for 3 node"_s);
+        row("wait", u"newFinalizeWait"_s, u"61s"_s,
+            u"Finalize wait: enter a duration from 0s to 60s, such as 10ms or 2s"_s);
+        row("counter", u"newStartCounter"_s, u"4294967295"_s, u"Initial zxid counter"_s);
+        row("weights", u"newWeights"_s, u"1=2"_s, u"Voter weights: enter a value such as 1:2,3:0"_s);
+        row("weight", u"newWeights"_s, u"1:1001"_s, u"Voter weights"_s);
+        row("weight of a non-voter", u"newWeights"_s, u"4:1"_s, u"server 4 has a weight but is not a voter"_s);
+        row("groups", u"newGroups"_s, u"1|2"_s, u"a voter is not in any group"_s);
+        row("port", u"newPort"_s, u"65534"_s, u"First client port: not enough ports below 65536 for 3 node"_s);
     }
     void whatIsWrongIsNamedAndCannotBegin() {
         QFETCH(QString, name);
         QFETCH(QString, text);
-        QFETCH(QString, said);
+        QFETCH(QString, error);
         type(name, text);
-        QVERIFY2(problem().contains(said), qPrintable(problem()));
+        QVERIFY2(problem().contains(error), qPrintable(problem()));
         QVERIFY(!start()->isEnabled());
         QVERIFY(line().isEmpty());
         QTest::keyClick(m_dialog.get(), Qt::Key_Return);
@@ -174,7 +176,7 @@ private slots:
                                         {u"newInitLimit"_s, u"initLimit"_s},
                                         {u"newSyncLimit"_s, u"syncLimit"_s},
                                         {u"newSnapCount"_s, u"snapCount"_s},
-                                        {u"newWindow"_s, u"window"_s},
+                                        {u"newWindow"_s, u"commitLogCount"_s},
                                         {u"newFirstSequence"_s, u"firstSequence"_s}})
             QTest::newRow(qPrintable(key)) << name << key;
     }
@@ -203,7 +205,7 @@ private slots:
     }
 
     void withoutOutsideClientsThereIsNoPort() {
-        QTest::keyClick(field<QCheckBox>(u"newOutside"_s), Qt::Key_Space);
+        QTest::keyClick(field<QCheckBox>(u"newExternal"_s), Qt::Key_Space);
         QVERIFY(!field<QSpinBox>(u"newPort"_s)->isEnabled());
         QCOMPARE(m_dialog->chosen().clientPort, quint16(0));
         QVERIFY(shell().isEmpty());

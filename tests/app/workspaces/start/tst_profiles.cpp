@@ -64,7 +64,7 @@ private slots:
         read = Profiles().read(u"theirs"_s);
         QVERIFY(!read.ok());
         QCOMPARE(QString::fromStdString(read.error().message()),
-                 m_home->filePath(u"e"_s) + u": there is no configuration of server 2"_s);
+                 m_home->filePath(u"e"_s) + u": no configuration file found for server 2"_s);
     }
 
     void replacedRemovedAndUnknown() {
@@ -82,7 +82,7 @@ private slots:
         QCOMPARE(Profiles().names(), QStringList{u"A"_s});
         const auto read = Profiles().read(u"b"_s);
         QVERIFY(!read.ok());
-        QCOMPARE(read.error().message(), std::string("b: there is no such profile"));
+        QCOMPARE(read.error().message(), std::string("b: no such profile"));
     }
 
     /// findServerSet() reads the exported files and finds the members and settings of the ensemble.
@@ -129,14 +129,14 @@ private slots:
         QVERIFY(QDir().mkpath(folder + u"/mine"_s));
         const auto written = exportServers(folder, LocalEnsembleOptions{OwnServers{}});
         QVERIFY(!written.ok());
-        QCOMPARE(QString::fromStdString(written.error().message()), folder + u": it is not empty"_s);
+        QCOMPARE(QString::fromStdString(written.error().message()), folder + u": the folder is not empty"_s);
         NewEnsemble lab;
         lab.clientPort = 65527;
         QVERIFY(exportServers(m_home->filePath(u"fits"_s), lab).ok());
         lab.clientPort = 65528;
         const auto high = exportServers(m_home->filePath(u"high"_s), lab);
         QVERIFY(!high.ok());
-        QVERIFY(QString::fromStdString(high.error().message()).contains(u"no room below 65536"_s));
+        QVERIFY(QString::fromStdString(high.error().message()).contains(u"not enough ports below 65536"_s));
     }
 
 private:

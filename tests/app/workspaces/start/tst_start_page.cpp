@@ -55,14 +55,14 @@ private slots:
         const auto icon = [this](int at) { return static_cast<Icon>(row(at).data(EntryList::IconRole).toInt()); };
         QCOMPARE(shown().size(), 3);
         QCOMPARE(icon(0), Icon::Question);
-        auto* films = m_page->findChild<QPushButton*>(u"startFilms"_s);
+        auto* films = m_page->findChild<QPushButton*>(u"startDemos"_s);
         QTest::mouseClick(films, Qt::LeftButton);
         QCOMPARE(shown(), QStringList{u"What if a disk is full?"_s});
         QCOMPARE(icon(0), Icon::Continue);
         auto* line = m_page->findChild<QLineEdit*>();
         line->setText(u"disk"_s);  // a search finds both, and files
         QCOMPARE(shown(), QStringList({u"What if a disk is full?"_s, u"Disk of ada"_s, u"Can a write get lost?"_s}));
-        QCOMPARE(row(0).data(EntryList::NoteRole).toString(), u"film"_s);
+        QCOMPARE(row(0).data(EntryList::NoteRole).toString(), u"demo"_s);
         QVERIFY(!films->isVisible());
         line->clear();
         QCOMPARE(shown().size(), 1);
@@ -152,7 +152,7 @@ private slots:
 
     void theProgressInALessonStandsAtItsQuestion() {
         show({{{u"Who wins?"_s, u"Election"_s, u"/s/wins"_s, {}, 4, u"2 of 4 steps"_s},
-               {u"Who can write?"_s, u"Split"_s, u"/s/write"_s, {}, 4, u"done"_s, true}},
+               {u"Who can write?"_s, u"Partition"_s, u"/s/write"_s, {}, 4, u"done"_s, true}},
               {}});
         QCOMPARE(row(0).data(EntryList::NoteRole).toString(), u"2 of 4 steps"_s);
         QCOMPARE(row(0).data(EntryList::IconRole).toInt(), static_cast<int>(Icon::Begun));

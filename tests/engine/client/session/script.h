@@ -61,7 +61,7 @@ inline std::string describe(const codec::ClientFrame& frame) {
                        (r.second ? " persistent " + joined(r.persistent) + " recursive " + joined(r.persistentRecursive)
                                  : std::string());
             },
-            [](const auto&) { return std::string("something no client here asks"); },
+            [](const auto&) { return std::string("unexpected request"); },
         },
         frame.request);
     return "#" + std::to_string(frame.xid) + " " + what;
@@ -140,7 +140,7 @@ private:
                std::to_string(r.timeoutMs) + (right ? "" : " WRONG PASSWORD");
     }
     static std::string answer(const client::Answer& e) {
-        std::string out = "answer " + std::to_string(e.request);
+        std::string out = "response " + std::to_string(e.request);
         if (e.connectionLoss) return out + " connection loss";
         if (e.withdrawn) return out + " withdrawn at " + toString(e.server);
         out += " " + toString(e.error) + " " + toString(e.zxid);

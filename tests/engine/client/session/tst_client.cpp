@@ -123,7 +123,7 @@ private slots:
         s.submit(get("/a"));
         s.at(3800);
         STEP(s.submit(get("/b")), "send #2 get /b; timer 4000");
-        STEP(s.timerAt(4000), "close; answer 1 connection loss; answer 2 connection loss; timer 4100");
+        STEP(s.timerAt(4000), "close; response 1 connection loss; response 2 connection loss; timer 4100");
     }
 
     void tinyTimeoutDoesNotSpin() {
@@ -151,15 +151,15 @@ private slots:
         STEP(s.submit(request(Verb::List, "/b")), "send #6 ls /b");
         STEP(s.submit(request(Verb::Sync, "/b")), "send #7 sync /b");
         QCOMPARE(s.machine().pending(), 7);
-        STEP(s.replied(1, 11, Opcode::Create, withPath("/a-0000000003")), "answer 1 ok 0:11 path /a-0000000003");
-        STEP(s.replied(2, 12, Opcode::SetData), "answer 2 ok 0:12");
-        STEP(s.replied(3, 13, Opcode::Delete), "answer 3 ok 0:13");
-        STEP(s.replied(4, 13, Opcode::GetData, {}, ErrorCode::NoNode), "answer 4 NoNode 0:13");
-        STEP(s.replied(5, 13, Opcode::Exists), "answer 5 ok 0:13");
+        STEP(s.replied(1, 11, Opcode::Create, withPath("/a-0000000003")), "response 1 ok 0:11 path /a-0000000003");
+        STEP(s.replied(2, 12, Opcode::SetData), "response 2 ok 0:12");
+        STEP(s.replied(3, 13, Opcode::Delete), "response 3 ok 0:13");
+        STEP(s.replied(4, 13, Opcode::GetData, {}, ErrorCode::NoNode), "response 4 NoNode 0:13");
+        STEP(s.replied(5, 13, Opcode::Exists), "response 5 ok 0:13");
         codec::ReplyBody list;
         list.children = {"p", "q"};
-        STEP(s.replied(6, 13, Opcode::GetChildren, list), "answer 6 ok 0:13 children p,q");
-        STEP(s.replied(7, 13, Opcode::Sync, withPath("/b")), "answer 7 ok 0:13 path /b");
+        STEP(s.replied(6, 13, Opcode::GetChildren, list), "response 6 ok 0:13 children p,q");
+        STEP(s.replied(7, 13, Opcode::Sync, withPath("/b")), "response 7 ok 0:13 path /b");
         QCOMPARE(s.machine().pending(), 0);
     }
 
@@ -199,7 +199,7 @@ private slots:
         const std::string frame = codec::encodeReply({1, Zxid{5}, ErrorCode::Ok}, 4, withData("d"));
         for (std::size_t i = 0; i + 1 < frame.size(); ++i)
             STEP(s.received(frame.substr(i, 1)), "");
-        STEP(s.received(frame.substr(frame.size() - 1)), "answer 1 ok 0:5 data d");
+        STEP(s.received(frame.substr(frame.size() - 1)), "response 1 ok 0:5 data d");
     }
 
     void answersLongerThanAnyRequest() {
@@ -207,13 +207,13 @@ private slots:
         s.bringUp();
         s.submit(get("/a"));
         const std::string data(codec::MaxFrame, 'x');
-        QCOMPARE(s.replied(1, 5, Opcode::GetData, withData(data)), "answer 1 ok 0:5 data " + data);
+        QCOMPARE(s.replied(1, 5, Opcode::GetData, withData(data)), "response 1 ok 0:5 data " + data);
         s.submit(request(Verb::List, "/"));
         codec::ReplyBody many;
         for (int i = 0; i < 70000; ++i)
             many.children.push_back("a znode with the number " + std::to_string(i));
         QCOMPARE(s.replied(2, 5, Opcode::GetChildren, many),
-                 "answer 2 ok 0:5 children " + script::joined(many.children));
+                 "response 2 ok 0:5 children " + script::joined(many.children));
     }
 
     // --- Invalid messages from the server
@@ -222,7 +222,7 @@ private slots:
         Script s;
         s.bringUp();
         s.submit(get("/a"));
-        STEP(s.replied(2, 5, Opcode::GetData, withData("d")), "close; answer 1 connection loss; timer 100");
+        STEP(s.replied(2, 5, Opcode::GetData, withData("d")), "close; response 1 connection loss; timer 100");
     }
 
     void replyToNothingIsFatal() {
@@ -237,7 +237,7 @@ private slots:
         s.submit(get("/a"));
         const std::string frame = codec::encodeReply({1, Zxid{5}, ErrorCode::Ok}, 4, withData("d"));
         STEP(s.received(std::string("\0\0\0\x14", 4) + frame.substr(4, 20)),
-             "close; answer 1 connection loss; timer 100");
+             "close; response 1 connection loss; timer 100");
     }
 
     void garbageInsteadOfAHandshakeIsNoExpiry() {

@@ -43,7 +43,7 @@ private slots:
         Script s;
         s.bringUp();
         s.submit(get("/a"));
-        STEP(s.replied(1, 0x200000007, Opcode::GetData, withData("d")), "answer 1 ok 2:7 data d");
+        STEP(s.replied(1, 0x200000007, Opcode::GetData, withData("d")), "response 1 ok 2:7 data d");
         s.at(1000);
         STEP(s.disconnected(), "timer 1100");
         STEP(s.timerAt(1100), "dial 2; timer 3100");
@@ -56,7 +56,7 @@ private slots:
         s.bringUp();
         s.submit(request(Verb::Create, "/a"));
         s.submit(get("/a"));
-        STEP(s.disconnected(), "answer 1 connection loss; answer 2 connection loss; timer 100");
+        STEP(s.disconnected(), "response 1 connection loss; response 2 connection loss; timer 100");
         QCOMPARE(s.machine().pending(), 0);
         STEP(s.submit(get("/b")), "");
         s.timerAt(100);
@@ -85,8 +85,8 @@ private slots:
         STEP(s.submit(get("/b")), "");
         STEP(s.timerAt(510), "dial 1; timer 1000");
         STEP(s.disconnected(), "");
-        STEP(s.timerAt(1000), "answer 1 withdrawn at 1; timer 1010");
-        STEP(s.timerAt(1010), "answer 2 withdrawn at 1; dial 1; timer 7010");
+        STEP(s.timerAt(1000), "response 1 withdrawn at 1; timer 1010");
+        STEP(s.timerAt(1010), "response 2 withdrawn at 1; dial 1; timer 7010");
         s.connected();
         STEP(s.granted(), "session 0x1234 new at 1 timeout 6000; timer 3010");
     }
@@ -96,7 +96,7 @@ private slots:
         s.bringUp();
         s.submit(get("/a"));
         STEP(s.timerAt(2000), "send #-2 ping; timer 4000");
-        STEP(s.disconnected(), "answer 1 connection loss; timer 2500");
+        STEP(s.disconnected(), "response 1 connection loss; timer 2500");
     }
 
     void aRequestThatWaitsOutlivesTheSession() {
@@ -152,7 +152,7 @@ private slots:
         s.submit(get("/a"));
         s.timerAt(100);
         s.connected();
-        STEP(s.expired(), "expired; answer 2 SessionExpired 0:0; close; timer 200");
+        STEP(s.expired(), "expired; response 2 SessionExpired 0:0; close; timer 200");
         QVERIFY(!s.machine().session());
         STEP(s.submit(get("/b")), "");
         STEP(s.timerAt(200), "dial 3; timer 2200");
@@ -168,9 +168,9 @@ private slots:
         s.submit(get("/a"));
         s.timerAt(100);
         s.connected();
-        STEP(s.expired(), "expired; answer 1 SessionExpired 0:0; close");
+        STEP(s.expired(), "expired; response 1 SessionExpired 0:0; close");
         QVERIFY(s.machine().closed());
-        STEP(s.submit(get("/b")), "answer 2 SessionExpired 0:0");
+        STEP(s.submit(get("/b")), "response 2 SessionExpired 0:0");
         STEP(s.timerAt(5000), "");
         STEP(s.disconnected(), "");
     }
@@ -181,12 +181,12 @@ private slots:
         Script s;
         s.bringUp();
         STEP(s.submit(CloseIt), "send #1 closeSession");
-        STEP(s.submit(get("/late")), "answer 2 SessionExpired 0:0");
-        STEP(s.replied(1, 9, Opcode::CloseSession), "answer 1 ok 0:9; close");
+        STEP(s.submit(get("/late")), "response 2 SessionExpired 0:0");
+        STEP(s.replied(1, 9, Opcode::CloseSession), "response 1 ok 0:9; close");
         QVERIFY(s.machine().closed());
         QCOMPARE(s.machine().pending(), 0);
         STEP(s.disconnected(), "");
-        STEP(s.submit(get("/later")), "answer 3 SessionExpired 0:0");
+        STEP(s.submit(get("/later")), "response 3 SessionExpired 0:0");
     }
 
     void closeWhoseReplyIsLostIsNotRepeated() {
@@ -194,7 +194,7 @@ private slots:
         s.bringUp();
         s.submit(get("/a"));
         s.submit(CloseIt);
-        STEP(s.disconnected(), "answer 1 connection loss; answer 2 connection loss");
+        STEP(s.disconnected(), "response 1 connection loss; response 2 connection loss");
         QVERIFY(s.machine().closed());
     }
 
@@ -215,7 +215,7 @@ private slots:
         s.submit(CloseIt);
         s.timerAt(100);
         s.connected();
-        STEP(s.expired(), "expired; answer 1 SessionExpired 0:0; close");
+        STEP(s.expired(), "expired; response 1 SessionExpired 0:0; close");
         QVERIFY(s.machine().closed());
     }
 
@@ -245,7 +245,7 @@ private slots:
              "send #-8 setWatches since 0:6 data /data,/there exist /missing child /dir; send #7 get /next");
         STEP(s.replied(codec::XidSetWatches, 6, Opcode::SetWatches), "");
         STEP(s.notified(WatchEventType::NodeCreated, "/missing"), "event NodeCreated /missing");
-        STEP(s.replied(7, 6, Opcode::GetData, withData("n")), "answer 7 ok 0:6 data n");
+        STEP(s.replied(7, 6, Opcode::GetData, withData("n")), "response 7 ok 0:6 data n");
     }
 
     void watchIsRegisteredAgainOnlyUntilItFires_data() {

@@ -45,7 +45,7 @@ private slots:
         STEP(s.submit(multi()), "send #1 multi of 2");
         codec::ReplyBody body;
         body.parts = {part(1, ErrorCode::Ok, false, "/a"), part(13, ErrorCode::Ok, false)};
-        STEP(s.replied(1, 5, Opcode::Multi, body), "answer 1 ok 0:5 children /a");
+        STEP(s.replied(1, 5, Opcode::Multi, body), "response 1 ok 0:5 children /a");
     }
 
     void multiFailsWithTheReasonOfItsCulprit() {
@@ -55,7 +55,7 @@ private slots:
         codec::ReplyBody body;
         body.parts = {part(-1, ErrorCode::Ok, true), part(-1, ErrorCode::BadVersion, true),
                       part(-1, ErrorCode::RuntimeInconsistency, true)};
-        STEP(s.replied(1, 5, Opcode::Multi, body), "answer 1 BadVersion 0:5");
+        STEP(s.replied(1, 5, Opcode::Multi, body), "response 1 BadVersion 0:5");
     }
 
     void setAclAndGetAcl() {
@@ -65,10 +65,10 @@ private slots:
         set.acl = {{1, "world", "anyone"}};
         STEP(s.submit(set), "send #1 setACL /a world:anyone:r version -1");
         STEP(s.submit(request(Verb::GetAcl, "/a")), "send #2 getACL /a");
-        STEP(s.replied(1, 5, Opcode::SetAcl), "answer 1 ok 0:5");
+        STEP(s.replied(1, 5, Opcode::SetAcl), "response 1 ok 0:5");
         codec::ReplyBody body;
         body.acl = {{31, "digest", "u:x"}};
-        STEP(s.replied(2, 5, Opcode::GetAcl, body), "answer 2 ok 0:5 data digest:u:x:cdrwa");
+        STEP(s.replied(2, 5, Opcode::GetAcl, body), "response 2 ok 0:5 data digest:u:x:cdrwa");
     }
 
     void createsOfEveryKind() {
@@ -88,14 +88,14 @@ private slots:
         Script s;
         s.bringUp();
         STEP(s.submit(request(Verb::Auth, "", "u:p")), "send #-4 auth digest u:p");
-        STEP(s.replied(codec::XidAuth, 0, Opcode::Auth), "answer 1 ok 0:0");
+        STEP(s.replied(codec::XidAuth, 0, Opcode::Auth), "response 1 ok 0:0");
         s.disconnected();
         s.timerAt(100);
         s.connected();
         STEP(s.granted(), "session 0x1234 resumed at 2 timeout 6000; send #-4 auth digest u:p");
         STEP(s.submit(get("/a")), "send #1 get /a");
         STEP(s.replied(codec::XidAuth, 0, Opcode::Auth), "");  // reply to the auth that the client repeated
-        STEP(s.replied(1, 7, Opcode::GetData), "answer 2 ok 0:7");
+        STEP(s.replied(1, 7, Opcode::GetData), "response 2 ok 0:7");
     }
 
     void persistentWatchesAreSetAgain() {
@@ -132,7 +132,7 @@ private slots:
         STEP(s.submit(request(Verb::Create, "/a", "x")), "send #1 create /app/a flags 0 x");
         codec::ReplyBody created;
         created.path = "/app/a";
-        STEP(s.replied(1, 5, Opcode::Create, created), "answer 1 ok 0:5 path /a");
+        STEP(s.replied(1, 5, Opcode::Create, created), "response 1 ok 0:5 path /a");
         STEP(s.submit(get("/", true)), "send #2 get /app watch");
         s.replied(2, 5, Opcode::GetData);
         STEP(s.notified(tree::WatchEventType::NodeDataChanged, "/app"), "event NodeDataChanged /");

@@ -271,8 +271,8 @@ private slots:
         QTest::addColumn<int>("servers");
         QTest::addColumn<bool>("siblings");
         QTest::newRow("with handoff") << true << 1 << false;
-        QTest::newRow("without") << false << 1 << false;
-        QTest::newRow("two take part") << true << 2 << false;
+        QTest::newRow("without handoff") << false << 1 << false;
+        QTest::newRow("quorum of two") << true << 2 << false;
         QTest::newRow("siblings") << true << 1 << true;
         QTest::newRow("siblings without handoff") << false << 2 << true;
     }
@@ -306,7 +306,7 @@ private slots:
             for (std::uint16_t n = 1; n <= Servers; ++n) {
                 const Versions& own = ensemble.store(NodeId{n}).versions();
                 QVERIFY2(own.digest() == first.digest(), qPrintable(QString::number(seed)));
-                QVERIFY2(!own.oldestDeletion().node, "every server has all deletions, and should have forgotten them");
+                QVERIFY2(!own.oldestDeletion().node, "tombstones that every server has should be purged");
             }
             if (siblings) continue;  // an older write may outlive a later one that did not know of it
             for (const char* path : {"/a", "/b", "/c"}) {

@@ -79,9 +79,9 @@ public:
             if (!m.peer) start(m);
         runUntil(VirtualTime{storm.us + calm.us});
         const Machine* leader = leading();
-        if (!leader) return fail("nobody leads in the end");
+        if (!leader) return fail("no leader at the end");
         hasAll(leader->peer->core().history());
-        if (!leader->peer->core().id().agreed) return fail("the ensemble has no agreed id");
+        if (!leader->peer->core().id().agreed) return fail("the ensemble has no agreed ID");
         return m_problem.empty();
     }
 
@@ -242,7 +242,7 @@ private:
                                    if (c.dialer == m.id) close(number, c.acceptor);
                            },
                            [](ServiceDown&) {},
-                           [&](StartAgain&) { fail("a start with another history"); },
+                           [&](StartAgain&) { fail("unexpected restart with a different history"); },
                            // The files may miss a change: the logs alone must be enough for safety.
                            [&](EnsembleChanged& e) {
                                if (m_rng.chance(2, 3)) m.kept = e.inForce;
@@ -268,7 +268,8 @@ private:
                            m.disk.id = e.id;
                            if (!e.id.agreed) return;
                            if (m_agreedId == 0) m_agreedId = e.id.value;
-                           if (m_agreedId != e.id.value && m_brought != e.id.value) fail("two ids are agreed");
+                           if (m_agreedId != e.id.value && m_brought != e.id.value)
+                               fail("two ensemble IDs were agreed");
                        },
                    },
                    p.op);

@@ -122,7 +122,7 @@ private slots:
     void doesNotWaitForOneThatIsNotThere_data() {
         QTest::addColumn<bool>("before");
         QTest::newRow("known before the votes agree") << true;
-        QTest::newRow("known while it waits") << false;
+        QTest::newRow("known during the wait") << false;
     }
     void doesNotWaitForOneThatIsNotThere() {
         QFETCH(bool, before);

@@ -87,10 +87,10 @@ private slots:
     void aServerThatLooksForALeaderHeedsALaterOne_data() {
         QTest::addColumn<bool>("enabled");
         QTest::addColumn<bool>("blank");
-        QTest::addColumn<bool>("heeds");
+        QTest::addColumn<bool>("adopts");
         QTest::newRow("reconfiguration is enabled") << true << false << true;
         QTest::newRow("reconfiguration is disabled") << false << false << false;
-        QTest::newRow("the sender has founded an ensemble without data") << true << true << false;
+        QTest::newRow("the sender formed an ensemble without data") << true << true << false;
     }
     void aServerThatLooksForALeaderHeedsALaterOne() {
         QFETCH(const bool, enabled);

@@ -166,9 +166,9 @@ private slots:
         QTest::addColumn<quint32>("first");
         QTest::addColumn<quint32>("second");
         QTest::addColumn<bool>("leads");
-        QTest::newRow("nobody has more") << 1U << 0U << true;
-        QTest::newRow("one has more") << 1U << 2U << true;
-        QTest::newRow("both have more") << 2U << 2U << false;
+        QTest::newRow("neither is ahead") << 1U << 0U << true;
+        QTest::newRow("one is ahead") << 1U << 2U << true;
+        QTest::newRow("both are ahead") << 2U << 2U << false;
     }
     void thoseOfTheNextConfigurationMayHaveCommittedMore() {
         QFETCH(const quint32, first);
@@ -319,7 +319,7 @@ private slots:
     /// The leader wrote 1:1 to 1:3 alone, after 0:2 as a member. Its followers decide whether that stays.
     void whatWasWrittenAloneStandsUnlessOthersWrote_data() {
         QTest::addColumn<quint64>("last");
-        QTest::addColumn<bool>("stands");
+        QTest::addColumn<bool>("survives");
         QTest::newRow("nobody wrote") << quint64{2} << true;
         QTest::newRow("a follower lags") << quint64{1} << true;
         QTest::newRow("the others wrote") << quint64{3} << false;

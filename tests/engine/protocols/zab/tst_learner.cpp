@@ -128,7 +128,7 @@ private slots:
     /// Another program has written to the disk, so the same zxids stand for other transactions.
     void otherDataThanTheLeadersIsReplaced_data() {
         QTest::addColumn<bool>("sameEpoch");
-        QTest::newRow("the leader serves on") << true;
+        QTest::newRow("the leader keeps serving") << true;
         QTest::newRow("the leader needed this server") << false;
     }
     void otherDataThanTheLeadersIsReplaced() {

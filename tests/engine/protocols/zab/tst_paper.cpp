@@ -122,7 +122,7 @@ private:
                     return "persist " + std::to_string(e.id) + ": " +
                            std::visit(overload{
                                           [](const AppendTxn& op) { return toString(op.txn->zxid); },
-                                          [](const TruncateLog& op) { return "back to " + toString(op.zxid); },
+                                          [](const TruncateLog& op) { return "truncate to " + toString(op.zxid); },
                                           [](const SaveSnapshot&) { return std::string("snapshot"); },
                                           [](const SaveAcceptedEpoch& op) { return "accepted " + toString(op.epoch); },
                                           [](const SaveCurrentEpoch& op) { return "current " + toString(op.epoch); },
@@ -133,14 +133,14 @@ private:
                 [](const SetTimer& e) { return "timer " + std::string(toString(e.timer)); },
                 [](const CancelTimer& e) { return "no timer " + std::string(toString(e.timer)); },
                 [](const Dial& e) { return "dial " + toString(e.peer); },
-                [](const CloseConnection& e) { return "close the connection with " + toString(e.peer); },
+                [](const CloseConnection& e) { return "close the connection to " + toString(e.peer); },
                 [&](const Emit& e) { return "event: " + described(e.what); },
                 [](const Delivered& e) { return "deliver " + toString(e.txn->zxid); },
                 [](const ServiceUp&) { return std::string("serve clients"); },
-                [](const ServiceDown&) { return std::string("serve no clients"); },
-                [](const StartAgain&) { return std::string("start again"); },
-                [](const EnsembleChanged&) { return std::string("another configuration"); },
-                [](const PacketForReplica&) { return std::string("a packet for the replica"); },
+                [](const ServiceDown&) { return std::string("stop serving clients"); },
+                [](const StartAgain&) { return std::string("restart"); },
+                [](const EnsembleChanged&) { return std::string("change configuration"); },
+                [](const PacketForReplica&) { return std::string("pass packet to replica"); },
             },
             effect);
     }

@@ -52,13 +52,13 @@ private slots:
             QTest::newRow(name) << first << second << quint64{learner.value} << static_cast<int>(mode)
                                 << quint64{zxid.value} << replayed;
         };
-        row("nobody has anything", 0, 0, {}, SyncMode::Diff, {}, 0);
+        row("both empty", 0, 0, {}, SyncMode::Diff, {}, 0);
         row("equal", 5, 0, at(1, 5), SyncMode::Diff, at(1, 5), 0);
         row("behind", 5, 0, at(1, 2), SyncMode::Diff, at(1, 5), 3);
-        row("behind an epoch", 5, 2, at(1, 5), SyncMode::Diff, at(2, 2), 2);
-        row("ahead: the tail is cut", 5, 0, at(1, 9), SyncMode::Trunc, at(1, 5), 0);
+        row("one epoch behind", 5, 2, at(1, 5), SyncMode::Diff, at(2, 2), 2);
+        row("ahead: the tail is truncated", 5, 0, at(1, 9), SyncMode::Trunc, at(1, 5), 0);
         row("tail of an old epoch, new leader committed", 5, 2, at(1, 7), SyncMode::Snap, at(2, 2), 0);
-        row("empty learner of a used ensemble", 5, 0, {}, SyncMode::Snap, at(1, 5), 0);
+        row("empty learner, non-empty leader", 5, 0, {}, SyncMode::Snap, at(1, 5), 0);
         row("older than the window", 900, 0, at(1, 100), SyncMode::Snap, at(1, 900), 0);
         row("edge of the window", 900, 0, at(1, 400), SyncMode::Diff, at(1, 900), 500);
     }

@@ -61,13 +61,13 @@ private slots:
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("problem");
         QTest::newRow("word") << QByteArray("hello\n") << u"expected a role, found \"hello\""_qs;
-        QTest::newRow("length") << QByteArray("TRACE many\n") << u"expected the length of sections, found \"many\""_qs;
-        QTest::newRow("sign") << QByteArray("TRACE -1\n") << u"expected the length of sections, found \"-1\""_qs;
+        QTest::newRow("length") << QByteArray("TRACE many\n") << u"expected a trace frame length, found \"many\""_qs;
+        QTest::newRow("sign") << QByteArray("TRACE -1\n") << u"expected a trace frame length, found \"-1\""_qs;
         QTest::newRow("too long") << QByteArray("TRACE 4294967296\n")
-                                  << u"expected the length of sections, found \"4294967296\""_qs;
+                                  << u"expected a trace frame length, found \"4294967296\""_qs;
         QTest::newRow("count") << QByteArray("DONE 18446744073709551616\n")
-                               << u"expected a count of orders, found \"18446744073709551616\""_qs;
-        QTest::newRow("endless") << QByteArray(2000, 'x') << u"a line without an end"_qs;
+                               << u"expected a command count, found \"18446744073709551616\""_qs;
+        QTest::newRow("endless") << QByteArray(2000, 'x') << u"line too long"_qs;
     }
     void whatIsNeither() {
         QFETCH(QByteArray, bytes);

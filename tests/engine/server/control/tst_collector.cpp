@@ -507,7 +507,7 @@ private slots:
         before.finds(1, 0, 3);
         tell(collector, One, before);
         collector.ended(at(3), One, 0);
-        collector.note(at(4), One, {Event{trace::DiskDamaged{{}, true}}, nullptr, "new and empty"});
+        collector.note(at(4), One, {Event{trace::DiskDamaged{{}, true}}, nullptr, "replaced with an empty disk"});
         Process after(One);
         after.starts(5);
         after.finds(5, 0, 0);

@@ -40,17 +40,17 @@ private slots:
         QTest::addColumn<QString>("line");
         QTest::addColumn<QString>("problem");
         const auto row = [](const char* line, const char* problem) { QTest::newRow(line) << line << problem; };
-        row("", "expected an order, found \"\"");
-        row("kill 1", "expected an order, found \"kill\"");
-        row("cut 0 in", "expected a server, found \"0\"");
-        row("cut 64 in", "expected a server, found \"64\"");
+        row("", "expected a control command, found \"\"");
+        row("kill 1", "expected a control command, found \"kill\"");
+        row("cut 0 in", "expected a server ID, found \"0\"");
+        row("cut 64 in", "expected a server ID, found \"64\"");
         row("client 0x1 shut 0", "expected open or cut, found \"shut\"");
         row("cut 1", "expected in or out, found \"\"");
-        row("cut 1 in out", "expected the end of the line, found \"out\"");
-        row("delay 1 -5", "expected a time, found \"-5\"");
-        row("disk lying", "expected what a disk does, found \"lying\"");
-        row("disk slow", "expected a factor, found \"\"");
-        row("disk slow 0", "expected a factor, found \"0\"");
+        row("cut 1 in out", "expected end of line, found \"out\"");
+        row("delay 1 -5", "expected a delay in microseconds, found \"-5\"");
+        row("disk lying", "expected a disk state, found \"lying\"");
+        row("disk slow", "expected a slowdown factor, found \"\"");
+        row("disk slow 0", "expected a slowdown factor, found \"0\"");
     }
     void whatIsNoOrder() {
         QFETCH(QString, line);

@@ -37,12 +37,12 @@ private slots:
         row("", "expected a role, found \"\"");
         row("leading broadcast 3 2 2:17 serving", "expected a role, found \"leading\"");
         row("LEADING soon 3 2 2:17 serving", "expected a phase, found \"soon\"");
-        row("LEADING broadcast 0 2 2:17 serving", "expected a server or -, found \"0\"");
-        row("LEADING broadcast 64 2 2:17 serving", "expected a server or -, found \"64\"");
+        row("LEADING broadcast 0 2 2:17 serving", "expected a server ID or -, found \"0\"");
+        row("LEADING broadcast 64 2 2:17 serving", "expected a server ID or -, found \"64\"");
         row("LEADING broadcast 3 -2 2:17 serving", "expected an epoch, found \"-2\"");
         row("LEADING broadcast 3 2 17 serving", "expected a zxid, found \"17\"");
         row("LEADING broadcast 3 2 2:17", "expected serving or waiting, found \"\"");
-        row("LEADING broadcast 3 2 2:17 serving well", "expected the end of the line, found \"well\"");
+        row("LEADING broadcast 3 2 2:17 serving well", "expected end of line, found \"well\"");
     }
     void whatIsNoSuchLine() {
         QFETCH(QString, line);

@@ -38,7 +38,7 @@ private slots:
     void initTestCase_data() {
         QTest::addColumn<bool>("twoDisks");
         QTest::newRow("one disk") << false;
-        QTest::newRow("a disk for the logs") << true;
+        QTest::newRow("separate log disk") << true;
     }
     void init() {
         QFETCH_GLOBAL(const bool, twoDisks);

@@ -119,7 +119,7 @@ private slots:
         QVERIFY(QFile::copy(folder.filePath("logs/version-2/log.1"), folder.filePath("data/version-2/log.1")));
         const auto mixed = directory.names();
         QVERIFY(!mixed.ok());
-        QVERIFY(mixed.error().message().ends_with("log.1: a log in the directory of the snapshots"));
+        QVERIFY(mixed.error().message().ends_with("log.1: unexpected transaction log in the snapshot directory"));
     }
 
     /// A directory whose name is not synced is gone after a loss of power, with all files in it.
@@ -160,7 +160,7 @@ private slots:
         for (const std::string& other : {std::string(), folder.filePath("other").toStdString()}) {
             const auto without = DataDirectory::open(data, other, true);
             QVERIFY(!without.ok());
-            QVERIFY2(without.error().message().find("They were in " + logs + "/version-2: set dataLogDir") !=
+            QVERIFY2(without.error().message().find("They were last in " + logs + "/version-2. Set dataLogDir") !=
                          std::string::npos,
                      without.error().message().c_str());
         }
@@ -179,8 +179,9 @@ private slots:
         const int log = ::open((data + "/version-2/log.1").c_str(), O_WRONLY);
         const auto second = DataDirectory::open(data, {}, true);
         QVERIFY(!second.ok());
-        QCOMPARE(second.error().message(),
-                 data + "/version-2/log.1: is open in another process, number " + std::to_string(::getpid()));
+        QCOMPARE(second.error().message(), data +
+                                               "/version-2/log.1: file is open for writing in another process (PID " +
+                                               std::to_string(::getpid()) + ")");
         ::close(log);
         QVERIFY(DataDirectory::open(data, {}, true).ok());
     }
@@ -254,7 +255,7 @@ private slots:
         const DataDirectory directory = opened(data);
         struct statfs system {};
         QCOMPARE(::statfs(qPrintable(folder.path()), &system), 0);
-        if (system.f_type == TMPFS_MAGIC) QSKIP("the page cache is the disk here");
+        if (system.f_type == TMPFS_MAGIC) QSKIP("tmpfs has no storage other than the page cache");
         QCOMPARE(test::inMemory(log.fileName()), std::size_t{0});
     }
 
@@ -263,7 +264,7 @@ private slots:
         constexpr std::int64_t Block = 4096;
         constexpr std::int64_t Size = 5 + Room + Block;  // bytes written to log.1
         const QTemporaryDir folder;
-        if (!canSetAside(folder.filePath("probe"), Room)) QSKIP("this file system sets nothing aside");
+        if (!canSetAside(folder.filePath("probe"), Room)) QSKIP("this file system does not support preallocation");
         const std::string data = folder.filePath("data").toStdString();
         const QString first = folder.filePath("data/version-2/log.1");
         const QString second = folder.filePath("data/version-2/log.2");
@@ -318,7 +319,7 @@ private slots:
         const QTemporaryDir folder;
         struct statfs system {};
         QCOMPARE(::statfs(qPrintable(folder.path()), &system), 0);
-        if (system.f_type == TMPFS_MAGIC) QSKIP("room would be memory here");
+        if (system.f_type == TMPFS_MAGIC) QSKIP("preallocation would use memory on tmpfs");
         struct statvfs before {};
         QCOMPARE(::statvfs(qPrintable(folder.path()), &before), 0);
         const std::uint64_t third = before.f_bavail * before.f_frsize / 3;
@@ -344,14 +345,14 @@ private slots:
             const DataDirectory directory = opened(data);
             const auto second = DataDirectory::open(data, {}, true);
             QVERIFY(!second.ok());
-            QCOMPARE(second.error().message(), data + "/version-2: another server uses this directory");
+            QCOMPARE(second.error().message(), data + "/version-2: directory is in use by another server");
         }
         const std::string logs = folder.filePath("logs").toStdString();
         {
             const DataDirectory directory = opened(data, logs);
             const auto second = DataDirectory::open(folder.filePath("other").toStdString(), logs, true);
             QVERIFY(!second.ok());
-            QCOMPARE(second.error().message(), logs + "/version-2: another server uses this directory");
+            QCOMPARE(second.error().message(), logs + "/version-2: directory is in use by another server");
         }
         QVERIFY(DataDirectory::open(data, {}, true).ok());
     }

@@ -49,7 +49,7 @@ private slots:
         QTest::addColumn<GrowingFile::Way>("way");
         QTest::addColumn<QString>("folder");
         for (const auto way : {GrowingFile::Way::PageCache, GrowingFile::Way::PastIt}) {
-            const char* const name = way == GrowingFile::Way::PastIt ? "past it" : "page cache";
+            const char* const name = way == GrowingFile::Way::PastIt ? "direct I/O" : "page cache";
             QTest::addRow("%s", name) << way << QString();
             QTest::addRow("%s, in memory", name) << way << "/dev/shm";  // may support only the page cache
         }
@@ -58,7 +58,7 @@ private slots:
         QFETCH(const GrowingFile::Way, way);
         QFETCH(const QString, folder);
         const QTemporaryDir place((folder.isEmpty() ? QDir::tempPath() : folder) + "/qs-XXXXXX");
-        if (!place.isValid()) QSKIP("there is no such folder");
+        if (!place.isValid()) QSKIP("the directory does not exist");
         const QString path = place.filePath("log");
         std::string all;
         GrowingFile file;
@@ -108,7 +108,7 @@ private slots:
         const QString path = place.filePath("probe");
         GrowingFile file;
         QVERIFY(file.open("probe", path.toStdString(), O_CREAT, GrowingFile::Way::PastIt));
-        if (!canGoPastThePageCache(place.path())) QSKIP("this file system knows one way alone");
+        if (!canGoPastThePageCache(place.path())) QSKIP("this file system does not support direct I/O");
         for (std::size_t i = 0; i < 100; ++i)
             QVERIFY(file.append(someBytes(10'000, i), 0));
         QVERIFY(file.sync());

@@ -92,7 +92,7 @@ private slots:
         const QDeadlineTimer enough(5'000);
         while (observer.received == 0 && !enough.hasExpired())
             loop.run_for(std::chrono::milliseconds(5));
-        QVERIFY2(observer.received > 0, "the answer to its notification");
+        QVERIFY2(observer.received > 0, "the observer received no reply");
     }
 
     /// A vote that is sent again on a new connection names the configuration in force by then.
@@ -131,7 +131,7 @@ private slots:
     void bothDialAtOnce_data() {
         QTest::addColumn<int>("later");
         for (const int later : {0, 50, 200, 500, 1000})
-            QTest::addRow("the smaller %d us later", later) << later;
+            QTest::addRow("lower ID dials %d us later", later) << later;
     }
     void bothDialAtOnce() {
         QFETCH(int, later);
@@ -150,7 +150,7 @@ private slots:
             const QDeadlineTimer enough(5'000);
             while ((small.received == 0 || large.received == 0) && !enough.hasExpired())
                 loop.run_for(std::chrono::milliseconds(5));
-            QVERIFY2(small.received > 0 && large.received > 0, "each has the vote of the other");
+            QVERIFY2(small.received > 0 && large.received > 0, "the servers did not exchange votes");
             // 30 ms are enough to exceed the limit if the servers keep replacing their connections.
             loop.run_for(std::chrono::milliseconds(30));
             QVERIFY2(small.connections <= MostConnections, qPrintable(QString::number(small.connections)));

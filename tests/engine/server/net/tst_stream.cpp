@@ -110,8 +110,8 @@ private slots:
     void whereItIsRefusedItIsTriedAgainForAWhile_data() {
         QTest::addColumn<int>("again");
         QTest::addColumn<bool>("connects");
-        QTest::newRow("for long enough") << 10'000 << true;
-        QTest::newRow("not at all") << 0 << false;
+        QTest::newRow("with retries") << 10'000 << true;
+        QTest::newRow("without retries") << 0 << false;
     }
     void whereItIsRefusedItIsTriedAgainForAWhile() {
         QFETCH(int, again);
@@ -151,7 +151,7 @@ private slots:
         tcp::acceptor probe(loop);
         probe.open(tcp::v6(), error);
         if (!error) probe.bind(tcp::endpoint(asio::ip::address_v6::loopback(), 0), error);
-        if (error) QSKIP("there is no IPv6");
+        if (error) QSKIP("IPv6 is not available");
         const std::uint16_t port = probe.local_endpoint().port();
         probe.close();
         std::vector<StreamPtr> heard;
@@ -289,7 +289,7 @@ private slots:
     /// The callbacks of a stream may own it. A closed stream frees them, and so itself.
     void aClosedConnectionIsFreed_data() {
         QTest::addColumn<QString>("end");
-        for (const char* end : {"closed", "finished", "ended by the other end", "ended late"})
+        for (const char* end : {"closed", "finished", "closed by the peer", "ended late"})
             QTest::newRow(end) << end;
     }
     void aClosedConnectionIsFreed() {

@@ -29,8 +29,8 @@ class TstRecorder : public QObject {
 private slots:
     void streamsFollowOneAnother_data() {
         QTest::addColumn<int>("longest");
-        QTest::newRow("one") << 1'000'000'000;
-        QTest::newRow("each a new one") << 1;
+        QTest::newRow("single stream") << 1'000'000'000;
+        QTest::newRow("new stream each time") << 1;
     }
     /// The merged trace is the same however many streams there are, except that causes in an earlier stream are
     /// missing.
@@ -58,7 +58,8 @@ private slots:
         recorder.durable(4);
         recorder.timerSet({TimerKind::LearnerSilence, VirtualTime::ofMs(10)});  // the timer runs already: no new record
         recorder.timerFired(TimerKind::LearnerSilence);
-        recorder.emitted({trace::ClientDisconnected{ConnectionId{7}, {}, {}}, nullptr, "the client closed"});
+        recorder.emitted(
+            {trace::ClientDisconnected{ConnectionId{7}, {}, {}}, nullptr, "the client closed the connection"});
         pass(recorder, collector);
         const trace::Batch batch = collector.take(VirtualTime::never());
         QCOMPARE(all<trace::NodeStarted>(batch).size(), std::size_t{1});

@@ -123,21 +123,22 @@ private slots:
         other.replace(other.find("first"), 5, "other");
         const auto outcome = replay::replay(other);
         QVERIFY(outcome.ok() && outcome->difference);
-        QVERIFY2(outcome->difference->find(" bytes of connection 5 it now persists ") != std::string::npos,
-                 outcome->difference->c_str());
+        QVERIFY2(
+            outcome->difference->find(" bytes on client connection 5, the replica now persists ") != std::string::npos,
+            outcome->difference->c_str());
         QVERIFY(outcome->steps < alone.steps);
     }
 
     void damageIsNamed() {
         Alone alone;
         const std::size_t begun = alone.log.size();
-        QCOMPARE(QByteArray(replay::replay("").error().message().c_str()), QByteArray("byte 0: not a log of inputs"));
+        QCOMPARE(QByteArray(replay::replay("").error().message().c_str()), QByteArray("byte 0: not an input log"));
         QCOMPARE(QByteArray(replay::replay(framed("no such thing")).error().message().c_str()),
-                 QByteArray("byte 4: not a log of inputs"));
+                 QByteArray("byte 4: not an input log"));
         const auto outcome = replay::replay(alone.log + framed(std::string(24, '\x7f')));
         QVERIFY(!outcome.ok());
         QCOMPARE(QByteArray(outcome.error().message().c_str()),
-                 QByteArray::fromStdString("byte " + std::to_string(begun + 4) + ": no such input"));
+                 QByteArray::fromStdString("byte " + std::to_string(begun + 4) + ": unknown input type"));
     }
 
     void everyInputComesBack() {

@@ -70,8 +70,8 @@ private slots:
     void aStepMakesAndSendsFewEvents_data() {
         QTest::addColumn<std::size_t>("count");
         QTest::addColumn<std::size_t>("watchers");
-        QTest::newRow("a long write") << std::size_t{400} << std::size_t{20};
-        QTest::newRow("a short write and a crowd") << std::size_t{40} << std::size_t{200};
+        QTest::newRow("large write") << std::size_t{400} << std::size_t{20};
+        QTest::newRow("small write, many watchers") << std::size_t{40} << std::size_t{200};
     }
     void aStepMakesAndSendsFewEvents() {
         QFETCH(std::size_t, count);

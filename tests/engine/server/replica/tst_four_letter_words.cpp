@@ -257,7 +257,7 @@ private slots:
         QTest::addRow("leap day") << qint64{951782400000} << "Tue Feb 29 00:00:10 UTC 2000";
         QTest::addRow("after a leap day") << qint64{951868800000} << "Wed Mar 01 00:00:10 UTC 2000";
         QTest::addRow("end of a year") << qint64{1735689595000} << "Wed Jan 01 00:00:05 UTC 2025";
-        QTest::addRow("no leap year") << qint64{4107542390000} << "Mon Mar 01 00:00:00 UTC 2100";
+        QTest::addRow("not a leap year") << qint64{4107542390000} << "Mon Mar 01 00:00:00 UTC 2100";
     }
     void datesAreThoseOfTheCalendar() {
         QFETCH(qint64, ms);

@@ -231,7 +231,7 @@ private slots:
     void listsOfLongNamesBetweenTwoWritesAreAnswered_data() {
         QTest::addColumn<bool>("grows");
         QTest::newRow("the second write waits") << false;
-        QTest::newRow("the names come while it is under way") << true;
+        QTest::newRow("the names are created while it is in flight") << true;
     }
     void listsOfLongNamesBetweenTwoWritesAreAnswered() {
         QFETCH(bool, grows);

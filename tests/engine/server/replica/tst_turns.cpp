@@ -131,8 +131,8 @@ private slots:
     void anAnswerThatNamesAZnodeTooOftenIsRefused_data() {
         QTest::addColumn<int>("times");
         QTest::addColumn<int>("error");
-        QTest::newRow("the most") << 16 << 0;
-        QTest::newRow("more") << 17 << static_cast<int>(tree::ErrorCode::MarshallingError);
+        QTest::newRow("at the limit") << 16 << 0;
+        QTest::newRow("over the limit") << 17 << static_cast<int>(tree::ErrorCode::MarshallingError);
     }
     void anAnswerThatNamesAZnodeTooOftenIsRefused() {
         QFETCH(int, times);
@@ -148,8 +148,8 @@ private slots:
     void anAnswerWithTooLongNamesIsRefused_data() {
         QTest::addColumn<int>("children");
         QTest::addColumn<int>("error");
-        QTest::newRow("the most") << 82 << 0;
-        QTest::newRow("more") << 83 << static_cast<int>(tree::ErrorCode::MarshallingError);
+        QTest::newRow("at the limit") << 82 << 0;
+        QTest::newRow("over the limit") << 83 << static_cast<int>(tree::ErrorCode::MarshallingError);
     }
     void anAnswerWithTooLongNamesIsRefused() {
         QFETCH(int, children);
@@ -338,7 +338,7 @@ private slots:
         QTest::addColumn<int>("what");
         QTest::newRow("a write") << 0;
         QTest::newRow("a sync") << 1;
-        QTest::newRow("the end of its session") << 2;
+        QTest::newRow("its session expiry") << 2;
         QTest::newRow("a scan") << 3;
     }
     void nothingOvertakesALongWrite() {
@@ -397,7 +397,7 @@ private slots:
 
     void aReadDoesNotSeeALaterWriteOfItsConnection_data() {
         QTest::addColumn<int>("reads");
-        QTest::newRow("more than a turn") << 3;
+        QTest::newRow("more than one time slice") << 3;
         QTest::newRow("so many that the write waits") << 40;
     }
     void aReadDoesNotSeeALaterWriteOfItsConnection() {
@@ -652,7 +652,7 @@ private slots:
         QTest::addColumn<bool>("closed");
         QTest::newRow("short names") << 1 << 100 << 5000 << true;
         QTest::newRow("long names") << 16'000 << 50 << 100 << true;
-        QTest::newRow("a crowd with few events each") << 16'000 << 300 << 10 << false;
+        QTest::newRow("many watchers with few events each") << 16'000 << 300 << 10 << false;
     }
     /// One answer of the disk commits all changes. A client with one event among the last of them gets it.
     void eventsOfOneStepAreLimited() {

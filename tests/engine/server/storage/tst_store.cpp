@@ -209,7 +209,7 @@ public:
         return out;
     }
     Result<std::size_t> read(const std::string& name, std::uint64_t offset, std::span<char> into) const override {
-        if (name == bad) return Error{name, "the disk says no"};
+        if (name == bad) return Error{name, "injected read error"};
         wasRead.insert(name);
         largest = std::max(largest, into.size());
         const std::string& bytes = m_files.at(name);
@@ -258,7 +258,8 @@ private slots:
     void aHoleInTheLogIsRefused() {
         const auto found = storage::recover(directoryWithLog({1, 2, 4}));
         QVERIFY(!found.ok());
-        QCOMPARE(found.error().message(), std::string("log.100000001, byte 114: a hole in the log: 1:4 follows 1:2"));
+        QCOMPARE(found.error().message(),
+                 std::string("log.100000001, byte 114: gap in the transaction log: 1:4 follows 1:2"));
     }
 
     void aMissingLogIsRefused_data() {
@@ -344,7 +345,7 @@ private slots:
         for (const std::size_t size : {std::size_t{0}, std::size_t{20}, packed.size() / 2, packed.size() - 1}) {
             files["snapshot.100000003.gz"] = packed.substr(0, size);
             QCOMPARE(storage::recover(files).error().message(),
-                     std::string("snapshot.100000003.gz: not a whole gzip file"));
+                     std::string("snapshot.100000003.gz: corrupt or truncated gzip file"));
         }
     }
 
@@ -358,7 +359,7 @@ private slots:
             const auto found = storage::recover(files);
             QVERIFY(!found.ok());
             QCOMPARE(found.error().message(),
-                     std::string("snapshot.100000002.snappy: this compression cannot be read"));
+                     std::string("snapshot.100000002.snappy: unsupported snapshot compression"));
         }
     }
 
@@ -370,7 +371,7 @@ private slots:
         const auto all = storage::recover(files);
         files.erase("snapshot.0");
         QCOMPARE(storage::recover(files).error().message(),
-                 std::string("log.100000001: there is a log but no snapshot to begin with"));
+                 std::string("log.100000001: found a transaction log but no snapshot"));
         for (const storage::Files& each : {files, withoutDigests(files)}) {
             const auto found = read(each);
             QVERIFY2(found.ok(), found ? "" : found.error().message().c_str());
@@ -380,15 +381,15 @@ private slots:
         files.erase("log.100000001");
         QVERIFY(!read(files).ok());
         QCOMPARE(read(withoutDigests(files)).error().message(),
-                 std::string("log.200000001, byte 16: a log is missing: 2:1 follows 0:0"));
+                 std::string("log.200000001, byte 16: a transaction log is missing: 2:1 follows 0:0"));
     }
 
     void aZxidThatIsUsedUpIsNoHole_data() {
         QTest::addColumn<std::vector<std::vector<Place>>>("lives");
         using Lives = std::vector<std::vector<Place>>;
         QTest::newRow("within a log") << Lives{{{1, 1}, {1, 2}, {1, 4}}};
-        QTest::newRow("between two") << Lives{{{1, 1}, {1, 2}}, {{1, 4}, {1, 5}}};
-        QTest::newRow("at the begin of an epoch") << Lives{{{1, 1}, {1, 2}}, {{2, 3}, {2, 4}}};
+        QTest::newRow("between two logs") << Lives{{{1, 1}, {1, 2}}, {{1, 4}, {1, 5}}};
+        QTest::newRow("at the start of an epoch") << Lives{{{1, 1}, {1, 2}}, {{2, 3}, {2, 4}}};
     }
     /// A leader of ZooKeeper's uses up a zxid for a multi that it cannot read, and proposes nothing.
     void aZxidThatIsUsedUpIsNoHole() {
@@ -409,12 +410,12 @@ private slots:
         log.erase(codec::LogHeaderBytes + 2 * record, record);
         const auto found = storage::recover(files);
         QVERIFY(!found.ok());
-        QVERIFY(found.error().message().ends_with("a hole in the log: 1:4 follows 1:2"));
+        QVERIFY(found.error().message().ends_with("gap in the transaction log: 1:4 follows 1:2"));
     }
 
     void aTornRecordInAnOlderLog_data() {
         QTest::addColumn<Place>("next");
-        QTest::newRow("its zxid is used again") << Place{1, 3};
+        QTest::newRow("its zxid is reused") << Place{1, 3};
         QTest::newRow("a new epoch") << Place{2, 1};
     }
     /// ZooKeeper leaves a torn record where it is, and goes on in a new file. The last whole record of that log must
@@ -434,13 +435,13 @@ private slots:
         log[log.size() - 20] = 'x';
         const auto rotten = storage::recover(files);
         QVERIFY(!rotten.ok());
-        QVERIFY2(rotten.error().message().ends_with("wrong checksum"), rotten.error().message().c_str());
+        QVERIFY2(rotten.error().message().ends_with("checksum mismatch"), rotten.error().message().c_str());
     }
 
     void aWriteMayLoseAnySector_data() {
         QTest::addColumn<std::vector<std::uint32_t>>("writes");
-        QTest::newRow("the first of its log") << std::vector<std::uint32_t>{40};
-        QTest::newRow("the second") << std::vector<std::uint32_t>{3, 40};
+        QTest::newRow("first write in the log") << std::vector<std::uint32_t>{40};
+        QTest::newRow("second write") << std::vector<std::uint32_t>{3, 40};
     }
     /// Power fails in a write of several sectors: any of them may be on the disk, whatever is missing before it.
     void aWriteMayLoseAnySector() {
@@ -511,7 +512,7 @@ private slots:
             folder.bad = bad;
             const auto found = storage::recover(folder, storage::Keep{});
             QVERIFY(!found.ok());
-            QCOMPARE(found.error().message(), bad + ": the disk says no");
+            QCOMPARE(found.error().message(), bad + ": injected read error");
         }
     }
 
@@ -569,8 +570,10 @@ private slots:
         files["truncate.100000001"] = "";
         const auto found = storage::recover(files);
         QVERIFY(!found.ok());
-        QCOMPARE(found.error().message(), std::string("truncate.100000002: it stands beside truncate.100000001, and "
-                                                      "only one can be under way"));
+        QCOMPARE(
+            found.error().message(),
+            std::string(
+                "truncate.100000002: conflicts with truncate.100000001: only one such operation can be in progress"));
     }
 
     /// The zxid in the name of the log is below that of its first record. A truncation to the zxid in the name leaves
@@ -599,7 +602,7 @@ private slots:
             storage::Files broken = files;
             broken["log.100000001"][byte] = static_cast<char>(log[byte] ^ 1);
             const auto found = storage::recover(broken);
-            QVERIFY2(!found.ok(), qPrintable(QString("byte %1 changed, and nobody noticed").arg(byte)));
+            QVERIFY2(!found.ok(), qPrintable(QString("corruption at byte %1 was not detected").arg(byte)));
             QVERIFY(found.error().message().starts_with("log.100000001, byte "));
         }
     }
@@ -753,7 +756,7 @@ private:
             if (cutShort) continue;
             const auto again = storage::recover(machine.read());
             if (!again.ok() || summary(again->state) != summary(found->state)) {
-                QTest::qFail(qPrintable(where + ": repaired, and still lost something"), __FILE__, __LINE__);
+                QTest::qFail(qPrintable(where + ": the state changed after the repairs"), __FILE__, __LINE__);
                 return std::nullopt;
             }
             return std::move(found).value();

@@ -247,16 +247,18 @@ private slots:
         const auto row = [](bool fromLeader, const char* all, const char* problem) {
             QTest::newRow(problem) << fromLeader << all << problem;
         };
-        row(true, "0000000b 0000000000000000 00000008 0000000000000002 ffffffff", "FOLLOWERINFO from a leader");
-        row(false, "0000000b 0000000000000000 ffffffff ffffffff", "a learner without an id");
-        row(false, "0000000b 0000000000000000 00000008 0000000000000100 ffffffff", "a learner with an impossible id");
-        row(false, "0000000f 0000000000000000 ffffffff ffffffff", "SNAP from a learner");
-        row(false, "00000012 0000000000000000 00000002 0000 ffffffff", "byte 0: ACKEPOCH: the record ends too early");
-        row(true, "00000002 0000000000000001 ffffffff ffffffff", "a proposal without a transaction");
+        row(true, "0000000b 0000000000000000 00000008 0000000000000002 ffffffff",
+            "unexpected FOLLOWERINFO from a leader");
+        row(false, "0000000b 0000000000000000 ffffffff ffffffff", "the learner sent no server ID");
+        row(false, "0000000b 0000000000000000 00000008 0000000000000100 ffffffff",
+            "the learner sent an invalid server ID");
+        row(false, "0000000f 0000000000000000 ffffffff ffffffff", "unexpected SNAP from a learner");
+        row(false, "00000012 0000000000000000 00000002 0000 ffffffff", "byte 0: ACKEPOCH: unexpected end of record");
+        row(true, "00000002 0000000000000001 ffffffff ffffffff", "PROPOSAL without a transaction");
         row(true, "00000009 0000000000000001 ffffffff ffffffff", "COMMITANDACTIVATE without a leader");
-        row(false, "00000001 ffffffffffffffff ffffffff ffffffff", "a request without data");
+        row(false, "00000001 ffffffffffffffff ffffffff ffffffff", "REQUEST without data");
         row(false, "00000001 ffffffffffffffff 00000017 0000000000000001 00000001 00000004 000000012f0000 ffffffff",
-            "a request that a learner answers itself: type 4");
+            "REQUEST that a learner must not forward: type 4");
     }
     void whatAPeerMayNotSay() {
         QFETCH(bool, fromLeader);

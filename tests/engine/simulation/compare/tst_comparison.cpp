@@ -96,8 +96,8 @@ private slots:
     /// ends and long after it: the values that are gone were lost.
     void clientsMissWhatWasLost_data() {
         QTest::addColumn<QString>("cut");
-        QTest::newRow("in two") << "cut 1,2<->3,4,5";
-        QTest::newRow("in three") << "cut 1,2<->3,4,5; cut 3,4<->5";
+        QTest::newRow("two sides") << "cut 1,2<->3,4,5";
+        QTest::newRow("three sides") << "cut 1,2<->3,4,5; cut 3,4<->5";
     }
     void clientsMissWhatWasLost() {
         QFETCH(QString, cut);
@@ -470,36 +470,36 @@ private slots:
         QTest::addColumn<QString>("error");
         const QString two = QStringLiteral("system zab\nsystem eventual\n");
         QTest::newRow("one system") << "system zab\nat 1s\n"
-                                    << "f: a comparison has two to four lines that begin with system";
+                                    << "f: a comparison needs two to four `system` lines";
         QTest::newRow("sizes") << "system zab\nsystem eventual replicas=5\nat 1s\n"
-                               << "f: all systems have the same number of nodes";
-        QTest::newRow("paxos")
-            << "system paxos\n" + two + "at 1s\n"
-            << "f:1:13: Paxos chooses one value and serves no clients: compare zab and eventual, found "
-               "the end of the line";
+                               << "f: all systems must have the same number of nodes";
+        QTest::newRow("paxos") << "system paxos\n" + two + "at 1s\n"
+                               << "f:1:13: Paxos cannot be compared because it serves no clients; use zab or eventual, "
+                                  "found the end of the line";
         QTest::newRow("read") << "system zab read=fast replicas=3\nsystem zab\nat 1s\n"
-                              << "f:1:12: read takes sync, found \"read=fast\"";
+                              << "f:1:12: expected read=sync, found \"read=fast\"";
         QTest::newRow("no sync") << "system zab\nsystem eventual replicas=3 read=sync\nat 1s\n"
-                                 << "f:2:28: only zab has a sync that a read can wait for";
+                                 << "f:2:28: read=sync is supported only by zab";
         QTest::newRow("load") << two + "load size=3\nat 1s\n"
                               << "f:3:6: expected rate=, reads=, keys=, deadline=, from= or until=, found \"size=3\"";
-        QTest::newRow("waits") << two + "expect leader\n"
-                               << "f:3: a comparison has commands, times and texts alone: no system waits for another";
+        QTest::newRow("waits")
+            << two + "expect leader\n"
+            << "f:3: a comparison supports only commands, times and `say`, because all systems run on one clock";
         QTest::newRow("branch") << two + "branch one\n  at 3s kill 1\n"
-                                << "f:3:1: a comparison has no branches: each system has one future";
+                                << "f:3:1: a comparison cannot have branches";
         QTest::newRow("ensemble") << two + "ensemble zab replicas=9\nat 1s\n"
-                                  << "f:3:1: a comparison has systems in place of an ensemble";
+                                  << "f:3:1: a comparison uses `system` lines instead of `ensemble`";
         QTest::newRow("loads") << two + "load rate=5/s\nload rate=6/s\nat 1s\n"
-                               << "f:4:1: a comparison has one load";
+                               << "f:4:1: a comparison can have only one `load` line";
         QTest::newRow("no load") << two + "load from=5s until=4s\nat 9s\n"
-                                 << "f:3:1: the load ends before it begins";
+                                 << "f:3:1: until= must be later than from=";
         const char* tooMany =
             ": the comparison exceeds the limit of 200000 requests and commands; lower the rate or shorten the load";
         QTest::newRow("too many requests") << two + "load rate=1000/s\nat 9s\nat 86400s\n" << QString("f:5") + tooMany;
         QTest::newRow("too many commands")
             << two + QString("repeat 10000 heal all\n").repeated(30) << QString("f:23") + tooMany;
-        QTest::newRow("back") << two + "at 2s\nat 1s\n"
-                              << "f:4: this time is before that of the step above";
+        QTest::newRow("time goes backward") << two + "at 2s\nat 1s\n"
+                                            << "f:4: this time is earlier than the previous step";
     }
     void aBadPlanNamesItsLine() {
         QFETCH(QString, text);

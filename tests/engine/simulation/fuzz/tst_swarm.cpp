@@ -171,20 +171,24 @@ private slots:
         f.violated = "Z-03";
         f.text = "what happened";
         r.failures.push_back(f);
-        const std::string words = describe(r, "sim swarm --replicas 3");
-        QVERIFY(words.find("3 seeds, 1 of them invalid, 1 with a violation") != std::string::npos);
-        QVERIFY(words.find("VIOLATION seed 3 Z-03: what happened\n  replay: sim swarm --replicas 3 --seeds 3..3\n") !=
+        const std::string words = describe(r, "sim fuzz --replicas 3");
+        QVERIFY(words.find("3 seeds, 1 invalid, 1 with a violation") != std::string::npos);
+        QVERIFY(words.find("VIOLATION seed 3 Z-03: what happened\n  replay: sim fuzz --replicas 3 --seeds 3..3\n") !=
                 std::string::npos);
         QVERIFY(words.find("INVALID seed 2") != std::string::npos);
-        const auto json = nlohmann::json::parse(toJson(r, "sim swarm --replicas 3", 1.5, {}));
+        const auto json = nlohmann::json::parse(toJson(r, "sim fuzz --replicas 3", 1.5, {}));
         QCOMPARE(json["violations"].get<int>(), 1);
         QCOMPARE(json["invalid"].get<int>(), 1);
-        QCOMPARE(json["failures"][0]["replay"].get<std::string>(), std::string("sim swarm --replicas 3 --seeds 3..3"));
+        QCOMPARE(json["failures"][0]["replay"].get<std::string>(), std::string("sim fuzz --replicas 3 --seeds 3..3"));
     }
 
     void jsonTraceHasALineForEachRecord() {
         auto s = scenario::parse(
-            "expect leader as A\nclient x at A\nclient x: create /x \"\\xff\\\"\"\nexpect answer x ok\n", "f");
+            "expect leader as A\n"
+            "client x at A\n"
+            "client x: create /x \"\\xff\\\"\"\n"
+            "expect response x ok\n",
+            "f");
         QVERIFY(s.ok());
         scenario::Runner runner(*s);
         runner.run();

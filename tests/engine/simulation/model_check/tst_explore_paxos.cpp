@@ -81,7 +81,7 @@ private slots:
         QTest::addColumn<ProtocolVariant>("variant");
         QTest::addColumn<int>("acceptors");
         QTest::addColumn<int>("events");
-        QTest::newRow("notes") << ProtocolVariant::Notes << 3 << 12;
+        QTest::newRow("ignore-accepted") << ProtocolVariant::Notes << 3 << 12;
         QTest::newRow("forgetful") << ProtocolVariant::Forgetful << 3 << 13;
         QTest::newRow("half") << ProtocolVariant::Half << 4 << 12;
     }

@@ -115,8 +115,8 @@ private slots:
         QTest::newRow("from a leader with a proposal")
             << "param crashes=1\nparam resets=1\nparam transactions=1\nparam timeouts=1\nensemble zab replicas=3\n"
                "expect leader as A\nclient x at A\n";
-        QTest::newRow("from a dead leader") << "param crashes=1\nparam resends=1\nensemble zab replicas=3\n"
-                                               "expect leader as A\nclient x at A\nkill A\n";
+        QTest::newRow("from a crashed leader") << "param crashes=1\nparam resends=1\nensemble zab replicas=3\n"
+                                                  "expect leader as A\nclient x at A\nkill A\n";
     }
     void statesAreTheSameByEveryWay() {
         QFETCH(QString, scenario);
@@ -198,29 +198,29 @@ private slots:
         QTest::addColumn<QString>("error");
         const QString ensemble = QStringLiteral("ensemble zab replicas=3\n");
         QTest::newRow("too large") << "ensemble zab replicas=7\nkill 1\n"
-                                   << "x.scenario: the explorer takes 1 to 5 replicas and no observers";
-        QTest::newRow("unknown bound") << "param crahses=1\nkill 1\n"
-                                       << "x.scenario: the explorer knows no bound crahses, but crashes, resets, "
-                                          "transactions, timeouts and resends";
+                                   << "x.scenario: the model checker supports 1 to 5 replicas and no observers";
+        QTest::newRow("unknown bound")
+            << "param crahses=1\nkill 1\n"
+            << "x.scenario: unknown bound crahses; expected crashes, resets, transactions, timeouts or resends";
         QTest::newRow("bound too high") << "param crashes=101\nkill 1\n"
                                         << "x.scenario: param crashes: expected a number up to 100, found 101";
-        QTest::newRow("not of the explorer")
+        QTest::newRow("unsupported step")
             << ensemble + "kill 1\ncut 1->2\n"
-            << "x.scenario:3: the explorer takes commands on single messages, disks, "
-               "timers and processes, `expect leader` and `expect converged`; not this";
+            << "x.scenario:3: unsupported step: the model checker accepts only commands for a single message, disk, "
+               "timer or process, `expect leader` and `expect converged`";
         QTest::newRow("impossible") << ensemble + "restart 1\n"
-                                    << "x.scenario:2: that cannot happen here; nodes: 1 looking epoch 0 zxid 0:0; "
-                                       "2 looking epoch 0 zxid 0:0; 3 looking epoch 0 zxid 0:0";
+                                    << "x.scenario:2: this event is not possible in the current state: 1 looking epoch "
+                                       "0 zxid 0:0; 2 looking epoch 0 zxid 0:0; 3 looking epoch 0 zxid 0:0";
         QTest::newRow("no kind") << ensemble + "deliver 1->2\n"
-                                 << "x.scenario:2: expected deliver KIND A->B: which message, and which way";
+                                 << "x.scenario:2: expected deliver KIND A->B, with a message kind and one direction";
         QTest::newRow("another message is first")
             << ensemble + "expect converged\nclient x at leader\ndeliver COMMIT leader->1\n"
-            << "x.scenario:4: the first message from 3 to 1 is a PROPOSAL";
+            << "x.scenario:4: the next message from 3 to 1 is PROPOSAL";
         QTest::newRow("no such node") << ensemble + "kill 4\n"
-                                      << "x.scenario:2: expected the number of a node, or leader where one serves";
-        QTest::newRow("no leader comes") << ensemble + "kill 1,2\nexpect leader\n"
-                                         << "x.scenario:3: no leader comes out of it; nodes: 1 down; 2 down; "
-                                            "3 looking epoch 0 zxid 0:0";
+                                      << "x.scenario:2: expected a node number, or `leader` while a leader is serving";
+        QTest::newRow("no leader is elected")
+            << ensemble + "kill 1,2\nexpect leader\n"
+            << "x.scenario:3: no leader was elected: 1 down; 2 down; 3 looking epoch 0 zxid 0:0";
     }
     void refusals() {
         QFETCH(QString, scenario);

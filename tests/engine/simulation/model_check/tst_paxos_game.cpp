@@ -77,7 +77,7 @@ void addVariants() {
     QTest::addColumn<ProtocolVariant>("variant");
     QTest::addColumn<int>("moves");
     // A ballot takes its proposal, and two each of PREPARE, PROMISE and ACCEPT.
-    QTest::newRow("notes") << ProtocolVariant::Notes << 14;
+    QTest::newRow("ignore-accepted") << ProtocolVariant::Notes << 14;
     QTest::newRow("forgetful") << ProtocolVariant::Forgetful << 15;
     QTest::newRow("half") << ProtocolVariant::Half << 14;
 }

@@ -54,29 +54,27 @@ private slots:
         };
         const std::string end = "expect leader\nexplain \"E\"\n";
         add("no right choice", "ask \"Q\"\n  wrong \"A\" because \"B\"\n  wrong \"C\" because \"D\"\n" + end,
-            "f:1:1: expected 2 to 4 choices, indented below the question, one of them right");
+            "f:1:1: expected 2 to 4 choices indented below the question, exactly one of them `right`");
         add("one choice", "ask \"Q\"\n  right \"A\"\n" + end,
-            "f:1:1: expected 2 to 4 choices, indented below the question, one of them right");
+            "f:1:1: expected 2 to 4 choices indented below the question, exactly one of them `right`");
         add("no reason", "ask \"Q\"\n  right \"A\"\n  wrong \"B\"\n" + end,
-            "f:3:12: expected because, and why this is wrong, found the end of the line");
+            "f:3:12: expected `because` and an explanation, found the end of the line");
         add("an empty reason", "ask \"Q\"\n  right \"A\"\n  wrong \"B\" because \"\"\n" + end,
-            "f:3:21: expected a reason in quotes, found an empty one");
+            "f:3:21: expected a reason in quotes, found an empty string");
         add("another line below a question", "ask \"Q\"\n  kill 1\n",
             "f:2:3: expected a choice: right TEXT, or wrong "
             "TEXT because TEXT, found \"kill\"");
         add("nothing shows the answer", Question + "kill 1\nexplain \"E\"\n",
-            "f:5:1: the run must show the answer: expected an `expect` between ask and explain");
-        add("no explanation", Question + "expect leader\n",
-            "f:1:1: this question has no explanation: expected explain after it");
-        add("two questions", Question + Question + end,
-            "f:4:1: the question before this one has no explanation: expected explain");
-        add("no question", end, "f:2:1: an explanation belongs to a question: expected ask before it");
+            "f:5:1: expected an `expect` between `ask` and `explain` to demonstrate the answer");
+        add("no explanation", Question + "expect leader\n", "f:1:1: this question has no `explain`");
+        add("two questions", Question + Question + end, "f:4:1: the previous question has no `explain`");
+        add("no question", end, "f:2:1: `explain` must follow an `ask`");
         add("task before its question", "task \"T\"\n  kill 1\n" + Question + end,
-            "f:1:1: a page has one task, after its question");
+            "f:1:1: a page can have only one `task`, which must follow its `ask`");
         add("task without a command", Question + "task \"T\"\n" + end,
-            "f:4:1: expected the commands that do the task, indented below it");
-        add("a command that is none", Question + "task \"T\"\n  kil 1\n" + end, "f:5:3: ");
-        add("branches", Question + end + "branch \"B\"\n  kill 1\n", "f:1:1: a lesson has no branches");
+            "f:4:1: expected the task's commands, indented below it");
+        add("invalid command", Question + "task \"T\"\n  kil 1\n" + end, "f:5:3: ");
+        add("branches", Question + end + "branch \"B\"\n  kill 1\n", "f:1:1: a lesson cannot have branches");
     }
     void mistakesInTheFormAreNamed() {
         QFETCH(QString, text);
@@ -89,7 +87,7 @@ private slots:
         const auto parsed = parse(taskOf("  kill 3\n"), "f");
         const Outcome o = run(*parsed);
         QVERIFY2(o.exitCode == 0, o.transcript.c_str());
-        for (const char* line : {"asks: Q", "right: R", "task: T", "explains: E"})
+        for (const char* line : {"question: Q", "answer: R", "task: T", "explanation: E"})
             QVERIFY2(o.transcript.find(line) != std::string::npos, line);
     }
 
@@ -123,23 +121,23 @@ private slots:
             QTest::newRow(name) << task << given << done;
         };
         add("by role", "  kill L\n", "kill leader", true);
-        add("power off is a crash, too", "  kill 1\n", "poweroff 1", true);
+        add("poweroff counts as a crash", "  kill 1\n", "poweroff 1", true);
         add("another node", "  kill 1\n", "kill 2", false);
-        add("a cut link by link", "  cut 1<->all\n", "cut 1<->2|cut 1<->3", true);
-        add("half of a cut", "  cut 1<->all\n", "cut 1->all", false);
+        add("partition link by link", "  cut 1<->all\n", "cut 1<->2|cut 1<->3", true);
+        add("one-way partition", "  cut 1<->all\n", "cut 1->all", false);
         add("frozen", "  freeze 1\n", "freeze 1", true);
-        add("a client of another name", "  client amy at 1\n  client amy: create /hello \"a\"\n",
+        add("different client name", "  client amy at 1\n  client amy: create /hello \"a\"\n",
             "client eve at 1|client eve: create /hello \"z\"", true);
-        add("a write elsewhere", "  client amy at 1\n  client amy: create /hello \"a\"\n",
+        add("write on another node", "  client amy at 1\n  client amy: create /hello \"a\"\n",
             "client eve at 2|client eve: create /hello \"z\"", false);
-        add("a client that may be elsewhere", "  client amy at 1\n  client amy: create /hello \"a\"\n",
+        add("client that may use another node", "  client amy at 1\n  client amy: create /hello \"a\"\n",
             "client eve at 1,2|client eve: create /hello \"z\"", false);
         add("another path", "  client amy at 1\n  client amy: create /hello \"a\"\n",
             "client eve at 1|client eve: create /other \"z\"", false);
-        add("a read is no write", "  client amy at 1\n  client amy: create /hello \"a\"\n",
+        add("read instead of write", "  client amy at 1\n  client amy: create /hello \"a\"\n",
             "client eve at 1|client eve: get /hello", false);
         add("a delay", "  delay 3->1 1s\n", "delay 3->1 1s", true);
-        add("a computer that led", "  poweroff leader\n", "poweroff leader", true);
+        add("poweroff of the leader", "  poweroff leader\n", "poweroff leader", true);
         add("any follower", "  kill any followers\n", "kill 2", true);
     }
     void aTaskIsNoticedHoweverItIsDone() {

@@ -12,11 +12,7 @@ using namespace qs::scenario;
 
 namespace {
 
-const std::string Begun =
-    "expect leader as L\n"
-    "client a at followers\n"
-    "client a: create /z\n"
-    "expect answer a ok\n";
+const std::string Begun = "expect leader as L\nclient a at followers\nclient a: create /z\nexpect response a ok\n";
 
 /// Why the scenario fails, after a beginning in which L leads and the client `a` has written once; empty: it does not.
 QString failureOf(const std::string& steps) {
@@ -34,28 +30,34 @@ private slots:
     void stepsThatAreMet_data() {
         QTest::addColumn<QString>("steps");
         const auto add = [](const char* name, const char* steps) { QTest::newRow(name) << QString(steps); };
-        add("a part of a multi is committed",
+        add("multi operation is committed",
             "client a: multi create /a; create /b\nexpect committed path=/b within 3s\n");
-        add("on a part of a multi", "client a: multi create /a; create /b\non any committed path=/b within 3s\n");
-        add("a part of a multi is held",
-            "hold PROPOSAL L->* path=/b\nclient a: multi create /a; create /b\nwait 1s\n"
-            "deliver PROPOSAL L->*\nexpect answer a ok\n");
-        add("an ephemeral goes with its session",
-            "client b at followers\nclient b: create -e /e\nexpect answer b ok\nclient b: close\n"
+        add("on a multi operation", "client a: multi create /a; create /b\non any committed path=/b within 3s\n");
+        add("multi operation is held",
+            "hold PROPOSAL L->* path=/b\n"
+            "client a: multi create /a; create /b\n"
+            "wait 1s\n"
+            "deliver PROPOSAL L->*\n"
+            "expect response a ok\n");
+        add("ephemeral is deleted with its session",
+            "client b at followers\n"
+            "client b: create -e /e\n"
+            "expect response b ok\n"
+            "client b: close\n"
             "on any committed path=/e within 3s\n");
-        add("a COMMIT and an ACK tell their transaction",
+        add("COMMIT and ACK match by path",
             "client a: create /c\non any sent ACK path=/c within 3s\non L sent COMMIT path=/c within 3s\n");
-        add("each follower acknowledges", "client a: create /f\non 1 acked path=/f within 3s\n");
-        add("the other one, too", "client a: create /f\non 2 acked path=/f within 3s\n");
-        add("and the leader, whose disk is the slowest",
+        add("first follower acks", "client a: create /f\non 1 acked path=/f within 3s\n");
+        add("second follower acks", "client a: create /f\non 2 acked path=/f within 3s\n");
+        add("leader with the slowest disk acks",
             "disk L slow 100\nclient a: create /f\non L acked path=/f within 3s\n");
         add("a new leader commits what the old one proposed",
             "hold ACK *->L\nclient a: create /t\non followers durable path=/t\nkill L\n"
             "expect committed path=/t within 10s\n");
         add("the leader died", "kill leader\non leader died within 1s\n");
-        add("the leader looks again", "kill followers\non leader looking within 9s\n");
-        add("the followers look again", "kill leader\non followers looking within 9s\n");
-        add("the leader died, after a text", "kill leader\nsay \"It is gone.\"\non leader died within 1s\n");
+        add("the leader returns to LOOKING", "kill followers\non leader looking within 9s\n");
+        add("the followers return to LOOKING", "kill leader\non followers looking within 9s\n");
+        add("the leader died, after narration", "kill leader\nsay \"It is gone.\"\non leader died within 1s\n");
     }
     void stepsThatAreMet() {
         QFETCH(QString, steps);
@@ -65,13 +67,15 @@ private slots:
     /// A refused multi changes nothing, so it is about no path.
     void aRefusedMultiCommitsNoPath() {
         const QString failure = failureOf(
-            "client a: multi create /a; delete /none\nexpect answer a NoNode\nexpect committed path=/a within 1s\n");
-        QVERIFY2(failure.contains("/a was not committed within 1s"), qPrintable(failure));
+            "client a: multi create /a; delete /none\n"
+            "expect response a NoNode\n"
+            "expect committed path=/a within 1s\n");
+        QVERIFY2(failure.contains("/a was not committed after 1s"), qPrintable(failure));
     }
 
     void aFollowerIsNotTheLeaderThatDied() {
         const QString failure = failureOf("kill follower\non leader died within 1s\n");
-        QVERIFY2(failure.contains("no died"), qPrintable(failure));
+        QVERIFY2(failure.contains("no `died` event"), qPrintable(failure));
     }
 
     /// Waits that add up to more than a run may last fail, at once and long before the virtual time overflows.
@@ -83,7 +87,7 @@ private slots:
         QVERIFY(parsed.ok());
         const Outcome o = run(*parsed);
         QVERIFY(o.failure);
-        QCOMPARE(QString::fromStdString(o.failure->message()), u"f:12: a run lasts at most 864000000s"_qs);
+        QCOMPARE(QString::fromStdString(o.failure->message()), u"f:12: a run cannot be longer than 864000000s"_qs);
     }
 
     /// The longest tick that a scenario may name, and the shortest one, leave room for sessions.

@@ -26,12 +26,12 @@ private slots:
         QTest::addColumn<QString>("reason");
         const auto add = [](const char* steps, const char* reason) { QTest::newRow(steps) << steps << reason; };
         // P1 dies before its round is on disk, and begins ballot 1.1 again.
-        add("expect learned tea on A1\n", "A1 does not ask what is chosen: it only accepts");
-        add("on A1 learned\n", "A1 does not ask what is chosen: it only accepts");
-        add("on P1 promised\n", "P1 is no acceptor");
-        add("on L1,P1 accepted\n", "P1 is no acceptor");
+        add("expect learned tea on A1\n", "A1 is only an acceptor and does not learn the chosen value");
+        add("on A1 learned\n", "A1 is only an acceptor and does not learn the chosen value");
+        add("on P1 promised\n", "P1 is not an acceptor");
+        add("on L1,P1 accepted\n", "P1 is not an acceptor");
         add("propose P1 tea\nkill P1\nrestart P1\npropose P1 tea\nexpect ballots >= 2 within 1s\n",
-            "only 1 ballots began within 1s");
+            "only 1 ballots were started after 1s");
     }
     void stepsThatFail() {
         QFETCH(const QString, steps);

@@ -23,13 +23,13 @@ const char* const Writes =
     "expect leader as A\n"
     "client x at A\n"
     "client x: create /x 1\n"
-    "expect answer x ok\n"
+    "expect response x ok\n"
     "kill A\n"
     "expect leader not A as B\n"
     "client x: create /never 1\n"
     "client y at B\n"
     "client y: create /y 2\n"
-    "expect answer y ok\n"
+    "expect response y ok\n"
     "restart A\n"
     "expect converged\n"
     "verify\n";
@@ -51,7 +51,7 @@ private slots:
         QCOMPARE(QString::fromStdString(o.failure ? o.failure->message() : ""), QString());
         QCOMPARE(o.exitCode, 0);
         QVERIFY(o.trace.starts_with(trace::StreamMagic));
-        QVERIFY(o.transcript.find("establishes epoch 2") != std::string::npos);
+        QVERIFY(o.transcript.find("established epoch 2") != std::string::npos);
         // The scenario has no watches and ends no session, so some S checks are not exercised. Neither is Z-15, because
         // no disk loses a transaction.
         for (const auto& c : o.checks) {
@@ -142,9 +142,9 @@ private slots:
 
     /// A step that names what is not there would be met for ever.
     void aStepAboutNobodyFails() {
-        const Outcome o = run(read("expect leader\nexpect answers ghost SessionExpired\n"));
+        const Outcome o = run(read("expect leader\nexpect responses ghost SessionExpired\n"));
         QVERIFY(o.failure);
-        QCOMPARE(o.failure->message(), std::string("f.scenario:2: client ghost has asked nothing"));
+        QCOMPARE(o.failure->message(), std::string("f.scenario:2: client ghost has not sent any requests"));
     }
 
     void nothingPassesAClogWhenTheLabSettles() {
@@ -230,41 +230,54 @@ private slots:
         const auto row = [](const char* name, const char* text, int line, const char* words) {
             QTest::newRow(name) << QString(text) << line << QString(words);
         };
-        row("no leader in time", "wait 1ms\nexpect leader within 5ms\n", 2, "no such leader within 5ms");
-        row("there is a leader", "expect leader\nexpect no leader within 1s\n", 2, "there still is a leader");
-        row("leader excluded", "expect leader as A\nexpect leader not A within 1s\n", 2, "no such leader");
+        row("no leader in time", "wait 1ms\nexpect leader within 5ms\n", 2, "there is no matching leader after 5ms");
+        row("there is a leader", "expect leader\nexpect no leader within 1s\n", 2, "there is still a leader");
+        row("leader excluded", "expect leader as A\nexpect leader not A within 1s\n", 2, "there is no matching leader");
         row("never committed", "expect committed path=/x within 1s\n", 1, "/x was not committed");
-        row("wrong answer", "expect leader\nclient x at 1\nclient x: get /none\nexpect answer x ok\n", 4,
-            "client x was answered NoNode to its request 1, expected ok");
+        row("wrong response", "expect leader\nclient x at 1\nclient x: get /none\nexpect response x ok\n", 4,
+            "client x received NoNode for request 1, expected ok");
         row("wrong data",
-            "expect leader\nclient x at 1\nclient x: create /a 1\nclient x: get /a\nexpect answer x ok\n"
-            "expect answer x ok data=2\n",
-            6, "with the data \"1\", expected \"2\"");
-        row("no answer", "kill all\nclient x at 1\nclient x: get /a\nexpect answer x ok within 1s\n", 4,
-            "client x was not answered");
-        row("answers missing", "kill all\nclient x at 1\nrepeat 3 client x: get /a\nexpect answers x ok within 1s\n", 4,
-            "client x still waits for 3 answers");
+            "expect leader\n"
+            "client x at 1\n"
+            "client x: create /a 1\n"
+            "client x: get /a\n"
+            "expect response x ok\n"
+            "expect response x ok data=2\n",
+            6, "with data \"1\", expected \"2\"");
+        row("no response", "kill all\nclient x at 1\nclient x: get /a\nexpect response x ok within 1s\n", 4,
+            "client x received no response");
+        row("responses missing",
+            "kill all\nclient x at 1\nrepeat 3 client x: get /a\nexpect responses x ok within 1s\n", 4,
+            "client x still has 3 pending requests");
         row("other role", "expect leader as A\nexpect role A following within 1s\n", 2, "node A is not following");
-        row("not present", "expect leader\nexpect present path=/x on 1 within 1s\n", 2, "/x is not there on node 1");
+        row("not present", "expect leader\nexpect present path=/x on 1 within 1s\n", 2, "/x does not exist on node 1");
         row("other data",
-            "expect leader\nclient x at 1\nclient x: create /x 1\nexpect answer x ok\n"
+            "expect leader\n"
+            "client x at 1\n"
+            "client x: create /x 1\n"
+            "expect response x ok\n"
             "expect present path=/x data=2 on 1 within 1s\n",
             5, "/x does not have the data \"2\" on node 1");
-        row("nobody came", "expect leader\nwait client y within 1s\n", 2, "within 1s; connected: nobody; now: ");
-        row("somebody else came", "expect leader\nclient b at 1\nclient a at 2\nwait client y within 1s\n", 4,
-            "no client y has connected within 1s; connected: a, b; now: ");
-        row("not discarded",
-            "expect leader as A\nclient x at A\nclient x: create /x\nexpect answer x ok\n"
-            "expect discarded path=/x on A within 1s\n",
-            5, "/x is still there");
+        row("no client connected", "expect leader\nwait client y within 1s\n", 2,
+            "after 1s; connected clients: none; current state: ");
+        row("other clients connected", "expect leader\nclient b at 1\nclient a at 2\nwait client y within 1s\n", 4,
+            "client y has not connected after 1s; connected clients: a, b; current state: ");
+        row("not absent",
+            "expect leader as A\n"
+            "client x at A\n"
+            "client x: create /x\n"
+            "expect response x ok\n"
+            "expect absent path=/x on A within 1s\n",
+            5, "/x still exists");
         row("other sync", "expect leader as A\nkill 1\nwait 1s\nrestart 1\nexpect sync 1 snap within 3s\n", 5,
-            "node 1 was not brought up to date by snap");
-        row("not fired", "expect fired path=/x 1 within 1s\n", 1, "0 watches fired on /x, not 1");
+            "node 1 did not sync with snap");
+        row("not fired", "expect fired path=/x 1 within 1s\n", 1, "0 watches fired on /x instead of 1");
         row("not converged", "expect leader\nfreeze 1\nexpect converged within 1s\n", 3, "not converged");
-        row("event never comes", "on any logged path=/x within 1s\n", 1, "no logged /x at any within 1s");
+        row("event never occurs", "on any logged path=/x within 1s\n", 1,
+            "no `logged` event for /x on node any after 1s");
         row("in the past", "wait 2s\nat 1s kill 1\n", 2, "at 1s is in the past");
-        row("impossible command", "restart 1\n", 1, "restart 1: 1 is alive");
-        row("leaderless command", "kill leader\n", 1, "there is no leader now");
+        row("impossible command", "restart 1\n", 1, "restart 1: 1 is running");
+        row("leaderless command", "kill leader\n", 1, "there is currently no leader");
     }
     void failures() {
         QFETCH(QString, text);
@@ -288,7 +301,7 @@ private slots:
         };
         const QStringList failed = lines("expect leader\nexpect present path=/x on 1 within 1s\n");
         QCOMPARE(failed.size(), 2);
-        QVERIFY2(failed[0].startsWith("f.scenario:2: /x is not there on node 1"), qPrintable(failed[0]));
+        QVERIFY2(failed[0].startsWith("f.scenario:2: /x does not exist on node 1"), qPrintable(failed[0]));
         QVERIFY2(failed[1].startsWith("failed: "), qPrintable(failed[1]));
         const QStringList good = lines("expect leader\n");
         QVERIFY(good.size() > 2 && good[0].startsWith("Z-01 "));
@@ -403,9 +416,12 @@ private slots:
 
     void manyLinesOfAKindAreCountedNotWritten() {
         const Outcome o =
-            run(read("expect leader as A\nclient x at A\nrepeat 300 client x: create -s /n- 1\nexpect answers x ok\n"));
+            run(read("expect leader as A\n"
+                     "client x at A\n"
+                     "repeat 300 client x: create -s /n- 1\n"
+                     "expect responses x ok\n"));
         QCOMPARE(o.exitCode, 0);
-        QVERIFY(o.transcript.find("more of these kinds left out") != std::string::npos);
+        QVERIFY(o.transcript.find("similar records omitted") != std::string::npos);
         QVERIFY(std::count(o.transcript.begin(), o.transcript.end(), '\n') < 150);
     }
 };

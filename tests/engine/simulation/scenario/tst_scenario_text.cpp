@@ -24,8 +24,7 @@ const char* const Everything =
     "scenario \"All of it: \\\"quoted\\\", \xe4\xbd\xa0\xe5\xa5\xbd\" zh_CN \"\xe5\x85\xa8\xe9\x83\xa8\"\n"
     "question \"Is it all?\" zh_CN \"\xe9\xbd\x90\xe4\xba\x86\xe5\x90\x97\"\n"
     "ensemble zab replicas=5 observers=1 seed=18446744073709551615 latency=3ms fsync=400us tick=2s initLimit=7 "
-    "syncLimit=9\n"
-    "\n"
+    "syncLimit=9\n\n"
     "# a comment\n"
     "param victim=follower\n"
     "expect leader within 5s as A   # and another\n"
@@ -46,13 +45,13 @@ const char* const Everything =
     "expect leader not A,1 within 1s as B\n"
     "expect no leader within 5s\n"
     "expect committed path=/x\n"
-    "expect answer x NoNode within 3s\n"
-    "expect answer x ok \"data=two words\"\n"
-    "expect answers x ok\n"
-    "expect answers x InvalidACL\n"
+    "expect response x NoNode within 3s\n"
+    "expect response x ok \"data=two words\"\n"
+    "expect responses x ok\n"
+    "expect responses x InvalidACL\n"
     "expect role B,2 observing\n"
     "expect present path=/x data=1 on B\n"
-    "expect discarded \"path=/with blank\" on all\n"
+    "expect absent \"path=/with blank\" on all\n"
     "expect sync 1 trunc\n"
     "expect fired path=/x 2\n"
     "cut 1,2<->*\n"
@@ -71,8 +70,8 @@ const char* const Everything =
     "branch other\n"
     "  say \"$victim lives, $nobody does not\"\n"
     "expect epoch 2\n"
-    "expect answer x ok path=/x0000000001\n"
-    "expect answer x refused\n"
+    "expect response x ok path=/x0000000001\n"
+    "expect response x refused\n"
     "expect violation Z-15 within 1s\n"
     "verify Z-01 S-02\n"
     "expect converged within 5s\n";
@@ -96,12 +95,13 @@ private slots:
              {std::pair("", "1:1: expected ensemble, found the end of the line"),
               {"ensemble raft", "1:10: expected zab, paxos or eventual, found \"raft\""},
               {"ensemble paxos replicas=3 learners=1",
-               "1:37: replicas= puts every role on each node, so it stands without the single roles, found the end of "
-               "the line"},
+               "1:37: replicas= gives each node every role and cannot be combined with proposers=, acceptors= or "
+               "learners=, found the end of the line"},
               {"ensemble eventual r=2 replicas=1",
-               "1:33: r and w are at most the number of replicas, found the end of the line"},
-              {"ensemble paxos variant=early-ack", "1:33: paxos has no variant early-ack, found the end of the line"},
-              {"ensemble zab replicas=0", "1:14: replicas takes a number from 1 to 9, found \"0\""}}) {
+               "1:33: r and w cannot exceed the number of replicas, found the end of the line"},
+              {"ensemble paxos variant=early-ack",
+               "1:33: paxos does not support variant early-ack, found the end of the line"},
+              {"ensemble zab replicas=0", "1:14: replicas must be a number from 1 to 9, found \"0\""}}) {
             const auto refused = scenario::parseEnsembleLine(line);
             QVERIFY(!refused.ok());
             QCOMPARE(refused.error().message(), std::string(error));
@@ -110,7 +110,7 @@ private slots:
     void anEnsembleLineOfPaxosStandsForItself() {
         for (const char* line :
              {"ensemble paxos", "ensemble paxos replicas=5 backoff=fixed retry=1s",
-              "ensemble paxos proposers=3 acceptors=5 learners=0 seed=7 variant=notes backoff=none"}) {
+              "ensemble paxos proposers=3 acceptors=5 learners=0 seed=7 variant=ignore-accepted backoff=none"}) {
             const auto read = scenario::parseEnsembleLine(line);
             QVERIFY2(read.ok(), line);
             const auto again = scenario::parseEnsembleLine(scenario::ensembleLine(*read));
@@ -151,7 +151,7 @@ private slots:
         }
         static const QRegularExpression key("\\w+=");
         QStringList known;
-        for (auto keys = key.globalMatch(message((ensemble + " colour\n").toStdString())); keys.hasNext();)
+        for (auto keys = key.globalMatch(message((ensemble + " color\n").toStdString())); keys.hasNext();)
             known += keys.next().captured();
         named.sort();
         known.sort();
@@ -236,7 +236,7 @@ private slots:
         QVERIFY(set->steps.front().action == Action(Do{"kill 5", 1}));
         const auto unknown = parse(text, "f", {{"m", "5"}});
         QVERIFY(!unknown.ok());
-        QCOMPARE(QString::fromStdString(unknown.error().message()), QString("f: there is no parameter \"m\" to set"));
+        QCOMPARE(QString::fromStdString(unknown.error().message()), QString("f: cannot set unknown parameter \"m\""));
     }
 
     void everyBranchIsAFutureOfItsOwn() {
@@ -280,122 +280,124 @@ private slots:
         row("bad node", "kill x\n",
             "f.scenario:1:6: expected a node (1 to 63, leader, followers, follower, observers, minority, "
             "majority, all or a bound name), found \"x\"");
-        row("column behind a time", "at 3s   kill   x\n",
+        row("column after a time prefix", "at 3s   kill   x\n",
             "f.scenario:1:16: expected a node (1 to 63, leader, followers, follower, observers, minority, "
             "majority, all or a bound name), found \"x\"");
-        row("command cut short", "kill\n",
-            "f.scenario:1:5: expected a node: a number, leader, followers, all or a bound name, found the end of the "
+        row("incomplete command", "kill\n",
+            "f.scenario:1:5: expected a node (a number, leader, followers, all or a bound name), found the end of the "
             "line");
         row("name not bound yet", "kill A\nexpect leader as A\n",
             "f.scenario:1:6: expected a node (1 to 63, leader, followers, follower, observers, minority, "
             "majority, all or a bound name), found \"A\"");
         row("no duration", "wait soon\n",
             "f.scenario:1:6: expected a duration such as 500ms or 3s, at most 1000 days, found \"soon\"");
-        row("endless duration", "wait 90000000s\n",
+        row("duration too long", "wait 90000000s\n",
             "f.scenario:1:6: expected a duration such as 500ms or 3s, at most 1000 days, found \"90000000s\"");
         row("too many replicas", "ensemble zab replicas=10\n",
-            "f.scenario:1:14: replicas takes a number from 1 to 9, found \"10\"");
-        row("unknown setting", "ensemble zab colour=red\n",
+            "f.scenario:1:14: replicas must be a number from 1 to 9, found \"10\"");
+        row("unknown setting", "ensemble zab color=red\n",
             "f.scenario:1:14: expected replicas=, observers=, seed=, latency=, fsync=, tick=, initLimit=, syncLimit=, "
-            "snapCount=, window=, startCounter=, firstSequence=, finalizeWait=, readonly=, variant=, weights= or "
-            "groups=, "
-            "found \"colour=red\"");
+            "snapCount=, commitLogCount=, startCounter=, firstSequence=, finalizeWait=, readonly=, variant=, weights= "
+            "or groups=, found \"color=red\"");
         row("unknown variant", "ensemble zab variant=late-ack\n",
-            "f.scenario:1:14: variant takes none or early-ack, found \"late-ack\"");
-        row("weight of nobody", "ensemble zab replicas=3 weights=4:1\n",
-            "f.scenario:1:36: weights and groups do not fit: there is a weight for 4, which is no voter, found the end "
-            "of the line");
+            "f.scenario:1:14: variant must be none or early-ack, found \"late-ack\"");
+        row("weight of a non-voter", "ensemble zab replicas=3 weights=4:1\n",
+            "f.scenario:1:36: invalid weights or groups: server 4 has a weight but is not a voter, found the end of "
+            "the line");
         row("no weights at all", "ensemble zab replicas=2 weights=1:0,2:0\n",
-            "f.scenario:1:40: weights and groups do not fit: no voter has a weight, found the end of the line");
+            "f.scenario:1:40: invalid weights or groups: all voters have weight 0, found the end of the line");
         row("a voter without a group", "ensemble zab groups=1|2\n",
-            "f.scenario:1:24: weights and groups do not fit: a voter stands in no group, found the end of the line");
-        row("weights of no form", "ensemble zab weights=1=2\n",
-            "f.scenario:1:14: expected something like weights=1:2,3:0, found \"weights=1=2\"");
+            "f.scenario:1:24: invalid weights or groups: a voter is not in any group, found the end of the line");
+        row("malformed weights", "ensemble zab weights=1=2\n",
+            "f.scenario:1:14: expected a value such as weights=1:2,3:0, found \"weights=1=2\"");
         row("wait too long", "ensemble zab finalizeWait=2m\n",
-            "f.scenario:1:14: finalizeWait takes a duration from 0s to 60s, found \"2m\"");
-        row("read-only perhaps", "ensemble zab readonly=maybe\n",
-            "f.scenario:1:14: readonly takes on or off, found \"maybe\"");
+            "f.scenario:1:14: finalizeWait must be a duration from 0s to 60s, found \"2m\"");
+        row("invalid flag value", "ensemble zab readonly=maybe\n",
+            "f.scenario:1:14: readonly must be on or off, found \"maybe\"");
         row("another protocol", "ensemble raft\n", "f.scenario:1:10: expected zab, paxos or eventual, found \"raft\"");
         row("latency of zero", "ensemble zab latency=0ms\n",
-            "f.scenario:1:14: latency takes a duration such as 10ms, found \"0ms\"");
-        row("ensemble too late", "wait 1s\nensemble zab\n", "f.scenario:2:1: one ensemble, before the first step");
+            "f.scenario:1:14: latency must be a duration such as 10ms, found \"0ms\"");
+        row("ensemble too late", "wait 1s\nensemble zab\n",
+            "f.scenario:2:1: `ensemble` must appear only once, before the first step");
         row("block without on", "wait 1s\n  kill 1\n",
-            "f.scenario:2:3: an indented line belongs under `on` or `branch`, found \"kill\"");
-        row("on what", "on 1 eaten\n",
+            "f.scenario:2:3: an indented line must be inside an `on` or `branch` block, found \"kill\"");
+        row("unknown event", "on 1 eaten\n",
             "f.scenario:1:6: expected proposed, logged, durable, acked, committed, applied, sent, received, looking, "
             "established, serving, died, snapshot, promised, accepted, chosen or learned, found \"eaten\"");
         row("bad zxid", "on 1 logged zxid=five\n", "f.scenario:1:13: expected zxid=EPOCH:COUNTER, found \"zxid=five\"");
-        row("expect what", "expect rain\n",
-            "f.scenario:1:8: expected leader, no leader, committed, answer, answers, role, present, discarded, sync, "
+        row("unknown expectation", "expect rain\n",
+            "f.scenario:1:8: expected leader, no leader, committed, response, responses, role, present, absent, sync, "
             "fired, converged, epoch, chosen, nothing chosen, learned, ballots or violation, found \"rain\"");
         row("relative path", "expect committed path=x\n", "f.scenario:1:18: expected path=/..., found \"path=x\"");
-        row("no such answer", "expect answer c NoNod\n",
-            "f.scenario:1:17: expected ok, lost, refused or the name of an error such as NoNode, found \"NoNod\"");
-        row("no such answer to all", "expect answers c \"two words\"\n",
-            "f.scenario:1:18: expected ok, lost, refused or the name of an error such as NoNode, found \"two words\"");
-        row("no name of a client", "expect answer \"a b\" ok\n",
-            "f.scenario:1:15: expected a client name of letters, digits, _ and -, found \"a b\"");
-        row("quote inside a word", "expect answer c ok data=\"a\"\n",
-            "f.scenario:1:20: quotes go around the whole word: \"data=a b\"");
-        row("rubbish at the end", "wait 1s now\n", "f.scenario:1:9: expected the end of the line, found \"now\"");
+        row("unknown result", "expect response c NoNod\n",
+            "f.scenario:1:19: expected ok, ConnectionLoss, refused or an error name such as NoNode, found \"NoNod\"");
+        row("unknown result for all responses", "expect responses c \"two words\"\n",
+            "f.scenario:1:20: expected ok, ConnectionLoss, refused or an error name such as NoNode, found \"two "
+            "words\"");
+        row("invalid client name", "expect response \"a b\" ok\n",
+            "f.scenario:1:17: expected a client name containing only letters, digits, _ and -, found \"a b\"");
+        row("quote inside a word", "expect response c ok data=\"a\"\n",
+            "f.scenario:1:22: quote the whole setting, as in \"data=a b\"");
+        row("trailing token", "wait 1s now\n", "f.scenario:1:9: expected the end of the line, found \"now\"");
         row("no such check", "verify Z-99\n",
-            "f.scenario:1:8: expected the id of a check such as Z-01 (list checks), found \"Z-99\"");
-        row("Paxos has one value", "ensemble paxos\nverify linearizable\n",
-            "f.scenario:2:8: expected the id of a check such as P-01 (list checks), found \"linearizable\"");
-        row("nothing is waited for", "ensemble paxos\nexpect nothing chosen within 5s\n",
+            "f.scenario:1:8: expected a check ID such as Z-01 (see `quorumscope-sim list checks`), found \"Z-99\"");
+        row("ZAB invariant in Paxos", "ensemble paxos\nverify linearizable\n",
+            "f.scenario:2:8: expected a check ID such as P-01 (see `quorumscope-sim list checks`), found "
+            "\"linearizable\"");
+        row("timeout on nothing chosen", "ensemble paxos\nexpect nothing chosen within 5s\n",
             "f.scenario:2:23: expected the end of the line, found \"within\"");
         row("half of three", "ensemble paxos acceptors=3 variant=half\n",
             "f.scenario:1:40: variant=half needs an even number of acceptors, found the end of the line");
         row("half of three replicas", "ensemble paxos replicas=3 variant=half\n",
             "f.scenario:1:39: variant=half needs an even number of acceptors, found the end of the line");
         row("message of another protocol", "at 1s  repeat 2 hold PROMISE 1->2\n",
-            "f.scenario:1:22: PROMISE belongs to Paxos, and this ensemble runs ZAB");
+            "f.scenario:1:22: PROMISE applies only to Paxos, but this ensemble runs ZAB");
         row("node of another protocol", "cut 1->A2\n",
-            "f.scenario:1:5: A2 belongs to Paxos, and this ensemble runs ZAB");
+            "f.scenario:1:5: A2 applies only to Paxos, but this ensemble runs ZAB");
         row("command of other protocols", "ensemble paxos\nclient c at 1\n",
-            "f.scenario:2:1: client belongs to ZAB and the AP store, and this ensemble runs Paxos");
+            "f.scenario:2:1: client applies only to ZAB and the AP store, but this ensemble runs Paxos");
         row("task of another protocol", "ensemble paxos\ntask \"t\"\n  kill leader\n",
-            "f.scenario:3:8: leader belongs to ZAB and the AP store, and this ensemble runs Paxos");
+            "f.scenario:3:8: leader applies only to ZAB and the AP store, but this ensemble runs Paxos");
         row("event of another protocol", "on any chosen\n",
-            "f.scenario:1:8: chosen belongs to Paxos, and this ensemble runs ZAB");
+            "f.scenario:1:8: chosen applies only to Paxos, but this ensemble runs ZAB");
         row("node of an event", "ensemble eventual\non any observers died\n",
-            "f.scenario:2:8: observers belongs to ZAB, and this ensemble runs the AP store");
+            "f.scenario:2:8: observers applies only to ZAB, but this ensemble runs the AP store");
         row("message of an event", "on 1 received WRITE\n",
-            "f.scenario:1:15: WRITE belongs to the AP store, and this ensemble runs ZAB");
+            "f.scenario:1:15: WRITE applies only to the AP store, but this ensemble runs ZAB");
         row("content of an event", "ensemble paxos\non P1 sent ACCEPT path=/a\n",
-            "f.scenario:2:19: path belongs to ZAB and the AP store, and this ensemble runs Paxos");
+            "f.scenario:2:19: path applies only to ZAB and the AP store, but this ensemble runs Paxos");
         row("expectation of another protocol", "ensemble eventual\nexpect no leader\n",
-            "f.scenario:2:11: leader belongs to ZAB, and this ensemble runs the AP store");
+            "f.scenario:2:11: leader applies only to ZAB, but this ensemble runs the AP store");
         row("role of another protocol", "ensemble eventual\nexpect role 1 leading\n",
-            "f.scenario:2:15: leading belongs to ZAB, and this ensemble runs the AP store");
-        row("no such node", "expect role 7 following\n", "f.scenario:1:13: there is no node 7");
-        row("no such peer", "on any sent PING to 8\n", "f.scenario:1:21: there is no node 8");
-        row("no observers", "on observers died\n", "f.scenario:1:4: there is no observer now");
-        row("no such acceptor", "ensemble paxos\non A4 accepted\n", "f.scenario:2:4: there is no node A4");
-        row("message without a path", "on 1 sent PING path=/a\n", "f.scenario:1:16: PING tells no path");
+            "f.scenario:2:15: leading applies only to ZAB, but this ensemble runs the AP store");
+        row("no such node", "expect role 7 following\n", "f.scenario:1:13: node 7 does not exist");
+        row("no such peer", "on any sent PING to 8\n", "f.scenario:1:21: node 8 does not exist");
+        row("no observers", "on observers died\n", "f.scenario:1:4: there are currently no observers");
+        row("no such acceptor", "ensemble paxos\non A4 accepted\n", "f.scenario:2:4: node A4 does not exist");
+        row("message without a path", "on 1 sent PING path=/a\n",
+            "f.scenario:1:16: PING messages cannot be matched by path");
         row("no such message", "on 1 sent to 2 PROPOSE\n",
             "f.scenario:1:16: expected the end of the line, found \"PROPOSE\"");
-        row("twice the same branch", "branch a\n  wait 1s\nbranch a\n",
-            "f.scenario:3:8: there is a branch \"a\" already");
-        row("branch in a block", "on 1 died\n  branch a\n", "f.scenario:2:3: a branch begins at the margin");
-        row("twice the same parameter", "param a=1\nparam a=2\n", "f.scenario:2:7: there is a parameter \"a\" already");
+        row("duplicate branch", "branch a\n  wait 1s\nbranch a\n", "f.scenario:3:8: branch \"a\" is already defined");
+        row("branch in a block", "on 1 died\n  branch a\n", "f.scenario:2:3: `branch` must not be indented");
+        row("duplicate parameter", "param a=1\nparam a=2\n", "f.scenario:2:7: parameter \"a\" is already defined");
         row("parameter without a value", "param a\n",
-            "f.scenario:1:7: expected NAME=VALUE, a name of letters and digits, found \"a\"");
-        row("open quote", "say \"hello\n", "f.scenario:1:5: the quote is never closed");
+            "f.scenario:1:7: expected NAME=VALUE with an alphanumeric name, found \"a\"");
+        row("open quote", "say \"hello\n", "f.scenario:1:5: missing closing quote");
         row("no translation", "say \"hello\" zh_CN\n",
-            "f.scenario:1:18: expected a sentence in quotes, found the end of the line");
+            "f.scenario:1:18: expected quoted text, found the end of the line");
         row("another language", "say \"hello\" fr \"salut\"\n",
             "f.scenario:1:13: expected the end of the line, found \"fr\"");
         row("three texts", "scenario a zh_CN b c\n", "f.scenario:1:20: expected the end of the line, found \"c\"");
-        row("second question", "question a\nquestion b\n", "f.scenario:2:1: a scenario has one question");
-        row("twice the same branch, translated", "branch a zh_CN b\nbranch a zh_CN c\n",
-            "f.scenario:2:8: there is a branch \"a\" already");
-        row("not UTF-8", "say \"\xff\"\n", "f.scenario:1:6: expected UTF-8 text, found a byte that is none");
-        row("name that means something", "expect leader as leader\n",
+        row("second question", "question a\nquestion b\n", "f.scenario:2:1: a scenario can have only one question");
+        row("duplicate branch, translated", "branch a zh_CN b\nbranch a zh_CN c\n",
+            "f.scenario:2:8: branch \"a\" is already defined");
+        row("not UTF-8", "say \"\xff\"\n", "f.scenario:1:6: invalid UTF-8");
+        row("reserved name", "expect leader as leader\n",
             "f.scenario:1:18: expected a name such as A, found \"leader\"");
         row("too many repeats", "repeat 10001 kill 1\n",
-            "f.scenario:1:8: expected a number of times from 1 to 10000, found \"10001\"");
-        row("nothing to say", "say \"\"\n", "f.scenario:1:5: expected a sentence in quotes, found an empty one");
+            "f.scenario:1:8: expected a repeat count from 1 to 10000, found \"10001\"");
+        row("nothing to say", "say \"\"\n", "f.scenario:1:5: expected quoted text, found an empty string");
         row("nothing to repeat", "repeat 3\n", "f.scenario:1:9: expected a command, found the end of the line");
     }
     void errorsNameTheirPlace() {
@@ -405,7 +407,7 @@ private slots:
     }
 
     void hugeTextIsRefused() {
-        QCOMPARE(message(std::string(LongestText + 1, '#')), QString("f.scenario: a scenario has at most 256 MiB"));
+        QCOMPARE(message(std::string(LongestText + 1, '#')), QString("f.scenario: a scenario must not exceed 256 MiB"));
     }
 
     void aByteOrderMarkIsSkipped() {
@@ -460,10 +462,13 @@ private slots:
         QCOMPARE(message(params(4) + "repeat 10000 client a: set /a $p4\n"), "f.scenario:5:1" + limit);
         QCOMPARE(message(params(6) + numbered("branch b", 20, "\n  verify\n")), "f.scenario:35:1" + limit);
         QCOMPARE(message(params(6) + "repeat 10 client a: set /a $p6\n"), "no error");
-        QCOMPARE(message(numbered("param p", 101, "=x\n")), "f.scenario:101:7: a scenario has at most 100 parameters");
-        QCOMPARE(message(numbered("branch b", 101, "\n")), "f.scenario:101:1: a scenario has at most 100 branches");
-        QVERIFY(message("ensemble paxos retry=1us\nverify\n").contains("retry takes a duration from 1ms"));
-        QVERIFY(message("ensemble eventual entropy=1us\nverify\n").contains("entropy takes a duration from 1ms"));
+        QCOMPARE(message(numbered("param p", 101, "=x\n")),
+                 "f.scenario:101:7: a scenario can have at most 100 parameters");
+        QCOMPARE(message(numbered("branch b", 101, "\n")),
+                 "f.scenario:101:1: a scenario can have at most 100 branches");
+        QVERIFY(message("ensemble paxos retry=1us\nverify\n").contains("retry must be a duration from 1ms"));
+        QVERIFY(
+            message("ensemble eventual antiEntropy=1us\nverify\n").contains("antiEntropy must be a duration from 1ms"));
     }
 
     void utf8() {

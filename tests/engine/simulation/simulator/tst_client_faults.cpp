@@ -134,14 +134,14 @@ private slots:
         b.run({"drop client billing"});
         QVERIFY(!b.lab.hasClient("billing"));
         QCOMPARE(b.answer("drop client billing"), "client billing is not connected");
-        QVERIFY(b.answer("kill client billing").startsWith("billing is a program outside"));
-        QVERIFY(b.answer("client billing: get /").startsWith("billing is a program outside"));
-        QCOMPARE(b.answer("client billing at 1"), "there is another client billing already");
+        QVERIFY(b.answer("kill client billing").startsWith("billing is an external client"));
+        QVERIFY(b.answer("client billing: get /").startsWith("billing is an external client"));
+        QCOMPARE(b.answer("client billing at 1"), "a different client named billing already exists");
         b.connect(ConnectionId{3}, "other");
-        QCOMPARE(b.answer("name conn 3 billing"), "there is another client billing already");
+        QCOMPARE(b.answer("name conn 3 billing"), "a different client named billing already exists");
         b.run({"expire client billing"});
         b.pass(200);
-        QCOMPARE(b.answer("expire client billing"), "there is no client billing");
+        QCOMPARE(b.answer("expire client billing"), "client billing does not exist");
     }
 
     void aNewSessionTakesTheNameFromAnOlderOne() {

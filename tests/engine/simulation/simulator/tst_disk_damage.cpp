@@ -106,12 +106,13 @@ private slots:
         pass(lab, 1000);
         const std::string rot = "rot zxid=" + toString(lab.treeOf(lab.leader())->lastZxid());
         const auto alive = attempt(lab, "disk all " + rot);
-        QCOMPARE(alive.error().text.english, std::string("no node to act on: each is alive or has nothing to damage"));
+        QCOMPARE(alive.error().text.english,
+                 std::string("no eligible node: each selected node is running or has no data to corrupt"));
         run(lab, "kill all");
         QVERIFY(!attempt(lab, "disk 2 " + rot).ok());
         QVERIFY(!attempt(lab, "disk 2,3 " + rot).ok());
-        QCOMPARE(attempt(lab, "disk all " + rot)->english, std::string("damaged: the disk of 1,3"));
-        QCOMPARE(attempt(lab, "disk any all not 1 tail")->english, std::string("damaged: the disk of 2"));
+        QCOMPARE(attempt(lab, "disk all " + rot)->english, std::string("corrupted the disk on 1,3"));
+        QCOMPARE(attempt(lab, "disk any all not 1 tail")->english, std::string("corrupted the disk on 2"));
     }
 
     void swappedDisks() {

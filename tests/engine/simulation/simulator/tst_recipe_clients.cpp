@@ -70,15 +70,15 @@ private slots:
     void a_registry_forgets_a_crashed_service_after_its_timeout() {
         Bench b;
         b.order("recipe registry /services");
-        QCOMPARE(b.known("ada", 2000), u"cem dan eve"_s);
-        QCOMPARE(b.known("bob"), u"cem dan eve"_s);
-        b.order("kill client dan");
-        QCOMPARE(b.known("ada", 2000), u"cem dan eve"_s);
-        QCOMPARE(b.known("ada", 5000), u"cem eve"_s);
+        QCOMPARE(b.known("web-1", 2000), u"orders-1 orders-2 orders-3"_s);
+        QCOMPARE(b.known("web-2"), u"orders-1 orders-2 orders-3"_s);
+        b.order("kill client orders-2");
+        QCOMPARE(b.known("web-1", 2000), u"orders-1 orders-2 orders-3"_s);
+        QCOMPARE(b.known("web-1", 5000), u"orders-1 orders-3"_s);
         b.order("recipe registry /services clients=6");
-        QCOMPARE(b.known("bob", 1000), u"cem eve fay gus"_s);
+        QCOMPARE(b.known("web-2", 1000), u"orders-1 orders-3 orders-4 orders-5"_s);
         b.order("recipe registry /services clients=4");
-        QCOMPARE(b.known("bob", 1000), u"cem eve"_s);
+        QCOMPARE(b.known("web-2", 1000), u"orders-1 orders-3"_s);
     }
 
     void a_deleted_entry_comes_back() {
@@ -86,9 +86,9 @@ private slots:
         b.order("recipe registry /services");
         b.pass(2000);
         b.order("client zoe at 1");
-        b.order("client zoe: delete /services/cem");
-        QCOMPARE(b.known("ada", 1000), u"cem dan eve"_s);
-        QVERIFY(b.learned["ada"].size() > 1);
+        b.order("client zoe: delete /services/orders-1");
+        QCOMPARE(b.known("web-1", 1000), u"orders-1 orders-2 orders-3"_s);
+        QVERIFY(b.learned["web-1"].size() > 1);
     }
 
     /// The entry of a session that the ensemble has not ended yet, as a new leader may find one.
@@ -96,11 +96,11 @@ private slots:
         Bench b;
         b.order("client zoe at 1");
         b.order("client zoe: create /services");
-        b.order("client zoe: create -e /services/cem old");
+        b.order("client zoe: create -e /services/orders-1 old");
         b.pass(500);
         b.order("recipe registry /services");
         b.pass(2000);
-        QCOMPARE(*b.znode("/services/cem").data, std::string_view("cem"));
+        QCOMPARE(*b.znode("/services/orders-1").data, std::string_view("10.0.0.1:8080"));
     }
 
     /// A watch tells that something changed, not what, and only once.
@@ -161,7 +161,7 @@ private slots:
         QTest::addColumn<QString>("recipe");
         QTest::addColumn<QString>("client");
         QTest::newRow("registry") << "registry /services"
-                                  << "cem";
+                                  << "orders-1";
         QTest::newRow("config") << "config /config value=blue"
                                 << "ada";
         QTest::newRow("names") << "names /names each=3"
@@ -177,7 +177,8 @@ private slots:
             b.pass(8000);
             b.listen();
             const QByteArray at = QByteArray::number(bytes);
-            if (recipe.startsWith("registry")) QVERIFY2(b.known("ada") == u"cem dan eve"_s, at.constData());
+            if (recipe.startsWith("registry"))
+                QVERIFY2(b.known("web-1") == u"orders-1 orders-2 orders-3"_s, at.constData());
             if (recipe.startsWith("config")) {
                 QVERIFY2(b.known("bob") == u"blue"_s, at.constData());
                 QVERIFY2(b.znode("/config").version == 1, at.constData());
@@ -214,8 +215,8 @@ private slots:
             harass(b, seed);
             for (const char* reader : {"bob", "cem", "dan"})
                 QCOMPARE(b.known(reader), u"red"_s);
-            for (const char* consumer : {"eve", "fay"})
-                QCOMPARE(b.known(consumer), u"gus ida jan"_s);
+            for (const char* consumer : {"web-1", "web-2"})
+                QCOMPARE(b.known(consumer), u"orders-1 orders-2 orders-3"_s);
             QVERIFY(b.znode("/config").version <= 2);
         }
     }

@@ -76,9 +76,9 @@ private slots:
         const auto row = [](const char* name, At at, trace::GivenUp refusal) {
             QTest::newRow(name) << static_cast<int>(at) << static_cast<int>(refusal);
         };
-        row("follower of the minority", At::FollowerOfTheMinority, trace::GivenUp::NoQuorum);
-        row("leader of the minority", At::LeaderOfTheMinority, trace::GivenUp::NoQuorum);
-        row("dead node", At::DeadNode, trace::GivenUp::NoServer);
+        row("minority follower", At::FollowerOfTheMinority, trace::GivenUp::NoQuorum);
+        row("minority leader", At::LeaderOfTheMinority, trace::GivenUp::NoQuorum);
+        row("crashed node", At::DeadNode, trace::GivenUp::NoServer);
         row("frozen node", At::FrozenNode, trace::GivenUp::NoServer);
     }
     /// The write comes 0 to 4 s after the cut: while the old leader still proposes, while it gives up, and while the
@@ -92,7 +92,7 @@ private slots:
         int done = 0;
         for (std::uint64_t seed = 1; seed <= 120; ++seed) {
             Split s(seed, where);
-            const std::string start = "client ada at " + toString(s.node) + " patience 1s";
+            const std::string start = "client ada at " + toString(s.node) + " send-timeout 1s";
             const bool early = seed % 2 == 0;
             if (early) run(s.lab, start);
             pass(s.lab, 500);

@@ -72,8 +72,8 @@ private slots:
 
     void a_holder_that_was_frozen_writes_too_late_data() {
         QTest::addColumn<bool>("hasFence");
-        QTest::newRow("refused by the fence") << true;
-        QTest::newRow("over its successor without a fence") << false;
+        QTest::newRow("rejected with fencing") << true;
+        QTest::newRow("overwrites its successor without fencing") << false;
     }
     void a_holder_that_was_frozen_writes_too_late() {
         QFETCH(bool, hasFence);

@@ -83,8 +83,8 @@ private slots:
                                  "disk 3 tail",
                                  "disk 2 swap 3",
                                  "client x at 1,2 readonly",
-                                 "client x at 1,2 readonly rude",
-                                 "client x at 4 patience 1s",
+                                 "client x at 1,2 readonly misbehaving",
+                                 "client x at 4 send-timeout 1s",
                                  "name conn 51 billing",
                                  "recipe lock /lock",
                                  "recipe lock /a/b clients=50 wake=all fence=off",
@@ -211,56 +211,56 @@ private slots:
         QTest::addColumn<QString>("place");
         QTest::addRow("unknown verb") << "frob 1"
                                       << "column 1";
-        QTest::addRow("a verb is not a text") << "\"kill\" 1"
-                                              << "column 1";
-        QTest::addRow("nor is a word behind it") << "heal \"all\""
-                                                 << "column 6";
-        QTest::addRow("nor is the verb of a client") << "client x: \"get\" /a"
-                                                     << "column 11";
+        QTest::addRow("quoted verb") << "\"kill\" 1"
+                                     << "column 1";
+        QTest::addRow("quoted keyword") << "heal \"all\""
+                                        << "column 6";
+        QTest::addRow("quoted client verb") << "client x: \"get\" /a"
+                                            << "column 11";
         QTest::addRow("missing node") << "kill"
                                       << "column 5";
         QTest::addRow("node out of range") << "kill 64"
                                            << "column 6";
-        QTest::addRow("more than asked") << "kill 1 2"
-                                         << "column 8";
+        QTest::addRow("extra argument") << "kill 1 2"
+                                        << "column 8";
         QTest::addRow("no link") << "cut 12"
                                  << "column 5";
-        QTest::addRow("open quote") << "client x: set /a \"b"
-                                    << "column 18";
-        QTest::addRow("nothing to leave out") << "kill any not"
-                                              << "column 13";
-        QTest::addRow("unknown kind of message") << "hold PROPOSE 1->2"
-                                                 << "column 6";
+        QTest::addRow("unterminated quote") << "client x: set /a \"b"
+                                            << "column 18";
+        QTest::addRow("missing exclusion") << "kill any not"
+                                           << "column 13";
+        QTest::addRow("unknown message type") << "hold PROPOSE 1->2"
+                                              << "column 6";
         QTest::addRow("deliver has no zxid") << "deliver 1->2 zxid=1:5"
                                              << "column 14";
-        QTest::addRow("a hold is about messages to come") << "hold PING 1->2 sent=12"
-                                                          << "column 16";
-        QTest::addRow("no record has that number") << "drop PING 1->2 sent=0"
-                                                   << "column 16";
-        QTest::addRow("no such timer") << "fire patience 1"
+        QTest::addRow("hold applies only to future messages") << "hold PING 1->2 sent=12"
+                                                              << "column 16";
+        QTest::addRow("invalid record number") << "drop PING 1->2 sent=0"
+                                               << "column 16";
+        QTest::addRow("no such timer") << "fire nonsense 1"
                                        << "column 6";
-        QTest::addRow("the end of a connection is never lost") << "drop END 1->2"
-                                                               << "column 6";
-        QTest::addRow("the end of a connection comes once") << "duplicate END 1->2"
-                                                            << "column 11";
-        QTest::addRow("timers of nobody") << "hold timers"
-                                          << "column 12";
+        QTest::addRow("END cannot be dropped") << "drop END 1->2"
+                                               << "column 6";
+        QTest::addRow("END cannot be duplicated") << "duplicate END 1->2"
+                                                  << "column 11";
+        QTest::addRow("timers without a node") << "hold timers"
+                                               << "column 12";
         QTest::addRow("bad zxid") << "drop 1->2 zxid=5"
                                   << "column 11";
-        QTest::addRow("unknown spread") << "delay 1->2 5ms normal"
-                                        << "column 16";
+        QTest::addRow("unknown distribution") << "delay 1->2 5ms normal"
+                                              << "column 16";
         QTest::addRow("clock too fast") << "drift 1 2001"
                                         << "column 9";
-        QTest::addRow("part that is none") << "client x: multi create /a; frob /b"
-                                           << "column 28";
+        QTest::addRow("unknown multi operation") << "client x: multi create /a; frob /b"
+                                                 << "column 28";
         QTest::addRow("check outside of a multi") << "client x: check /a"
                                                   << "column 11";
         QTest::addRow("no ACL") << "client x: setacl /a world"
                                 << "column 21";
         QTest::addRow("unknown permission") << "client x: setacl /a world:anyone:x"
                                             << "column 21";
-        QTest::addRow("chroot that is no path") << "client x at 1 chroot app"
-                                                << "column 22";
+        QTest::addRow("invalid chroot path") << "client x at 1 chroot app"
+                                             << "column 22";
         QTest::addRow("odd hex") << "conn 1 send abc"
                                  << "column 13";
     }

@@ -72,9 +72,9 @@ private slots:
 
     void theReasonNamesBothProtocols() {
         QCOMPARE(foreignWord(Protocol::Paxos, WordKind::Timer, "compare")->problem.english,
-                 std::string("compare belongs to the AP store, and this ensemble runs Paxos"));
+                 std::string("compare applies only to the AP store, but this ensemble runs Paxos"));
         QCOMPARE(foreignWord(Protocol::Zab, WordKind::Timer, "repeat")->problem.english,
-                 std::string("repeat belongs to Paxos and the AP store, and this ensemble runs ZAB"));
+                 std::string("repeat applies only to Paxos and the AP store, but this ensemble runs ZAB"));
     }
 };
 

@@ -203,9 +203,9 @@ private slots:
         const std::size_t end = stream.size() - (1 + 8 + 8 + 8 + 1 + 1 + 4 + 8 + 4);
         const std::string section = stream.substr(at, end - at);
         QCOMPARE(problem(stream.substr(0, end) + section),
-                 QStringLiteral("byte %1: a state that belongs to no transaction").arg(end));
+                 QStringLiteral("byte %1: state section does not follow an initial transaction").arg(end));
         QCOMPARE(problem(stream.substr(0, HeaderBytes) + section),
-                 QStringLiteral("byte %1: a state that belongs to no transaction").arg(HeaderBytes));
+                 QStringLiteral("byte %1: state section does not follow an initial transaction").arg(HeaderBytes));
     }
 
     /// A process sends its stream in pieces, each of them whole sections.
@@ -249,16 +249,15 @@ private slots:
         const auto phrase = [](const char* name) {
             return QByteArray("P").append(static_cast<char>(qstrlen(name))).append(3, '\0').append(name);
         };
-        QTest::newRow("of another build") << phrase("Sunset") << "byte 119: a phrase that this build does not know";
-        QTest::newRow("without a name") << phrase("") << "byte 119: a phrase that this build does not know";
-        QTest::newRow("without its part")
-            << phrase("DiskOfNode") << "byte 133: the stream ends in the middle of a value";
-        QTest::newRow("of a wrong part") << QByteArray(phrase("DiskOfNode") + "X")
-                                         << "byte 133: expected words (T) or a phrase (P)";
+        QTest::newRow("unknown name") << phrase("Sunset") << "byte 119: unknown phrase";
+        QTest::newRow("empty name") << phrase("") << "byte 119: unknown phrase";
+        QTest::newRow("missing argument") << phrase("DiskSwappedWith") << "byte 138: unexpected end of stream";
+        QTest::newRow("invalid argument")
+            << QByteArray(phrase("DiskSwappedWith") + "X") << "byte 138: expected literal text (T) or a phrase (P)";
         QByteArray deep;
         for (int i = 0; i < 1000; ++i)
-            deep += phrase("UnreadableRequest");
-        QTest::newRow("too deep") << deep << "byte 207: a text with too many phrases inside each other";
+            deep += phrase("MalformedRequest");
+        QTest::newRow("too deep") << deep << "byte 203: phrases are nested too deeply";
     }
     void onlyKnownPhrasesAreRead() {
         QFETCH(QByteArray, text);
@@ -289,7 +288,7 @@ private slots:
                 std::string stream = whole;
                 stream[at] = static_cast<char>(stream[at] ^ change);
                 const Read read = readAll(stream);
-                QVERIFY2(read.error, qPrintable(QString("byte %1 changed, and nobody noticed").arg(at)));
+                QVERIFY2(read.error, qPrintable(QString("corruption at byte %1 was not detected").arg(at)));
                 QVERIFY2(read.error->place.english.starts_with("byte "), read.error->message().c_str());
                 QVERIFY(whole.starts_with(written(read.batch)));
             }
@@ -320,29 +319,29 @@ private slots:
             << record << record << QByteArray("Z")
             << "byte 133: expected a text (T or P), a transaction (X), a state (S) or a record (R)";
         QTest::newRow("length") << text << text + 1 << QByteArray("\xff\xff\xff\xff")
-                                << "byte 119: a length beyond the end of the stream";
+                                << "byte 119: length exceeds the remaining stream";
         QTest::newRow("number") << record << record + 1 << QByteArray("\x02")
-                                << "byte 134: the records are not numbered 1, 2, 3 ...";
+                                << "byte 134: record numbers are not consecutive";
         QTest::newRow("time") << record << record + 9 << QByteArray("\xff\xff\xff\xff\xff\xff\xff\xff")
-                              << "byte 142: a time before that of the record before";
+                              << "byte 142: timestamp is invalid or earlier than the previous record";
         QTest::newRow("cause") << record << record + 17 << QByteArray("\x01")
-                               << "byte 150: a cause that does not come before its effect";
-        QTest::newRow("node") << record << record + 25 << QByteArray("\x05") << "byte 158: no node of this ensemble";
-        QTest::newRow("node beyond all sets")
-            << record << record + 25 << QByteArray("\xff") << "byte 158: no node of this ensemble";
-        QTest::newRow("event") << record << record + 26 << QByteArray("\xf0")
-                               << "byte 159: an event that this build does not know";
-        QTest::newRow("event of a node") << record << record + 26 << QByteArray("\x03")
-                                         << "byte 158: an event of that kind happens at a node";
-        QTest::newRow("enumerator") << record << record + 27 << QByteArray("\x04")
-                                    << "byte 160: not one of the values of that field";
-        QTest::newRow("text") << record << record + 28 << QByteArray("\x02") << "byte 161: no such text so far";
-        QTest::newRow("checksum") << text << text + 5 << QByteArray() << "byte 118: damaged: the checksum is another";
-        QTest::newRow("magic") << 0 << 0 << QByteArray("P") << "byte 0: not a trace: it does not begin QSTRACE";
+                               << "byte 150: cause does not precede its effect";
+        QTest::newRow("node") << record << record + 25 << QByteArray("\x05")
+                              << "byte 158: node is not a member of the ensemble";
+        QTest::newRow("node out of range")
+            << record << record + 25 << QByteArray("\xff") << "byte 158: node is not a member of the ensemble";
+        QTest::newRow("event") << record << record + 26 << QByteArray("\xf0") << "byte 159: unknown event type";
+        QTest::newRow("event without its node")
+            << record << record + 26 << QByteArray("\x03") << "byte 158: this event type requires a node";
+        QTest::newRow("enumerator") << record << record + 27 << QByteArray("\x04") << "byte 160: invalid enum value";
+        QTest::newRow("text") << record << record + 28 << QByteArray("\x02")
+                              << "byte 161: reference to an undefined text";
+        QTest::newRow("checksum") << text << text + 5 << QByteArray() << "byte 118: checksum mismatch";
+        QTest::newRow("magic") << 0 << 0 << QByteArray("P") << "byte 0: not a trace file: missing QSTRACE signature";
         QTest::newRow("version") << 0 << 7 << QByteArray("1")
-                                 << "byte 7: a trace of another version; this build reads version 7";
+                                 << "byte 7: unsupported trace version; this build reads version 8";
         QTest::newRow("node 0") << 0 << 8 << QByteArray("\x03") << "byte 8: node 0 cannot be a member";
-        QTest::newRow("no voters") << 0 << 8 << QByteArray(1, '\0') << "byte 16: an ensemble without voters";
+        QTest::newRow("no voters") << 0 << 8 << QByteArray(1, '\0') << "byte 16: the ensemble has no voters";
     }
     void whatIsWrongIsNamedWithItsByte() {
         QFETCH(int, section);

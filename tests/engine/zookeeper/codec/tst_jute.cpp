@@ -98,7 +98,7 @@ private slots:
         QVERIFY(r.string().empty());
         QVERIFY(r.buffer() == nullptr);
         QCOMPARE(r.error("thing").place.english, std::string("byte 11"));
-        QCOMPARE(r.error("thing").text.english, std::string("thing: the record ends too early"));
+        QCOMPARE(r.error("thing").text.english, std::string("thing: unexpected end of record"));
     }
 
     void errorAfterGoodBytesDoesNotRevive() {
@@ -114,7 +114,7 @@ private slots:
         QTest::newRow("-2") << QByteArray::fromStdString(Hostile);
         QTest::newRow("0x7fffffff") << QByteArray::fromStdString(Huge);
         QTest::newRow("0x80000000") << QByteArray::fromHex("80000000");
-        QTest::newRow("one more than there is") << QByteArray::fromHex("00000005");
+        QTest::newRow("one past the end") << QByteArray::fromHex("00000005");
     }
     void lyingLengths() {
         QFETCH(QByteArray, head);

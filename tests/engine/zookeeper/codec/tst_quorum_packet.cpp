@@ -115,18 +115,18 @@ private slots:
         type.feed(bytes("00000005 0000000100000000 00000000 ffffffff 00000063"));
         QVERIFY(type.next());
         QVERIFY(!type.next());
-        QCOMPARE(type.problem()->message(), std::string("byte 20: no such packet: type 99"));
+        QCOMPARE(type.problem()->message(), std::string("byte 20: unknown packet type 99"));
         PacketReader length(Longest);
         length.feed(bytes("00000002 0000000100000000 7fffffff"));
         QVERIFY(!length.next());
-        QCOMPARE(length.problem()->message(), std::string("byte 12: data of impossible length: 2147483647"));
+        QCOMPARE(length.problem()->message(), std::string("byte 12: invalid data length 2147483647"));
         PacketReader signature(Longest);
         std::string stream = encodeSnapshotStream(furnished());
         stream.back() = 'x';
         signature.expectSnapshot({});
         signature.feed(stream);
         QVERIFY(!signature.nextSnapshot());
-        QVERIFY(signature.problem()->message().ends_with(": a snapshot without its signature"));
+        QVERIFY(signature.problem()->message().ends_with(": missing snapshot signature"));
     }
 
     void randomChangesNeverCrash() {

@@ -96,7 +96,7 @@ private slots:
         QVERIFY(read.ok());
         QCOMPARE(read->digest(), before.tree.digest());
         before.tree.forEach([&](std::string_view path, const tree::Znode& node) {
-            if (read->find(path)->childCount != node.childCount) qFatal("children were counted wrongly");
+            if (read->find(path)->childCount != node.childCount) qFatal("wrong child count");
         });
     }
 
@@ -132,12 +132,11 @@ private slots:
     void whatIsNoTreeIsRefusedByName_data() {
         QTest::addColumn<QStringList>("paths");
         QTest::addColumn<QString>("error");
-        QTest::newRow("no root") << QStringList{"/a"} << "there is no root";
-        QTest::newRow("empty") << QStringList{} << "there is no root";
-        QTest::newRow("twice") << QStringList{"/", "/a", "/b", "/a"} << "a znode stands here for the second time: /a";
-        QTest::newRow("orphan") << QStringList{"/", "/a", "/b/c"} << "a znode has children but is missing: /b";
-        QTest::newRow("orphan between") << QStringList{"/", "/a", "/b/c", "/a/d"}
-                                        << "a znode has children but is missing: /b";
+        QTest::newRow("no root") << QStringList{"/a"} << "the root znode is missing";
+        QTest::newRow("empty") << QStringList{} << "the root znode is missing";
+        QTest::newRow("duplicate") << QStringList{"/", "/a", "/b", "/a"} << "duplicate znode: /a";
+        QTest::newRow("orphan") << QStringList{"/", "/a", "/b/c"} << "missing parent znode: /b";
+        QTest::newRow("orphan between") << QStringList{"/", "/a", "/b/c", "/a/d"} << "missing parent znode: /b";
     }
     void whatIsNoTreeIsRefusedByName() {
         QFETCH(QStringList, paths);
@@ -233,7 +232,7 @@ private slots:
     /// ZooKeeper 3.9 adds the last zxid and a third seal, and leaves out the digest where that is switched off.
     void aLastZxidBehindItIsRead_data() {
         QTest::addColumn<int>("digestBytes");
-        QTest::newRow("behind the digest") << 0;
+        QTest::newRow("after the digest") << 0;
         QTest::newRow("without a digest") << 33;
     }
     void aLastZxidBehindItIsRead() {

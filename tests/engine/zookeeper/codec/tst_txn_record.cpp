@@ -127,7 +127,7 @@ private slots:
         const auto txn = codec::decodeTxn(
             captured::bytes("0100001c61ed0000 00000000 000000010000000a 000001a2065fece9 0000000d 00000000"));
         QVERIFY(!txn.ok());
-        QCOMPARE(txn.error().message(), std::string("byte 28: transaction type 13 is unknown"));
+        QCOMPARE(txn.error().message(), std::string("byte 28: unknown transaction type 13"));
     }
 
     void everyCutIsAnErrorOrLosesTheDigestOnly() {

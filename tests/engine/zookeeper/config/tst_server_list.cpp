@@ -40,18 +40,18 @@ private slots:
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("error");
         const auto row = [](const char* text, const char* error) { QTest::newRow(error) << text << error; };
-        row("", "no voter has a weight");
-        row("server.1=a:1:2\nversion=x", "line 2: expected a version in hex, found \"x\"");
+        row("", "all voters have weight 0");
+        row("server.1=a:1:2\nversion=x", "line 2: expected a hexadecimal version, found \"x\"");
         row("server.1=a:1:2\nfoo=1", "line 2: expected server.N, group.N or weight.N, found \"foo\"");
-        row("server.256=a:1:2", "line 1: expected the id of a server from 0 to 255, found \"256\"");
-        row("server.1=a:1:2\nserver.01=b:1:2", "line 2: server 1 stands here twice");
+        row("server.256=a:1:2", "line 1: expected a server ID from 0 to 255, found \"256\"");
+        row("server.1=a:1:2\nserver.01=b:1:2", "line 2: server 1 is listed twice");
         row("server.1=a:1",
             "line 1: expected server.N=HOST:PORT:PORT[:participant|:observer][;[HOST:]PORT], found \"a:1\"");
-        row("server.1=:1:2", "line 1: expected the address of the server, found \"\"");
-        row("server.1=a b:1:2", "line 1: expected the address of the server, found \"a b\"");
+        row("server.1=:1:2", "line 1: expected a host name or IP address, found \"\"");
+        row("server.1=a b:1:2", "line 1: expected a host name or IP address, found \"a b\"");
         row("server.1=a:1:2;b:c:3", "line 1: expected [HOST:]PORT, found \"b:c:3\"");
         row("server.1=a:1:2\nweight.1=x", "line 2: weight.1: expected a number from 0 to 1000000, found \"x\"");
-        row("server.1=a:1:2\nserver.2=a:3:4\ngroup.1=1", "a voter stands in no group");
+        row("server.1=a:1:2\nserver.2=a:3:4\ngroup.1=1", "a voter is not in any group");
     }
     void whatCannotBe() {
         QFETCH(QString, text);

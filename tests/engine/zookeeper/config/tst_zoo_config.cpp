@@ -166,16 +166,16 @@ private slots:
         QVERIFY(config.ok());
         QCOMPARE(config->warnings.size(), std::size_t{3});
         QCOMPARE(config->warnings[0].line, 2);
-        QCOMPARE(config->warnings[0].text, std::string("foo is not known here and has no effect"));
-        QCOMPARE(config->warnings[1].text, std::string("admin.enableServer has no effect here"));
-        QCOMPARE(config->warnings[2].text, std::string("electionAlg has no effect here"));
+        QCOMPARE(config->warnings[0].text, std::string("foo is an unknown key and is ignored"));
+        QCOMPARE(config->warnings[1].text, std::string("admin.enableServer is not supported and is ignored"));
+        QCOMPARE(config->warnings[2].text, std::string("electionAlg is not supported and is ignored"));
     }
 
     void aProtectionThatIsNotDemandedIsNoError() {
         const auto config = parseZooConfig("dataDir=/d\nclientPort=1\nsslQuorum=false\n", "zoo.cfg");
         QVERIFY(config.ok());
         QCOMPARE(config->warnings.size(), std::size_t{1});
-        QCOMPARE(config->warnings[0].text, std::string("sslQuorum has no effect here"));
+        QCOMPARE(config->warnings[0].text, std::string("sslQuorum is not supported and is ignored"));
     }
 
     void aWordThatDoesNotMeanWhatItSaysIsWarnedOf() {
@@ -184,9 +184,12 @@ private slots:
         QVERIFY(config.ok());
         QCOMPARE(config->warnings.size(), std::size_t{3});
         QCOMPARE(config->warnings[0].line, 2);
-        QCOMPARE(config->warnings[0].text, std::string("skipACL: \"true\" leaves it off: only yes turns it on"));
-        QCOMPARE(config->warnings[1].text, std::string("forceSync: \"false\" leaves it on: only no turns it off"));
-        QCOMPARE(config->warnings[2].text, std::string("enforceQuota: \"yes\" leaves it off: only true turns it on"));
+        QCOMPARE(config->warnings[0].text,
+                 std::string("skipACL: \"true\" leaves it disabled; only \"yes\" enables it"));
+        QCOMPARE(config->warnings[1].text,
+                 std::string("forceSync: \"false\" leaves it enabled; only \"no\" disables it"));
+        QCOMPARE(config->warnings[2].text,
+                 std::string("enforceQuota: \"yes\" leaves it disabled; only \"true\" enables it"));
     }
 
     void aValueThatCannotBeTakenIsWarnedOf() {
@@ -195,11 +198,11 @@ private slots:
         QVERIFY(config.ok());
         QCOMPARE(config->warnings.size(), std::size_t{3});
         QCOMPARE(config->warnings[0].message(),
-                 std::string("zoo.cfg:4: jute.maxbuffer: \"-1\" cannot be taken, so it is 1048575"));
+                 std::string("zoo.cfg:4: jute.maxbuffer: invalid value \"-1\"; using 1048575"));
         QCOMPARE(config->warnings[1].message(),
-                 std::string("zoo.cfg:7: preAllocSize: \"64M\" cannot be taken, so it is 65536"));
+                 std::string("zoo.cfg:7: preAllocSize: invalid value \"64M\"; using 65536"));
         QCOMPARE(config->warnings[2].message(),
-                 std::string("zoo.cfg:8: snapCount: \"1,000\" cannot be taken, so it is 100000"));
+                 std::string("zoo.cfg:8: snapCount: invalid value \"1,000\"; using 100000"));
     }
 
     void theLastLineOfAServerCounts() {
@@ -208,8 +211,7 @@ private slots:
         QCOMPARE(config->ensemble.servers.at(NodeId{1}).quorum.host, std::string("other"));
         QCOMPARE(config->client->port, 2182);
         QCOMPARE(config->warnings.size(), std::size_t{1});
-        QCOMPARE(config->warnings[0].message(),
-                 std::string("zoo.cfg:6: server.1 has no effect here, because it stands again on line 9"));
+        QCOMPARE(config->warnings[0].message(), std::string("zoo.cfg:6: server.1 is overridden on line 9"));
     }
 
     void preAllocSizeIsInKib() {
@@ -228,7 +230,8 @@ private slots:
         QCOMPARE(parseZooConfig(on + "autopurge.snapRetainCount=5\n", "zoo.cfg")->snapshotsToKeep, std::size_t{5});
         const auto few = parseZooConfig(on + "autopurge.snapRetainCount=1\n", "zoo.cfg");
         QCOMPARE(few->snapshotsToKeep, std::size_t{3});
-        QCOMPARE(few->warnings.at(0).text, std::string("autopurge.snapRetainCount: at least 3 are kept"));
+        QCOMPARE(few->warnings.at(0).text,
+                 std::string("autopurge.snapRetainCount: value is too small; retaining 3 snapshots"));
     }
 
     void membersInAFileOfTheirOwn() {
@@ -252,7 +255,7 @@ private slots:
             parseZooConfig(text, "zoo.cfg", read).error().message(),
             std::string("/c/zoo.cfg.dynamic.10000000a:2: expected server.N, group.N or weight.N, found \"tickTime\""));
         QCOMPARE(parseZooConfig(text + "server.1=a:1:2\n", "zoo.cfg", read).error().message(),
-                 std::string("zoo.cfg:4: dynamicConfigFile: there are servers in this file, too"));
+                 std::string("zoo.cfg:4: dynamicConfigFile cannot be combined with server entries in this file"));
         const ReadFile nothing = [](const std::string& path) -> Result<std::string> {
             return Error{path, "cannot be read"};
         };
@@ -278,8 +281,8 @@ private slots:
         row("dataDir=/d\n\nreconfigEnabled=maybe",
             "zoo.cfg:3: reconfigEnabled: expected true or false, found \"maybe\"");
         row("dataDir=/d\ntickTime=2s", "zoo.cfg:2: tickTime: expected a number from 1 to 107374182, found \"2s\"");
-        row("dataDir=/d\nserver.256=a:1:2", "zoo.cfg:2: expected the id of a server from 0 to 255, found \"256\"");
-        row("dataDir=/d\nserver.1=a:1:1", "zoo.cfg:2: the two ports of a server must differ");
+        row("dataDir=/d\nserver.256=a:1:2", "zoo.cfg:2: expected a server ID from 0 to 255, found \"256\"");
+        row("dataDir=/d\nserver.1=a:1:1", "zoo.cfg:2: the quorum port and the election port must differ");
         row("dataDir=/d\nserver.1=a:1:2:boss", "zoo.cfg:2: expected participant or observer, found \"boss\"");
         row("dataDir=/d\nserver.1=a:1:2|b:1:2",
             "zoo.cfg:2: expected server.N=HOST:PORT:PORT[:participant|:observer]"
@@ -287,12 +290,11 @@ private slots:
         row("dataDir=/d\nserver.1=a:1:2\nserver.2=b:1:2", "zoo.cfg: initLimit is not set");
         row("dataDir=/d\ninitLimit=0\nserver.1=a:1:2\nserver.2=b:1:2", "zoo.cfg:2: initLimit is not set");
         row("dataDir=/d\nsslQuorum=True",
-            "zoo.cfg:2: sslQuorum: this server has neither SASL nor TLS and would run without that protection");
+            "zoo.cfg:2: sslQuorum: SASL and TLS are not supported; remove this setting to run without that protection");
         row("dataDir=/d\nzookeeper.enforce.auth.enabled=true",
-            "zoo.cfg:2: zookeeper.enforce.auth.enabled: this server has neither SASL nor TLS and would run without "
-            "that "
-            "protection");
-        row("dataDir=/d\nclientPortAddress=a", "zoo.cfg:2: clientPortAddress is set, and clientPort is not");
+            "zoo.cfg:2: zookeeper.enforce.auth.enabled: SASL and TLS are not supported; remove this setting to run "
+            "without that protection");
+        row("dataDir=/d\nclientPortAddress=a", "zoo.cfg:2: clientPortAddress is set but clientPort is not");
         row("dataDir=/d\nminSessionTimeout=9000\nmaxSessionTimeout=8000",
             "zoo.cfg:2: minSessionTimeout is larger than maxSessionTimeout");
     }
@@ -309,7 +311,7 @@ private slots:
         const auto two = parseMyId("3\n4\n", "myid");
         QVERIFY(two.ok());
         QCOMPARE(two->id.value, 3);
-        QCOMPARE(two->warning->message(), std::string("myid:1: only this line counts, and there are more"));
+        QCOMPARE(two->warning->message(), std::string("myid:1: only the first line is used; the rest is ignored"));
         for (const char* text : {"", "256", "three", "1 2", "-1"})
             QVERIFY2(!parseMyId(text, "myid").ok(), text);
     }

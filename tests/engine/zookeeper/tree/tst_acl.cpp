@@ -45,7 +45,7 @@ private slots:
         QTest::addColumn<QString>("scheme");
         QTest::addColumn<QString>("id");
         QTest::addColumn<int>("perms");
-        QTest::addColumn<bool>("alone");
+        QTest::addColumn<bool>("anonymous");
         QTest::addColumn<bool>("alice");
         QTest::newRow("world may read") << "world"
                                         << "anyone" << 1 << true << true;
@@ -55,8 +55,8 @@ private slots:
                                          << "alice" << 31 << false << false;
         QTest::newRow("digest") << "digest"
                                 << "alice:hash" << 1 << false << true;
-        QTest::newRow("digest of another") << "digest"
-                                           << "bob:hash" << 31 << false << false;
+        QTest::newRow("digest of another user") << "digest"
+                                                << "bob:hash" << 31 << false << false;
         QTest::newRow("digest, other hash") << "digest"
                                             << "alice:hush" << 31 << false << false;
         QTest::newRow("address") << "ip"
@@ -65,8 +65,8 @@ private slots:
                                          << "127.0.0.2" << 31 << false << false;
         QTest::newRow("network") << "ip"
                                  << "127.0.0.2/8" << 1 << true << true;
-        QTest::newRow("network of nobody") << "ip"
-                                           << "10.0.0.0/8" << 31 << false << false;
+        QTest::newRow("another network") << "ip"
+                                         << "10.0.0.0/8" << 31 << false << false;
         QTest::newRow("every address") << "ip"
                                        << "10.0.0.0/0" << 1 << true << true;
         QTest::newRow("no scheme") << ""
@@ -77,7 +77,7 @@ private slots:
         QFETCH(QString, id);
         QFETCH(int, perms);
         const auto acl = list({{perms, scheme.toStdString(), id.toStdString()}});
-        QTEST(qs::tree::permits(acl, Perm::Read, Local), "alone");
+        QTEST(qs::tree::permits(acl, Perm::Read, Local), "anonymous");
         QTEST(qs::tree::permits(acl, Perm::Read, Alice), "alice");
         QVERIFY(!qs::tree::permits(acl, Perm::Read, {}) || scheme == "world");
     }

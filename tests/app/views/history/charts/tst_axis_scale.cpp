@@ -36,7 +36,7 @@ private slots:
 
     void steps_are_round_and_few_data() {
         QTest::addColumn<double>("seconds");
-        QTest::addColumn<int>("most");
+        QTest::addColumn<int>("maxSteps");
         QTest::addColumn<double>("step");
         QTest::addColumn<int>("decimals");
         QTest::newRow("a hundredth") << 0.01 << 10 << 0.001 << 3;

@@ -215,11 +215,11 @@ private slots:
             return FaultBand{FaultKind::Cut, NodeId(std::uint8_t(from)), NodeId(std::uint8_t(to)), begin, 9};
         };
         const QList<FaultBand> split{cut(1, 3, 2), cut(3, 1, 2), cut(2, 3, 2), cut(3, 2, 2)};
-        QCOMPARE(faultWords(split), u"network cut"_s);
-        QCOMPARE(faultWords({cut(1, 3, 2)}), u"1 to 3 cut"_s);
+        QCOMPARE(faultWords(split), u"links cut"_s);
+        QCOMPARE(faultWords({cut(1, 3, 2)}), u"link 1→3 cut"_s);
         QVERIFY(faultWords(split + QList{cut(1, 2, 5)}).startsWith(u'2'));
         QCOMPARE(faultWords(split + QList{FaultBand{FaultKind::Dead, NodeId{3}, {}, 4, 9}}),
-                 u"node 3 crashed · network cut"_s);
+                 u"node 3 crashed · links cut"_s);
     }
 
     /// A number that gets wider moves the plot at no width of the chart.

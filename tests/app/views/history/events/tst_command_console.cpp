@@ -114,8 +114,8 @@ private slots:
         QVERIFY(!b.log->isVisible());
         b.live.answer(u"cut 1<->2"_s, true, u"cut"_s);
         QVERIFY(!b.answer->isVisible());
-        b.live.answer(u"kill 3"_s, false, u"3 is already dead"_s);
-        QVERIFY(b.answer->text().contains(u"3 is already dead"_s));
+        b.live.answer(u"kill 3"_s, false, u"3 is already down"_s);
+        QVERIFY(b.answer->text().contains(u"3 is already down"_s));
         b.live.tell(u"ann #1: connection loss, outcome unknown"_s);
         QTest::mouseClick(b.console.findChild<QToolButton*>(u"consoleMore"_s), Qt::LeftButton);
         QVERIFY(b.log->isVisible());
@@ -123,7 +123,7 @@ private slots:
         const QStringList lines = b.log->toPlainText().split(u'\n');
         QCOMPARE(lines.size(), 3);
         QVERIFY(lines.at(0).startsWith(u"cut 1<->2 "_s));
-        QVERIFY(lines.at(1).contains(u"not done"_s));
+        QVERIFY(lines.at(1).contains(u"failed"_s));
         QCOMPARE(lines.at(2), u"ann #1: connection loss, outcome unknown"_s);
     }
 

@@ -52,15 +52,15 @@ private slots:
     }
 
     void theServerIsTheSelectedOne() {
-        append(1, "of one\n");
-        append(2, "of two\n");
-        QCOMPARE(read(), u"of one"_s);
+        append(1, "from one\n");
+        append(2, "from two\n");
+        QCOMPARE(read(), u"from one"_s);
         m_state->selectNode(NodeId{2});
-        QCOMPARE(view()->toPlainText(), u"of two"_s);
+        QCOMPARE(view()->toPlainText(), u"from two"_s);
         auto* server = m_panel->findChild<QComboBox*>(u"serverLogServer"_s);
         server->setCurrentIndex(0);
         m_state->selectZnode(u"/a"_s);  // selects no other node, so the panel keeps its server
-        QCOMPARE(view()->toPlainText(), u"of one"_s);
+        QCOMPARE(view()->toPlainText(), u"from one"_s);
     }
 
     void oneThatIsBegunAnew() {

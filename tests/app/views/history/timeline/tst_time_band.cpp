@@ -95,7 +95,7 @@ private slots:
         const QPoint bar(static_cast<int>(b.band.pixelOf(VirtualTime::ofMs(1000))), b.band.height() * 6 / 10);
         QHelpEvent help(QEvent::ToolTip, bar, b.band.mapToGlobal(bar));
         QCoreApplication::sendEvent(&b.band, &help);
-        QVERIFY2(QToolTip::text().startsWith(QStringLiteral("no leader is needed")), qPrintable(QToolTip::text()));
+        QVERIFY2(QToolTip::text().startsWith(QStringLiteral("leaderless")), qPrintable(QToolTip::text()));
     }
 
     /// By hand no time passes between the two choices that break the protocol.
@@ -219,7 +219,7 @@ private slots:
 
     void aRefusedWriteIsMarked() {
         Bench b;
-        b.order("client dan at 1 patience 1s");
+        b.order("client dan at 1 send-timeout 1s");
         b.order("cut 1<->all");
         b.pass(5000);
         b.order("client dan: create /hello a");
@@ -252,9 +252,9 @@ private slots:
         QStringList marks;
         for (const BandStop& stop : b.stops())
             if (stop.isMark()) marks << b.band.wordsOf(stop);
-        QCOMPARE(
-            marks.join(QLatin1String(", ")),
-            QLatin1String("x: connection broken, x delayed, x back, x cut off, x back, x frozen, x back, x crashed"));
+        QCOMPARE(marks.join(QLatin1String(", ")),
+                 QLatin1String("x: connection reset, x delayed, x recovered, x isolated, x recovered, x frozen, x "
+                               "recovered, x crashed"));
     }
 
     /// The run goes on while the user looks at the past. Neither the cursor nor a mark in view moves for that.

@@ -128,16 +128,16 @@ private slots:
         m_state->setCursor(Cursor{VirtualTime::ofMs(1), 0});
         QVERIFY(!follow->isChecked());
         m_state->setCursor({});
-        QVERIFY2(follow->isChecked() && view().axis().isAtEnd(), "back in the present, the present is seen");
+        QVERIFY2(follow->isChecked() && view().axis().isAtEnd(), "going live must scroll to the end");
         QTest::keyClick(&view(), Qt::Key_Home);
         m_state->setCursor({});
-        QVERIFY2(follow->isChecked() && view().axis().isAtEnd(), "asked for once more, it is seen");
+        QVERIFY2(follow->isChecked() && view().axis().isAtEnd(), "going live again must also scroll to the end");
         m_state->selectRecord(4);
         QVERIFY(!follow->isChecked());
         QTest::keyClick(&view(), Qt::Key_End);
         m_state->selectZnode(QStringLiteral("/job"));
         m_state->selectNode(NodeId{2});
-        QVERIFY2(follow->isChecked(), "what else is chosen does not bring the old record back");
+        QVERIFY2(follow->isChecked(), "other selections must not scroll back to the old record");
     }
 
     void selectionElsewhereIsRevealed() {

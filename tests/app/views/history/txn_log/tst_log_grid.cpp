@@ -248,7 +248,7 @@ private slots:
         QVERIFY(menu);
         QAction* written = nullptr;
         for (QAction* action : menu->actions())
-            if (action->text().contains(QStringLiteral("written to its log"))) written = action;
+            if (action->text().contains(QStringLiteral("appended to the log"))) written = action;
         QVERIFY(written);
         written->trigger();
         QVERIFY(f.state.cursor());

@@ -41,8 +41,8 @@ private slots:
         QCOMPARE(plan.deletes, 4);
         QVERIFY(plan.atomic());
         QCOMPARE(text(plan.requests[0]),
-                 std::string("client window: multi delete /a/d 1; delete /a/b/c 0; delete /a/b 0; delete /a 0"));
-        QCOMPARE(text(deletePlan(e.tree(), {"/e"}).requests[0]), std::string("client window: delete /e 0"));
+                 std::string("client you: multi delete /a/d 1; delete /a/b/c 0; delete /a/b 0; delete /a 0"));
+        QCOMPARE(text(deletePlan(e.tree(), {"/e"}).requests[0]), std::string("client you: delete /e 0"));
     }
 
     void several_znodes_are_deleted_together_and_each_once() {
@@ -52,7 +52,7 @@ private slots:
         const WritePlan plan = deletePlan(e.tree(), {"/d", "/a/b", "/a-c", "/a"});
         QCOMPARE(plan.deletes, 4);
         QCOMPARE(text(plan.requests[0]),
-                 std::string("client window: multi delete /d 0; delete /a-c 0; delete /a/b 0; delete /a 0"));
+                 std::string("client you: multi delete /d 0; delete /a-c 0; delete /a/b 0; delete /a 0"));
     }
 
     void a_large_delete_comes_in_several_multis() {
@@ -107,8 +107,8 @@ private slots:
         QCOMPARE(kept.creates, 2);
         QCOMPARE(kept.leftOut, 2);
         QCOMPARE(kept.requests.size(), std::size_t{2});
-        QCOMPARE(text(kept.requests[0]), std::string("client window: create /a/r \"\" world:anyone:r"));
-        QCOMPARE(text(kept.requests[1]), std::string("client window: multi create /a/p \"\\x00\\xff\""));
+        QCOMPARE(text(kept.requests[0]), std::string("client you: create /a/r \"\" world:anyone:r"));
+        QCOMPARE(text(kept.requests[1]), std::string("client you: multi create /a/p \"\\x00\\xff\""));
         const WritePlan all = createPlan(file.znodes, "/a", e.tree(), {true, EphemeralPolicy::MakePersistent});
         QCOMPARE(all.sets, 1);
         QCOMPARE(all.creates, 3);
@@ -122,21 +122,21 @@ private slots:
         const WritePlan plan = movePlan(e.tree(), "/a", "/z");
         QVERIFY(plan.atomic());
         QCOMPARE(text(plan.requests[0]),
-                 std::string("client window: multi create /z \"x\"; create /z/b; delete /a/b 0; delete /a 0"));
+                 std::string("client you: multi create /z \"x\"; create /z/b; delete /a/b 0; delete /a 0"));
         e.create("/a/box", "", tree::ZnodeKind::Container);
         QVERIFY(movePlan(e.tree(), "/a", "/z").requests.empty());
     }
 
     void a_bad_file_is_refused_with_its_place_data() {
         QTest::addColumn<QByteArray>("bytes");
-        QTest::addColumn<QByteArray>("place");
-        QTest::newRow("no json") << QByteArray("{\n\n\"a\"") << QByteArray("line 3");
+        QTest::addColumn<QByteArray>("location");
+        QTest::newRow("invalid JSON") << QByteArray("{\n\n\"a\"") << QByteArray("line 3");
         QTest::newRow("another format") << QByteArray("{}") << QByteArray("line 1");
         QTest::newRow("no znodes") << fileWith("") << QByteArray("znodes");
         QTest::newRow("root not first") << fileWith("{\"path\":\"/x\"}") << QByteArray("znodes[0]");
         QTest::newRow("orphan") << fileWith("{\"path\":\"\"},{\"path\":\"/x/y\"}") << QByteArray("znodes[1]");
-        QTest::newRow("twice") << fileWith("{\"path\":\"\"},{\"path\":\"/x\"},{\"path\":\"/x\"}")
-                               << QByteArray("znodes[2]");
+        QTest::newRow("duplicate path") << fileWith("{\"path\":\"\"},{\"path\":\"/x\"},{\"path\":\"/x\"}")
+                                        << QByteArray("znodes[2]");
         QTest::newRow("bad path") << fileWith("{\"path\":\"\"},{\"path\":\"//x\"}") << QByteArray("znodes[1]");
         QTest::newRow("bad base64") << fileWith("{\"path\":\"\",\"data\":{\"base64\":\"?\"}}")
                                     << QByteArray("znodes[0]");

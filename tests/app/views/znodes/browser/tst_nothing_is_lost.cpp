@@ -39,7 +39,7 @@ struct Ensemble : RunLab {
         live.answer(text, answer.ok(), QString::fromStdString(answer ? answer->english : answer.error().text.english));
     }
     QString whyNot(const command::Command&) const override {
-        return run.index.isLive() ? QString() : u"The window shows the past."_s;
+        return run.index.isLive() ? QString() : u"You are viewing history."_s;
     }
     void tryTo(const std::string& text) {
         const auto command = command::parse(text);
@@ -78,18 +78,18 @@ public:
         static constexpr Deed Deeds[] = {
             {30, "types", &Typist::type},
             {16, "saves", &Typist::save},
-            {12, "chooses", &Typist::choose},
+            {12, "selects a znode", &Typist::choose},
             {16, "waits", &Typist::wait},
             {8, "others write", &Typist::othersWrite},
             {4, "others delete", &Typist::othersDelete},
             {3, "types while others delete", &Typist::typeWhileOthersDelete},
             {3, "restores a value", &Typist::restore},
-            {6, "breaks", &Typist::breakSomething},
+            {6, "injects a fault", &Typist::breakSomething},
             {3, "changes the format", &Typist::changeFormat},
             {2, "changes the layout", &Typist::changePretty},
             {3, "undoes and redoes", &Typist::undoAndRedo},
-            {3, "answers a notice", &Typist::answerNotice},
-            {2, "looks at the past", &Typist::lookBack},
+            {3, "responds to a notice", &Typist::answerNotice},
+            {2, "views history", &Typist::lookBack},
             {2, "opens another window", &Typist::reopen},
         };
         int all = 0;
@@ -109,7 +109,7 @@ public:
         const std::vector<std::string> asked = editor().unsaved();
         for (const Word& word : m_words) {
             if (std::ranges::find(asked, word.path) == asked.end() || m_panel->unsavedTexts().isEmpty())
-                return u"%1 in %2 is not asked about"_s.arg(QString::fromStdString(word.text), path(word));
+                return u"%1 in %2 is not reported as unsaved"_s.arg(QString::fromStdString(word.text), path(word));
             if (m_ensemble.run.index.isLive() && isShown(word.path) && !shows(word))
                 return u"%1 is not in the text of %2, shown as %3: %4"_s.arg(
                     QString::fromStdString(word.text), path(word), find<QComboBox>("znodeFormat")->currentText(),
@@ -124,11 +124,11 @@ public:
         const std::vector<Word> words = m_words;
         for (const Word& word : words) {
             if (!isShown(word.path)) goTo(word.path);
-            if (!isShown(word.path)) return u"nothing leads to %1"_s.arg(path(word));
+            if (!isShown(word.path)) return u"cannot navigate to %1"_s.arg(path(word));
             forgetSaved();
             const bool isLeft = std::ranges::find(m_words, word.text, &Word::text) != m_words.end();
             if (isLeft && !shows(word))
-                return u"%1 does not come back in %2"_s.arg(QString::fromStdString(word.text), path(word));
+                return u"%1 is not restored in %2"_s.arg(QString::fromStdString(word.text), path(word));
         }
         return {};
     }
@@ -225,7 +225,7 @@ private:
     bool isShown(const std::string& path) const { return editor().path() == path; }
     /// Goes into a large value of which only the beginning is shown.
     void enter() const {
-        if (find<QLabel>("znodeProblem")->text().startsWith(u"Start of"_s))
+        if (find<QLabel>("znodeProblem")->text().startsWith(u"Preview of"_s))
             find<QWidget>("znodePrettyData")->setFocus();
     }
     /// Whether the text of the editor has the word, as text or as hex.
@@ -303,7 +303,7 @@ private:
     }
     void othersDelete() { m_ensemble.tryTo("client other: delete " + anyPath()); }
     void breakSomething() {
-        static constexpr const char* Faults[] = {"reset client window",    "kill leader", "restart all",
+        static constexpr const char* Faults[] = {"reset client you",       "kill leader", "restart all",
                                                  "cut leader<->followers", "heal all",    "kill 1",
                                                  "freeze leader",          "thaw all",    "kill all"};
         m_ensemble.tryTo(Faults[m_rng.below(std::size(Faults))]);
@@ -330,7 +330,7 @@ private:
             ++steps, text()->undo();
         for (; steps > 0; --steps)
             text()->redo();
-        if (text()->toPlainText() != before) qWarning("redo gives another text");
+        if (text()->toPlainText() != before) qWarning("redo produced different text");
     }
 
     void merge(const char* button) {

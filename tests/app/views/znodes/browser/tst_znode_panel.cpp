@@ -128,8 +128,8 @@ private slots:
             QTest::mouseClick(in<QAbstractButton>(d, "newZnodeHex"), Qt::LeftButton, {}, QPoint(5, 8));
             QTest::keyClick(in<QLineEdit>(d, "newZnodeName"), Qt::Key_Return);
         });
-        QCOMPARE(b.e.commands.first(), u"client window at all"_s);
-        QCOMPARE(b.last(), u"client window: create /a/kid \"\\x00\\xff\""_s);
+        QCOMPARE(b.e.commands.first(), u"client you at all"_s);
+        QCOMPARE(b.last(), u"client you: create /a/kid \"\\x00\\xff\""_s);
         b.settle();
         QCOMPARE(b.state.znodePath(), u"/a/kid"_s);
     }
@@ -212,7 +212,7 @@ private slots:
         QTest::keyClick(again.focusWidget(), Qt::Key_Return);  // meant for the dialog as it was before
         QVERIFY(again.isVisible());
         in<QPushButton>(again, "aclSave")->click();
-        QCOMPARE(b.last(), u"client window: setacl /a world:anyone:cdra 1"_s);
+        QCOMPARE(b.last(), u"client you: setacl /a world:anyone:cdra 1"_s);
         b.settle();
         QCOMPARE(b.panel.unsavedTexts(), QString());
     }
@@ -230,7 +230,7 @@ private slots:
             in<QPushButton>(d, "aclSave")->click();
         });
         QVERIFY(b.e.commands.filter(u"setacl"_s).isEmpty());
-        QVERIFY(b.find<QLabel>("aclRefusal")->text().contains(u"created again"_s));
+        QVERIFY(b.find<QLabel>("aclRefusal")->text().contains(u"recreated"_s));
     }
 
     void a_znode_is_created_again_with_its_last_acl() {
@@ -273,7 +273,7 @@ private slots:
         b.action("znodeSearchAll")->trigger();
         auto* words = b.find<QLineEdit>("znodeFind");
         QTest::keyClicks(words, u"111000"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(b.find<QLabel>("znodeFindState")->text().endsWith(u"looked at."_s), 60'000);
+        QTRY_VERIFY_WITH_TIMEOUT(b.find<QLabel>("znodeFindState")->text().endsWith(u"searched."_s), 60'000);
         QTest::keyClick(words, Qt::Key_Return);
         b.find<QToolButton>("znodeFindStop")->click();
         QTRY_VERIFY(!static_cast<const ZnodeTreeModel*>(b.tree->model())->isListing());
@@ -293,15 +293,13 @@ private slots:
             in<QAbstractButton>(d, "aclBelow")->click();
             in<QPushButton>(d, "aclSave")->click();
             const auto* question = d.findChild<QMessageBox*>();
-            QVERIFY(question && question->text().contains(u"The 2 znode"_s));
+            QVERIFY(question && question->text().contains(u"ACL of 2 descendant"_s));
             question->button(QMessageBox::Save)->click();
         });
         b.e.flush();
         QVERIFY(b.panel.unsavedTexts().contains(u"the rest of"_s));
         b.settle();
-        const auto set = [](const QString& path) {
-            return u"client window: setacl %1 world:anyone:cdra 0"_s.arg(path);
-        };
+        const auto set = [](const QString& path) { return u"client you: setacl %1 world:anyone:cdra 0"_s.arg(path); };
         QCOMPARE(b.e.commands.filter(u"setacl"_s), (QStringList{set(u"/a"_s), set(u"/a/b/c"_s), set(u"/a/b"_s)}));
     }
 
@@ -329,7 +327,7 @@ private slots:
             b.tree->clearSelection();
             b.tree->selectAll();
             QCOMPARE(b.tree->selectionModel()->selectedRows().size(), count == 500 ? 502 : 0);
-            QCOMPARE(b.lastSaid().startsWith(u"At most"_s), count > 500);
+            QCOMPARE(b.lastSaid().startsWith(u"You can select at most"_s), count > 500);
         }
     }
 
@@ -364,16 +362,16 @@ private slots:
             QTest::keyClicks(in<QLineEdit>(d, "newZnodeName"), u"n"_s);
             QTest::keyClick(in<QLineEdit>(d, "newZnodeName"), Qt::Key_Return);
         });
-        QVERIFY2(b.last().startsWith(u"client window: create %1/n"_s.arg(flags)), qPrintable(b.last()));
+        QVERIFY2(b.last().startsWith(u"client you: create %1/n"_s.arg(flags)), qPrintable(b.last()));
     }
 
     /// Servers that were kept running tell a new window all that has happened.
     void what_an_earlier_window_was_told_is_no_news() {
         Bench b;
         b.e.create("/a", "old");
-        b.e.run("client window: get -w /a");
-        b.e.run("client window: set /a mine 7");
-        b.e.run("client window: set /a mine 0");
+        b.e.run("client you: get -w /a");
+        b.e.run("client you: set /a mine 7");
+        b.e.run("client you: set /a mine 0");
         b.settle();
         QCOMPARE(b.lastSaid(), QString());
     }
@@ -388,9 +386,9 @@ private slots:
         QTest::keyClicks(text, u"my "_s);
         b.e.set("/a", "theirs");  // the panel has not received this write yet
         QTest::mouseClick(b.find<QPushButton>("znodeSave"), Qt::LeftButton);
-        QCOMPARE(b.last(), u"client window: set /a \"my old\" 0"_s);
+        QCOMPARE(b.last(), u"client you: set /a \"my old\" 0"_s);
         b.settle();
-        QCOMPARE(b.lastSaid(), u"/a is not saved: somebody else has changed it meanwhile."_s);
+        QCOMPARE(b.lastSaid(), u"/a was not saved: another client has modified the znode."_s);
         QCOMPARE(text->toPlainText(), u"my old"_s);
         QVERIFY(b.find<QPushButton>("znodeMerge")->isVisible());
     }
@@ -463,13 +461,13 @@ private slots:
     void a_client_that_runs_already_is_not_started_again() {
         Bench b;
         b.e.create("/a", "x");
-        b.e.run("client window at all");
+        b.e.run("client you at all");
         b.settle();
         b.choose("/a");
         b.details->setCurrentIndex(3);
         QTest::mouseClick(b.find<QPushButton>("watchArm"), Qt::LeftButton);
-        QCOMPARE(b.last(), u"client window: get -w /a"_s);
-        QCOMPARE(b.e.commands.count(u"client window at all"_s), 1);
+        QCOMPARE(b.last(), u"client you: get -w /a"_s);
+        QCOMPARE(b.e.commands.count(u"client you at all"_s), 1);
     }
 
     void comparing_counts_marks_and_walks_the_differences() {
@@ -587,7 +585,7 @@ private slots:
             QVERIFY(yes->isEnabled());
             QTest::keyClick(count, Qt::Key_Return);
         });
-        QVERIFY(b.last().startsWith(u"client window: multi delete /a/n"_s));
+        QVERIFY(b.last().startsWith(u"client you: multi delete /a/n"_s));
         b.settle();
         QVERIFY(!b.e.tree().find("/a"));
         QVERIFY2(b.lastSaid().contains(u"done"_s), qPrintable(b.lastSaid()));
@@ -604,7 +602,7 @@ private slots:
         QTest::keyClick(b.tree, Qt::Key_C, Qt::ControlModifier);
         QCOMPARE(QGuiApplication::clipboard()->text(), u"/a\n/b"_s);
         b.inDialog("znodeDelete", [](QWidget& d) {
-            QCOMPARE(in<QLabel>(d, "deleteQuestion")->text(), u"Delete /a, /b and the 1 znode(s) below?"_s);
+            QCOMPARE(in<QLabel>(d, "deleteQuestion")->text(), u"Delete /a, /b and 1 descendant(s)?"_s);
             QTest::mouseClick(in<QPushButton>(d, "deleteConfirm"), Qt::LeftButton);
         });
         b.settle();
@@ -736,17 +734,17 @@ private slots:
             QVERIFY(!save->isEnabled());
             in<QTableWidget>(d, "aclTable")->item(0, 6)->setCheckState(Qt::Unchecked);
             QVERIFY(save->isEnabled());
-            QCOMPARE(save->toolTip(), u"client window: setacl /a world:anyone:cdrw 0"_s);
+            QCOMPARE(save->toolTip(), u"client you: setacl /a world:anyone:cdrw 0"_s);
             auto* password = in<QLineEdit>(d, "aclPassword");
             QTest::keyClicks(in<QLineEdit>(d, "aclUser"), u"ada"_s);
             QTest::keyClicks(password, u"secret"_s);
             QVERIFY(password->displayText() != u"secret"_s);
             QTest::keyClick(password, Qt::Key_Return);
-            QCOMPARE(b.last(), u"client window: auth digest \"ada:secret\""_s);
+            QCOMPARE(b.last(), u"client you: auth digest \"ada:secret\""_s);
             QVERIFY(password->text().isEmpty());
             QTest::mouseClick(save, Qt::LeftButton);
         });
-        QCOMPARE(b.last(), u"client window: setacl /a world:anyone:cdrw 0"_s);
+        QCOMPARE(b.last(), u"client you: setacl /a world:anyone:cdrw 0"_s);
     }
 
     void a_password_in_an_acl_is_saved_as_its_hash() {
@@ -773,11 +771,10 @@ private slots:
             prove(u"wrong"_s);
             QVERIFY2(hint->text().contains(u"Wrong password for bob"_s), qPrintable(hint->text()));
             prove(u"pw"_s);
-            QVERIFY2(hint->text().contains(u"with this password"_s), qPrintable(hint->text()));
+            QVERIFY2(hint->text().contains(u"matches the ACL"_s), qPrintable(hint->text()));
             QTest::mouseClick(save, Qt::LeftButton);
         });
-        QCOMPARE(b.last(),
-                 u"client window: setacl /a world:anyone:cdrwa,digest:bob:ikIaKsbtGweaHnb/jKn7OHqbunM=:r 0"_s);
+        QCOMPARE(b.last(), u"client you: setacl /a world:anyone:cdrwa,digest:bob:ikIaKsbtGweaHnb/jKn7OHqbunM=:r 0"_s);
     }
 
     void only_me_leaves_out_a_mistyped_password() {
@@ -796,7 +793,7 @@ private slots:
             in<QPushButton>(d, "auth::cdrwa")->click();
             in<QPushButton>(d, "aclSave")->click();
         });
-        QCOMPARE(b.last(), u"client window: setacl /a digest:bob:ikIaKsbtGweaHnb/jKn7OHqbunM=:cdrwa 0"_s);
+        QCOMPARE(b.last(), u"client you: setacl /a digest:bob:ikIaKsbtGweaHnb/jKn7OHqbunM=:cdrwa 0"_s);
     }
 
     void an_acl_that_protects_nothing_or_locks_out_says_so() {
@@ -808,15 +805,15 @@ private slots:
             in<QLineEdit>(d, "aclUser")->setText(u"bob"_s);
             in<QLineEdit>(d, "aclPassword")->setText(u"pw"_s);
             in<QPushButton>(d, "aclAddUser")->click();
-            QVERIFY(in<QLabel>(d, "aclHint")->text().contains(u"Everybody"_s));
+            QVERIFY(in<QLabel>(d, "aclHint")->text().contains(u"Anyone still has access"_s));
             in<QTableWidget>(d, "aclTable")->setCurrentCell(0, 0);
             in<QPushButton>(d, "aclRemove")->click();
-            QVERIFY(in<QLabel>(d, "aclHint")->text().contains(u"locked out"_s));
+            QVERIFY(in<QLabel>(d, "aclHint")->text().contains(u"You may lose access"_s));
             in<QPushButton>(d, "aclSave")->click();
             QVERIFY(d.isVisible());
             d.findChild<QMessageBox*>()->button(QMessageBox::Save)->click();
         });
-        QVERIFY(b.last().startsWith(u"client window: setacl /a digest:bob:"_s));
+        QVERIFY(b.last().startsWith(u"client you: setacl /a digest:bob:"_s));
         b.e.apply(tree::SetAclTxn{"/a", tree::makeAcl({{tree::AllPerms, "digest", "bob:x"}}), 2});
         b.settle();
         QVERIFY(b.tree->currentIndex().data(Qt::DecorationRole).isValid());
@@ -968,7 +965,7 @@ private slots:
         next.show();
         next.expandTo("/a");
         QVERIFY2(who(next).contains(u"ada"_s), qPrintable(who(next)));
-        b.e.run("client window: close");
+        b.e.run("client you: close");
         b.settle();
         QVERIFY2(!who(next).contains(u"ada"_s), qPrintable(who(next)));
     }
@@ -981,11 +978,11 @@ private slots:
         b.details->setCurrentIndex(3);
         QVERIFY(b.find<QLabel>("watchNobody")->isVisible());
         QTest::mouseClick(b.find<QPushButton>("watchArm"), Qt::LeftButton);
-        QCOMPARE(b.last(), u"client window: get -w /a"_s);
+        QCOMPARE(b.last(), u"client you: get -w /a"_s);
         b.settle();
         auto* holders = b.find<QTreeView>("watchHolders");
         QVERIFY(holders->isVisible());
-        QVERIFY(holders->model()->index(0, 0).data().toString().contains(u"window"_s));
+        QVERIFY(holders->model()->index(0, 0).data().toString().contains(u"you"_s));
         b.e.run("client other: set /a y");
         b.settle();
         QVERIFY2(b.lastSaid().contains(u"NodeDataChanged"_s), qPrintable(b.lastSaid()));
@@ -1029,7 +1026,7 @@ private slots:
         QCOMPARE(text->toPlainText(), u"two"_s);
         text->redo();
         b.action("znodeSaveAction")->trigger();
-        QCOMPARE(b.last(), u"client window: set /a \"one\" 1"_s);
+        QCOMPARE(b.last(), u"client you: set /a \"one\" 1"_s);
     }
 
     void data_of_a_former_version_are_compared_with_the_present_ones() {
@@ -1110,11 +1107,11 @@ private slots:
         b.e.create("/a", "x");
         b.settle();
         b.choose("/a");
-        b.panel.setReadOnly(u"This is the past."_s);
+        b.panel.setReadOnly(u"You are viewing history."_s);
         for (const char* name : {"znodeCreate", "znodeSaveAction", "znodeDuplicate", "znodeMove", "znodeImport",
                                  "znodeWatch", "znodeAcl", "znodeDelete"}) {
             QVERIFY2(!b.action(name)->isEnabled(), name);
-            QCOMPARE(b.action(name)->toolTip(), u"This is the past."_s);
+            QCOMPARE(b.action(name)->toolTip(), u"You are viewing history."_s);
         }
         for (const char* name : {"znodeCopyPath", "znodeCopyData", "znodeExport", "znodeHistoryAction"})
             QVERIFY2(b.action(name)->isEnabled(), name);

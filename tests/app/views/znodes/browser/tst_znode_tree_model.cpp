@@ -399,7 +399,7 @@ private slots:
         QCOMPARE(model.rowCount(model.index(0, 0)), Count + 1);
 
         source.setReplicas(u"2"_s, u"1"_s);
-        QVERIFY2(!source.comparison().isKnown(), "the marks of another pair of replicas would be wrong");
+        QVERIFY2(!source.comparison().isKnown(), "marks from a different pair of replicas must be discarded");
         source.setTrees(there.tree(), here.tree());
         source.setTrees(here.tree(), here.tree());
         QThreadPool::globalInstance()->waitForDone();

@@ -53,12 +53,12 @@ private slots:
         QTest::newRow("empty") << QByteArray() << int(DataFormat::Text);
         QTest::newRow("words") << QByteArray("hello") << int(DataFormat::Text);
         QTest::newRow("json") << QByteArray(" {\"a\": 1}") << int(DataFormat::Json);
-        QTest::newRow("broken json") << QByteArray("{\"a\": }") << int(DataFormat::Text);
+        QTest::newRow("invalid JSON") << QByteArray("{\"a\": }") << int(DataFormat::Text);
         QTest::newRow("xml") << QByteArray("<a><b/></a>") << int(DataFormat::Xml);
-        QTest::newRow("broken xml") << QByteArray("<a><b></a>") << int(DataFormat::Text);
+        QTest::newRow("invalid XML") << QByteArray("<a><b></a>") << int(DataFormat::Text);
         QTest::newRow("binary") << QByteArray("\0\1", 2) << int(DataFormat::Hex);
-        QTest::newRow("dos line ends") << QByteArray("a\r\nb\r\n") << int(DataFormat::Text);
-        QTest::newRow("mixed line ends") << QByteArray("a\r\nb\n") << int(DataFormat::Text);
+        QTest::newRow("CRLF line endings") << QByteArray("a\r\nb\r\n") << int(DataFormat::Text);
+        QTest::newRow("mixed line endings") << QByteArray("a\r\nb\n") << int(DataFormat::Text);
         QTest::newRow("a lone carriage return") << QByteArray("a\rb\r\n") << int(DataFormat::Hex);
     }
     void the_format_follows_the_bytes() {
@@ -97,11 +97,11 @@ private slots:
                                  << u"{\"b\":1,\"c\":{\"d\":0},\"a\":[1,2]}"_s;
         QTest::newRow("with spaces") << u"{\"b\": 1, \"a\":2}\n"_s << u"1"_s << u"1,\n\"c\":3"_s
                                      << u"{\"b\": 1, \"c\": 3, \"a\":2}\n"_s;
-        QTest::newRow("white space alone") << u"{\"b\": 1}"_s << u"1"_s << u"  1"_s << u"{\"b\": 1}"_s;
+        QTest::newRow("whitespace only") << u"{\"b\": 1}"_s << u"1"_s << u"  1"_s << u"{\"b\": 1}"_s;
         QTest::newRow("in a string") << u"[\"a b\"]"_s << u"a b"_s << u"a  b"_s << u"[\"a  b\"]"_s;
-        QTest::newRow("broken") << u"[1]"_s << u"1"_s << u"1 2"_s << u"[1 2]"_s;
-        QTest::newRow("broken before a value") << u"[1]"_s << u"1"_s << u"2 1"_s << u"[2 1]"_s;
-        QTest::newRow("at two places") << u"[1, 2, 3 ,4 ]"_s << u"\n  2,\n  3"_s << u"5,2,6"_s << u"[1, 5, 2, 6 ,4 ]"_s;
+        QTest::newRow("invalid") << u"[1]"_s << u"1"_s << u"1 2"_s << u"[1 2]"_s;
+        QTest::newRow("invalid before a value") << u"[1]"_s << u"1"_s << u"2 1"_s << u"[2 1]"_s;
+        QTest::newRow("two edits") << u"[1, 2, 3 ,4 ]"_s << u"\n  2,\n  3"_s << u"5,2,6"_s << u"[1, 5, 2, 6 ,4 ]"_s;
         QTest::newRow("emptied") << u"[1]\n"_s << u"[\n  1\n]"_s << QString() << QString();
     }
     void formatted_json_is_saved_with_its_own_white_space() {

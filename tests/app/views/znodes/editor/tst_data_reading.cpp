@@ -34,11 +34,11 @@ private slots:
 
     void numbers_are_read_in_both_orders() {
         QCOMPARE(readingOf(bytes("0000002a"), Reading::Numbers).value(),
-                 u"32 bits, big endian: 42\n32 bits, little endian: 704643072"_s);
+                 u"32-bit big-endian: 42\n32-bit little-endian: 704643072"_s);
         const QString time = readingOf(bytes("0000019b4e3ddaa4"), Reading::Numbers).value();
-        QVERIFY2(time.contains(u"64 bits, big endian: 1766"_s) && time.contains(u"ms since 1970: 2025-12-"_s),
+        QVERIFY2(time.contains(u"64-bit big-endian: 1766"_s) && time.contains(u"Unix time (ms): 2025-12-"_s),
                  qPrintable(time));
-        QVERIFY(readingOf(bytes("ffffffff"), Reading::Numbers)->contains(u"without a sign: 4294967295"_s));
+        QVERIFY(readingOf(bytes("ffffffff"), Reading::Numbers)->contains(u"unsigned: 4294967295"_s));
         QVERIFY(readingOf("1766611234567\n", Reading::Numbers)->contains(u"2025-12-24 21:20:34.567 UTC"_s));
         QVERIFY(!readingOf("12345 apples", Reading::Numbers));
     }

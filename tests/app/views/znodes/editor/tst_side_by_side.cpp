@@ -105,7 +105,7 @@ private slots:
     void equal_texts_say_so() {
         QWidget parent;
         compareValues(u"/a"_s, {{}, "a\r\nb"}, {{}, "a\nb"}, &parent);
-        QCOMPARE(countIn(parent), u"No difference in the text"_s);
+        QCOMPARE(countIn(parent), u"No differences"_s);
         QVERIFY(!parent.findChild<QToolButton*>()->isEnabled());
     }
 };

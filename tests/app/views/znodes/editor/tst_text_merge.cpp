@@ -23,18 +23,19 @@ private slots:
         QTest::newRow("only mine") << u"a\nb"_s << u"a\nB"_s << u"a\nb"_s << u"a\nB"_s << 0;
         QTest::newRow("only theirs") << u"a\nb"_s << u"a\nb"_s << u"A\nb"_s << u"A\nb"_s << 0;
         QTest::newRow("different places") << u"a\nb\nc"_s << u"A\nb\nc"_s << u"a\nb\nC\nd"_s << u"A\nb\nC\nd"_s << 0;
-        QTest::newRow("both alike") << u"a\nb"_s << u"a\nX"_s << u"a\nX"_s << u"a\nX"_s << 0;
-        QTest::newRow("both otherwise") << u"a\nb\nc"_s << u"a\nM\nc"_s << u"a\nT\nc"_s << u"a\nM\nc"_s << 1;
+        QTest::newRow("same change") << u"a\nb"_s << u"a\nX"_s << u"a\nX"_s << u"a\nX"_s << 0;
+        QTest::newRow("conflicting changes") << u"a\nb\nc"_s << u"a\nM\nc"_s << u"a\nT\nc"_s << u"a\nM\nc"_s << 1;
         QTest::newRow("one line") << u"a"_s << u"m"_s << u"t"_s << u"m"_s << 1;
         QTest::newRow("theirs deleted, mine added elsewhere")
             << u"a\nb\nc"_s << u"0\na\nb\nc"_s << u"a\nc"_s << u"0\na\nc"_s << 0;
-        QTest::newRow("neighbours") << u"a\nb\nc"_s << u"a\nM\nc"_s << u"T\nb\nC"_s << u"T\nM\nC"_s << 0;
-        QTest::newRow("added behind a change") << u"a\nb"_s << u"a\nM\nb"_s << u"A\nB"_s << u"A\nM\nB"_s << 0;
+        QTest::newRow("adjacent lines") << u"a\nb\nc"_s << u"a\nM\nc"_s << u"T\nb\nC"_s << u"T\nM\nC"_s << 0;
+        QTest::newRow("added after a change") << u"a\nb"_s << u"a\nM\nb"_s << u"A\nB"_s << u"A\nM\nB"_s << 0;
         QTest::newRow("deleted beside a change") << u"a\nb\nc"_s << u"a\nc"_s << u"a\nb\nC"_s << u"a\nC"_s << 0;
         QTest::newRow("a conflict beside a change")
             << u"a\nb\nc"_s << u"a\nM\nc"_s << u"a\nT\nC"_s << u"a\nM\nC"_s << 1;
         QTest::newRow("two lines of one conflict") << u"a\nb"_s << u"M\nN"_s << u"T\nU"_s << u"M\nN"_s << 1;
-        QTest::newRow("both add at one place") << u"a\nb"_s << u"a\nM\nb"_s << u"a\nT\nb"_s << u"a\nM\nb"_s << 1;
+        QTest::newRow("both add at the same position")
+            << u"a\nb"_s << u"a\nM\nb"_s << u"a\nT\nb"_s << u"a\nM\nb"_s << 1;
         QTest::newRow("both add the same") << u"a\nb"_s << u"a\nX\nb"_s << u"a\nX\nb"_s << u"a\nX\nb"_s << 0;
         QTest::newRow("one adds it with a change") << u"a\nb"_s << u"A\nX\nb"_s << u"a\nX\nb"_s << u"A\nX\nb"_s << 1;
         QTest::newRow("changed and deleted") << u"a\nb\nc"_s << u"a\nM\nc"_s << u"a\nc"_s << u"a\nM\nc"_s << 1;

@@ -508,7 +508,7 @@ private slots:
         Bench b;
         b.open(std::string("\x00\xff", 2), 0);
         b.format->setCurrentIndex(4);
-        QCOMPARE(b.problem->text(), u"For reading only: choose Hex to change the data."_s);
+        QCOMPARE(b.problem->text(), u"Read-only. Select Hex to edit the data."_s);
     }
 
     /// The conversion of long text may take longer than a key may.
@@ -563,7 +563,7 @@ private slots:
         const tree::Znode other = znode("", 0);
         b.editor.setZnode("/b", &other);
         QTRY_COMPARE(said.size(), 1);
-        QCOMPARE(said.last().at(0).toString(), u"/a is not saved: its text has a syntax error."_s);
+        QCOMPARE(said.last().at(0).toString(), u"/a was not saved because its text has a syntax error."_s);
         QCOMPARE(b.saved.size(), 0);
         QCOMPARE(b.editor.unsaved(), std::vector<std::string>{"/a"});
     }
@@ -617,9 +617,9 @@ private slots:
         Bench b;
         b.open("old", 0);
         QTest::keyClicks(b.text, u"x"_s);
-        b.editor.setReadOnly(u"This is the past."_s);
+        b.editor.setReadOnly(u"You are viewing history."_s);
         QVERIFY(!b.save->isEnabled());
-        QCOMPARE(b.save->toolTip(), u"This is the past."_s);
+        QCOMPARE(b.save->toolTip(), u"You are viewing history."_s);
         QVERIFY(b.text->isReadOnly());
         b.editor.setReadOnly({});
         QVERIFY(b.save->isEnabled());
@@ -774,7 +774,7 @@ private slots:
         Bench b;
         b.open("a", 0);
         b.editor.setZnode("/a", nullptr);
-        QVERIFY(b.notice->text().contains(u"gone"_s));
+        QVERIFY(b.notice->text().contains(u"no longer exists"_s));
         QVERIFY(!b.text->isEnabled());
     }
 };
