@@ -8,7 +8,9 @@ namespace qs::app {
 std::unique_ptr<Backend> makeBackend(const World& world) {
     using Made = std::unique_ptr<Backend>;
     return std::visit(overload{
-                          [](const LabEnsembleOptions& lab) -> Made { return std::make_unique<LabEnsemble>(lab); },
+                          [](const SimulatorBackendOptions& simulator) -> Made {
+                              return std::make_unique<SimulatorBackend>(simulator);
+                          },
                           [](const LocalEnsembleOptions& local) -> Made {
                               if (local.keepRunning) return std::make_unique<KeptEnsemble>(local);
                               return std::make_unique<LocalEnsemble>(local);

@@ -5,11 +5,11 @@
 #include <variant>
 
 #include "app/backend/local/local_ensemble.h"
-#include "app/backend/simulator/lab_ensemble.h"
+#include "app/backend/simulator/simulator_backend.h"
 
 namespace qs::app {
 
-using World = std::variant<LabEnsembleOptions, LocalEnsembleOptions>;
+using World = std::variant<SimulatorBackendOptions, LocalEnsembleOptions>;
 
 std::unique_ptr<Backend> makeBackend(const World& world);
 Capabilities capabilitiesOf(const World& world);

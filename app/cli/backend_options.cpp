@@ -4,17 +4,17 @@
 
 namespace qs::app {
 
-LabEnsembleOptions labOptions(const Options& options, quint16 clientPort) {
-    LabEnsembleOptions lab;
-    lab.lab.protocol = options.protocol;
-    lab.lab.voters = options.replicas;
-    lab.lab.observers = options.observers;
-    lab.lab.seed = options.seed;
-    lab.clientPort = clientPort;
-    lab.listen = options.listen;
-    if (options.headless) lab.whenBusy = WhenBusy::Refuse;
-    lab.pace = Pace{options.paused, !options.headless && !options.speed, options.speed.value_or(1.0)};
-    return lab;
+SimulatorBackendOptions simulatorOptions(const Options& options, quint16 clientPort) {
+    SimulatorBackendOptions simulator;
+    simulator.simulator.protocol = options.protocol;
+    simulator.simulator.voters = options.replicas;
+    simulator.simulator.observers = options.observers;
+    simulator.simulator.seed = options.seed;
+    simulator.clientPort = clientPort;
+    simulator.listen = options.listen;
+    if (options.headless) simulator.whenBusy = WhenBusy::Refuse;
+    simulator.pace = Pace{options.paused, !options.headless && !options.speed, options.speed.value_or(1.0)};
+    return simulator;
 }
 
 Result<std::optional<LocalEnsembleOptions>> localOptions(const Options& options, quint16 clientPort) {

@@ -9,7 +9,7 @@
 namespace qs::app {
 
 /// Returns the options of the simulator, without a scenario. `clientPort` is the client port of node 1.
-LabEnsembleOptions labOptions(const Options& options, quint16 clientPort);
+SimulatorBackendOptions simulatorOptions(const Options& options, quint16 clientPort);
 
 /// The server processes that the command line asks for; nullopt: it asks for the Lab (the simulation) instead. If the
 /// data folder holds servers already, their number, their client ports and their additional lines of zoo.cfg apply

@@ -7,10 +7,10 @@
 
 #include "app/backend/local/own_lines.h"
 #include "app/backend/net/port_block.h"
-#include "app/backend/simulator/lab_ensemble.h"
+#include "app/backend/simulator/simulator_backend.h"
 #include "app/common/save_file.h"
 #include "engine/client/session/connect_string.h"
-#include "engine/simulation/simulator/lab_bounds.h"
+#include "engine/simulation/simulator/simulator_bounds.h"
 
 namespace qs::app {
 
@@ -263,7 +263,7 @@ void ArgumentParser::checkBackend() {
         requireThat(m_world == u"sim", u"--protocol eventual requires --backend sim"_s);
         forbid({"--observers"}, u"--protocol eventual, which has no observers"_s);
     }
-    const int port = out.clientPort.value_or(LabEnsembleOptions{}.clientPort);
+    const int port = out.clientPort.value_or(SimulatorBackendOptions{}.clientPort);
     const int nodes = out.replicas + out.observers;
     requireThat(port + nodes - 1 <= LastPort,
                 u"--client-port %1 is too high for %2 replicas; the highest port is 65535"_s.arg(port).arg(nodes));

@@ -27,8 +27,8 @@ constexpr int FrameMs = 16;
 
 BegunWith begunWith(const World& world) {
     if (const auto* local = std::get_if<LocalEnsembleOptions>(&world)) return *local;
-    const auto& lab = std::get<LabEnsembleOptions>(world);
-    return NewEnsemble{configOf(lab), lab.clientPort, false};
+    const auto& simulator = std::get<SimulatorBackendOptions>(world);
+    return NewEnsemble{configOf(simulator), simulator.clientPort, false};
 }
 
 }  // namespace
@@ -99,18 +99,18 @@ void LiveSession::end() {
     m_window->setEnabled(false);
 }
 
-void LiveSession::begin(const LabEnsembleOptions& lab) {
-    m_live.setPace(lab.pace);
-    if (lab.scenario) {
-        if (!lab.scenario->file.empty())
-            m_window->files().remember(QString::fromStdString(lab.scenario->file), lab.repeat);
-        m_run.playFile(lastOutsideConnection(*lab.scenario));
+void LiveSession::begin(const SimulatorBackendOptions& simulator) {
+    m_live.setPace(simulator.pace);
+    if (simulator.scenario) {
+        if (!simulator.scenario->file.empty())
+            m_window->files().remember(QString::fromStdString(simulator.scenario->file), simulator.repeat);
+        m_run.playFile(lastOutsideConnection(*simulator.scenario));
     }
-    m_repeating = lab.repeat && lab.challenge.kind == Challenge::Kind::None;
+    m_repeating = simulator.repeat && simulator.challenge.kind == Challenge::Kind::None;
     if (m_repeating) emit m_live.noticed(MainWindow::tr("Replaying the run..."));
-    if (lab.futures > 1)
+    if (simulator.futures > 1)
         emit m_live.noticed(MainWindow::tr("Playing the first of %n branches. Use File > Open to select another.",
-                                           nullptr, static_cast<int>(lab.futures)));
+                                           nullptr, static_cast<int>(simulator.futures)));
 }
 
 void LiveSession::begin(const LocalEnsembleOptions& local) {

@@ -64,7 +64,7 @@ public:
 private:
     qint64 wallUs() const { return m_wall.nsecsElapsed() / 1000; }
     void start();
-    void begin(const LabEnsembleOptions& lab);
+    void begin(const SimulatorBackendOptions& simulator);
     void begin(const LocalEnsembleOptions& local);
     void openWindow();
     void presentAgain();

@@ -51,26 +51,27 @@ struct ChosenLooks {
 
 int runWindow(const Options& options) {
     ChosenLooks looks(options);
-    LabEnsembleOptions lab = labOptions(options, options.clientPort.value_or(Preferences().clientPort()));
+    SimulatorBackendOptions simulator =
+        simulatorOptions(options, options.clientPort.value_or(Preferences().clientPort()));
     if (!options.scenario.isEmpty()) {
         const auto futures = readFutures(options.scenario);
         if (!futures) return failWith(futures.error().message());
-        lab.scenario = futures->front();
-        lab.futures = futures->size();
-        lab.page = isLesson(*lab.scenario) ? 1 : 0;
-        const Text problem = roomProblem(lab.clientPort, lab.scenario->config.membership().all().size());
+        simulator.scenario = futures->front();
+        simulator.futures = futures->size();
+        simulator.page = isLesson(*simulator.scenario) ? 1 : 0;
+        const Text problem = roomProblem(simulator.clientPort, simulator.scenario->config.membership().all().size());
         if (options.clientPort && !problem.empty()) return failWith(problem.english);
     }
-    const auto local = localOptions(options, lab.clientPort);
+    const auto local = localOptions(options, simulator.clientPort);
     if (!local) return failWith(local.error().message());
-    World world = *local ? World(takenUp(**local)) : World(lab);
+    World world = *local ? World(takenUp(**local)) : World(simulator);
     std::optional<quint16> port = options.clientPort;  // until the user chooses another one
     ProgramWindow screen;
     std::unique_ptr<LiveSession> session;
     const LiveSession::Reopen reopen = [&](const Opening& what) {
         const auto* wanted = std::get_if<NewEnsemble>(&what);
         if (wanted && wanted->clientPort != 0 && wanted->clientPort != port) port.reset();
-        world = worldOf(what, lab);
+        world = worldOf(what, simulator);
         noteForNextStart(world);
         QTimer::singleShot(0, qApp, [&] {
             session->saveLayout();
@@ -81,7 +82,7 @@ int runWindow(const Options& options) {
     };
     const bool beginsAtOnce = QSettings().value(u"window/started"_s).toBool();
     noteForNextStart(world);
-    const bool chosen = options.ensembleChosen || lab.scenario || *local;
+    const bool chosen = options.ensembleChosen || simulator.scenario || *local;
     session = std::make_unique<LiveSession>(
         world, screen, looks.theme, looks.language, reopen,
         beginsAtOnce || chosen ? LiveSession::Begin::AtOnce : LiveSession::Begin::WhenNeeded, port);

@@ -70,20 +70,20 @@ int play(Options options, quint16 port, JunitFile& junit) {
     }
     std::vector<HeadlessPlay> plays;
     for (const qs::scenario::Scenario& future : *futures) {
-        LabEnsembleOptions lab = labOptions(options, port);
-        lab.scenario = future;
-        plays.push_back({*local ? World(**local) : World(lab), future});
+        SimulatorBackendOptions simulator = simulatorOptions(options, port);
+        simulator.scenario = future;
+        plays.push_back({*local ? World(**local) : World(simulator), future});
     }
     return playHeadless(plays, options.traceFile, junit);
 }
 
 int headless(int argc, char** argv, const Options& options, JunitFile& junit) {
     const QCoreApplication application(argc, argv);
-    const quint16 port = options.clientPort.value_or(LabEnsembleOptions{}.clientPort);
+    const quint16 port = options.clientPort.value_or(SimulatorBackendOptions{}.clientPort);
     if (!options.scenario.isEmpty()) return play(options, port, junit);
     const auto local = localOptions(options, port);
     if (!local) return failWith(local.error().message());
-    World world = labOptions(options, port);
+    World world = simulatorOptions(options, port);
     if (*local) {
         LocalEnsembleOptions servers = **local;
         const bool alreadyKept = isKept(folderOf(servers));

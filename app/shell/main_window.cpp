@@ -181,7 +181,7 @@ void MainWindow::addWorkspaces() {
                                            [this](const scenario::Scenario& run) { m_files->goOnWith(run); }));
     constexpr int UsualVoters = 3;
     const bool isZab = m_run.index.setting().protocol == Protocol::Zab;
-    const auto beginZab = [this] { m_files->beginLab(UsualVoters); };
+    const auto beginZab = [this] { m_files->startSimulator(UsualVoters); };
     m_frame->addWorkspace(isZab ? recipes : noRecipesWorkspace(beginZab));
     const DebugDesk debug{hostFor(m_facts.listen), [this] { return m_frame->panels().lend(u"znodes"_s); },
                           [this](const std::string& path) { m_panels->znodes().expandTo(path); },

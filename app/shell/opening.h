@@ -30,6 +30,6 @@ using Opening = std::variant<NewEnsemble, LocalEnsembleOptions, PlayedFile, Chal
 LocalEnsembleOptions takenUp(LocalEnsembleOptions servers);
 /// The options of the ensemble to open for `what`. `last`: those of the last Lab, which supply what `what` does not
 /// name: the speed, the address for clients and, for a scenario, their port. A new Lab replaces them.
-World worldOf(const Opening& what, LabEnsembleOptions& last);
+World worldOf(const Opening& what, SimulatorBackendOptions& last);
 
 }  // namespace qs::app

@@ -40,10 +40,10 @@ RunFiles::RunFiles(Run& run, Preferences& preferences, QWidget& window)
 }
 
 void RunFiles::makeBeginnings() {
-    auto* lab = new QAction(tr("&New ensemble..."), this);
-    lab->setShortcut(QKeySequence(u"Ctrl+Shift+N"_s));
-    lab->setToolTip(tr("Choose the nodes, seed and timing of a simulated ensemble"));
-    connect(lab, &QAction::triggered, this, &RunFiles::chooseNew);
+    auto* simulator = new QAction(tr("&New ensemble..."), this);
+    simulator->setShortcut(QKeySequence(u"Ctrl+Shift+N"_s));
+    simulator->setToolTip(tr("Choose the nodes, seed and timing of a simulated ensemble"));
+    connect(simulator, &QAction::triggered, this, &RunFiles::chooseNew);
     auto* servers = new QAction(tr("New &local cluster..."), this);
     servers->setShortcut(QKeySequence(u"Ctrl+Alt+N"_s));
     servers->setToolTip(tr("Run server processes on this machine, with data in a folder that you choose"));
@@ -51,7 +51,7 @@ void RunFiles::makeBeginnings() {
     auto* window = new QAction(tr("New &window"), this);
     window->setToolTip(tr("Start another ensemble in a new window while this one keeps running"));
     connect(window, &QAction::triggered, this, &RunFiles::windowAsked);
-    m_beginnings = {lab, servers, window};
+    m_beginnings = {simulator, servers, window};
 }
 
 void RunFiles::addOpeningsTo(QMenu& menu) {
@@ -130,9 +130,9 @@ void RunFiles::fillRecent() {
 void RunFiles::setBegunWith(const BegunWith& ensemble) {
     m_begunWith = ensemble;
     const auto* local = std::get_if<LocalEnsembleOptions>(&ensemble);
-    const auto* lab = std::get_if<NewEnsemble>(&ensemble);
+    const auto* simulator = std::get_if<NewEnsemble>(&ensemble);
     const bool hasServers =
-        lab ? lab->lab.protocol == Protocol::Zab : std::holds_alternative<OwnServers>(local->servers);
+        simulator ? simulator->simulator.protocol == Protocol::Zab : std::holds_alternative<OwnServers>(local->servers);
     if (m_export) m_export->setEnabled(hasServers);
     if (m_profiles) fillProfiles();
 }
@@ -234,9 +234,9 @@ void RunFiles::chooseNew() {
     NewEnsemble begin = lastEnsemble(QSettings());
     // The last choice is of no use for another protocol than that on the screen.
     const auto* open = m_begunWith ? std::get_if<NewEnsemble>(&*m_begunWith) : nullptr;
-    if (open && open->lab.protocol != begin.lab.protocol) {
-        begin.lab = {};
-        begin.lab.protocol = open->lab.protocol;
+    if (open && open->simulator.protocol != begin.simulator.protocol) {
+        begin.simulator = {};
+        begin.simulator.protocol = open->simulator.protocol;
     }
     if (begin.clientPort != 0) begin.clientPort = usualPort();
     m_dialog = new NewEnsembleDialog(begin, &m_window);
@@ -301,16 +301,16 @@ void RunFiles::chooseLocal(bool atOnce) {
     dialog->open();
 }
 
-void RunFiles::beginLab(int voters) {
+void RunFiles::startSimulator(int voters) {
     NewEnsemble wanted;
-    wanted.lab.voters = voters;
+    wanted.simulator.voters = voters;
     wanted.clientPort = usualPort();
     end([this, wanted] { emit openAsked(wanted); });
 }
 
 void RunFiles::beginPaxos() {
     NewEnsemble wanted;
-    wanted.lab.protocol = Protocol::Paxos;
+    wanted.simulator.protocol = Protocol::Paxos;
     wanted.clientPort = 0;
     end([this, wanted] { emit openAsked(wanted); });
 }

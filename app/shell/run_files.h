@@ -78,7 +78,7 @@ public:
     void open(const QString& file, bool repeat, std::size_t page = 1);
     void openRecent(const RecentFile& file);
     /// Begins an ensemble of the Lab with `voters` voters and the usual settings.
-    void beginLab(int voters);
+    void startSimulator(int voters);
     /// Begins an ensemble of Paxos with two proposers, three acceptors and a learner.
     void beginPaxos();
     /// Begins a try of the challenge.

@@ -80,7 +80,7 @@ StartPage* makeStartPage(RunFiles& files, QWidget* parent) {
         const auto file = std::ranges::find(recent, path, &RecentFile::path);
         if (file != recent.end()) files.openRecent(*file);
     });
-    QObject::connect(page, &StartPage::ensembleAsked, &files, &RunFiles::beginLab);
+    QObject::connect(page, &StartPage::ensembleAsked, &files, &RunFiles::startSimulator);
     QObject::connect(page, &StartPage::paxosAsked, &files, &RunFiles::beginPaxos);
     QObject::connect(page, &StartPage::otherEnsembleAsked, &files, &RunFiles::chooseNew);
     QObject::connect(page, &StartPage::serversAsked, &files, [&files] { files.chooseLocal(true); });

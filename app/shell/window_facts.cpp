@@ -31,14 +31,14 @@ WindowFacts factsOf(const World& world) {
         out.logs = logsOf(*local);
         return out;
     }
-    const auto& lab = std::get<LabEnsembleOptions>(world);
-    out.seed = configOf(lab).seed;
-    out.challenge = lab.challenge;
-    if (!lab.scenario) return out;
-    const scenario::Scenario& scenario = *lab.scenario;
-    out.title = titleOf(scenario, lab.repeat);
+    const auto& simulator = std::get<SimulatorBackendOptions>(world);
+    out.seed = configOf(simulator).seed;
+    out.challenge = simulator.challenge;
+    if (!simulator.scenario) return out;
+    const scenario::Scenario& scenario = *simulator.scenario;
+    out.title = titleOf(scenario, simulator.repeat);
     out.question = scenario.question;
-    if (lab.page > 0)
+    if (simulator.page > 0)
         out.lesson = std::make_shared<LessonFacts>(
             Lesson{QString::fromStdString(scenario.file), titleOf(scenario, false), scenario::lessonPages(scenario)});
     return out;

@@ -46,7 +46,7 @@ WorldChip::WorldChip(const WindowFacts& facts, const Run& run, RunFiles& files) 
     auto* menu = new QMenu(this);
     for (const int voters : {3, 5, 7}) {
         menu->addAction(tr("Simulate &%n node(s)", nullptr, voters), &files,
-                        [&files, voters] { files.beginLab(voters); });
+                        [&files, voters] { files.startSimulator(voters); });
     }
     menu->addAction(tr("Simulate &Paxos"), &files, &RunFiles::beginPaxos);
     menu->addSeparator();

@@ -10,7 +10,7 @@
 #include "engine/base/rng.h"
 #include "engine/invariants/check.h"
 #include "engine/simulation/fuzz/fault_plan.h"
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 
 // --- Allocated memory ----------------------------------------------------------------------------------------------
 
@@ -57,8 +57,8 @@ constexpr VirtualTime FaultLasts = VirtualTime::ofMs(8000);
 /// Every twenty seconds a random fault is injected, and repaired eight seconds later.
 class Load {
 public:
-    explicit Load(std::uint64_t seed, bool checksOn) : m_rng(seed), m_lab(configOf(seed)) {
-        if (checksOn) m_suite.emplace(m_lab.setting());
+    explicit Load(std::uint64_t seed, bool checksOn) : m_rng(seed), m_simulator(configOf(seed)) {
+        if (checksOn) m_suite.emplace(m_simulator.setting());
         pass(VirtualTime::ofMs(2000));
         for (int i = 1; i <= Clients; ++i)
             execute("client c" + std::to_string(i) + " at all");
@@ -76,8 +76,8 @@ public:
         } else {
             execute(client + "set " + path + " other-bytes-of-data");
         }
-        if (m_lab.now() >= m_nextFault) fault();
-        if (m_lab.now() >= m_mendAt) mend();
+        if (m_simulator.now() >= m_nextFault) fault();
+        if (m_simulator.now() >= m_mendAt) mend();
         pass(Slice);
     }
 
@@ -85,22 +85,22 @@ public:
     std::uint64_t committed() const { return m_committed; }
     std::uint64_t faults() const { return m_faults; }
     std::uint64_t violations() const { return m_suite ? m_suite->violations() : 0; }
-    VirtualTime now() const { return m_lab.now(); }
+    VirtualTime now() const { return m_simulator.now(); }
 
 private:
-    static sim::LabConfig configOf(std::uint64_t seed) {
-        sim::LabConfig c;
+    static sim::SimulatorConfig configOf(std::uint64_t seed) {
+        sim::SimulatorConfig c;
         c.seed = seed;
         return c;
     }
     bool execute(const std::string& text) {
         const auto command = command::parse(text);
-        return command && m_lab.execute(*command, trace::CommandSource::Campaign).ok();
+        return command && m_simulator.execute(*command, trace::CommandSource::Campaign).ok();
     }
     void fault() {
-        m_nextFault = m_lab.now() + BetweenFaults;
-        m_mendAt = m_lab.now() + FaultLasts;
-        const Membership& membership = m_lab.membership();
+        m_nextFault = m_simulator.now() + BetweenFaults;
+        m_mendAt = m_simulator.now() + FaultLasts;
+        const Membership& membership = m_simulator.membership();
         const bool ofDisk = m_rng.chance(1, 3);
         m_faults +=
             execute(ofDisk ? campaign::drawDiskFault(membership, m_rng) : campaign::drawFault(membership, m_rng));
@@ -111,17 +111,17 @@ private:
             execute(command);
     }
     void pass(VirtualTime span) {
-        m_lab.runUntil(m_lab.now() + span);
-        trace::Batch batch = m_lab.takeBatch();
-        if (m_suite) m_suite->observe(batch, m_lab.tables());
+        m_simulator.runUntil(m_simulator.now() + span);
+        trace::Batch batch = m_simulator.takeBatch();
+        if (m_suite) m_suite->observe(batch, m_simulator.tables());
         m_records += batch.records.size();
         m_committed += static_cast<std::uint64_t>(std::ranges::count_if(
             batch.records, [](const trace::Record& r) { return trace::as<trace::Committed>(r) != nullptr; }));
-        m_lab.takeClientAnswers();
+        m_simulator.takeClientAnswers();
     }
 
     Rng m_rng;
-    sim::Lab m_lab;
+    sim::Simulator m_simulator;
     std::optional<check::Suite> m_suite;
     std::map<std::string, bool> m_created;
     std::uint64_t m_operations = 0;
@@ -160,28 +160,28 @@ BENCHMARK_CAPTURE(loadAndFaults, all_checks_on, true)->Unit(benchmark::kMillisec
 
 // --- Checkpoints and memory ----------------------------------------------------------------------------------------
 
-sim::Lab settled(int voters) {
-    sim::LabConfig c;
+sim::Simulator settled(int voters) {
+    sim::SimulatorConfig c;
     c.voters = voters;
-    sim::Lab lab(c);
-    lab.runUntil(VirtualTime::ofMs(3000));
-    return lab;
+    sim::Simulator simulator(c);
+    simulator.runUntil(VirtualTime::ofMs(3000));
+    return simulator;
 }
 
 void checkpoint(benchmark::State& state) {
-    sim::Lab lab = settled(5);
+    sim::Simulator simulator = settled(5);
     const auto execute = [&](const std::string& text) {
-        (void)lab.execute(command::parse(text).value(), trace::CommandSource::Campaign).ok();
+        (void)simulator.execute(command::parse(text).value(), trace::CommandSource::Campaign).ok();
     };
     execute("client c at all");
     for (int i = 0; i < 1000; ++i) {
         execute("client c: create /n" + std::to_string(i) + " some-bytes-of-data");
-        lab.runUntil(lab.now() + VirtualTime::ofMs(100));
+        simulator.runUntil(simulator.now() + VirtualTime::ofMs(100));
     }
-    if (lab.treeOf(lab.leader())->size() < 1000) state.SkipWithError("the znodes were not created");
-    (void)lab.takeBatch();
+    if (simulator.treeOf(simulator.leader())->size() < 1000) state.SkipWithError("the znodes were not created");
+    (void)simulator.takeBatch();
     for (auto _ : state) {
-        sim::Lab copy(lab);
+        sim::Simulator copy(simulator);
         benchmark::DoNotOptimize(copy);
     }
 }
@@ -193,7 +193,7 @@ void idleEnsemble(benchmark::State& state) {
     double each = 0;
     for (auto _ : state) {
         const std::size_t before = allocated;
-        std::vector<sim::Lab> labs;
+        std::vector<sim::Simulator> labs;
         for (std::size_t i = 0; i < Count; ++i) {
             labs.push_back(settled(3));
             labs.back().runUntil(VirtualTime::ofMs(10000));

@@ -96,9 +96,9 @@ std::function<bool()> after(int millis) {
 }
 
 /// A Lab in real time that plays these steps, which may use the client ada.
-LabEnsembleOptions labOf(const std::string& steps) {
+SimulatorBackendOptions optionsFor(const std::string& steps) {
     const std::string begin = "ensemble zab replicas=3 seed=7\nexpect leader within 5s as A\nclient ada at all\n";
-    LabEnsembleOptions out;
+    SimulatorBackendOptions out;
     out.clientPort = 0;
     out.scenario = scenario::parse(begin + steps, "steps").value();
     out.pace = app::Pace{false, false, 1};
@@ -138,12 +138,12 @@ class BenchWindow : public QObject {
 
 private slots:
     void startAndIdle() {
-        LabEnsembleOptions lab;
-        lab.clientPort = 0;
-        lab.pace = qs::app::Pace{false, false, 1};  // at the calm pace, an election takes ten seconds
+        SimulatorBackendOptions simulator;
+        simulator.clientPort = 0;
+        simulator.pace = qs::app::Pace{false, false, 1};  // at the calm pace, an election takes ten seconds
         FirstPaint paint;
         qApp->installEventFilter(&paint);
-        LiveSession session(lab, m_screen, m_theme, m_language, {});
+        LiveSession session(simulator, m_screen, m_theme, m_language, {});
         QTRY_VERIFY(paint.ms > 0);
         qApp->removeEventFilter(&paint);
         QTRY_VERIFY(session.run().index.leader());
@@ -156,11 +156,11 @@ private slots:
 
     void aMillionRecordsAtFullSpeed() {
         constexpr std::uint64_t Records = 1'000'000;
-        LabEnsembleOptions lab;
-        lab.clientPort = 0;
-        lab.scenario = busyRun();
-        lab.pace = app::Pace{false, false, 1000};
-        LiveSession session(lab, m_screen, m_theme, m_language, {});
+        SimulatorBackendOptions simulator;
+        simulator.clientPort = 0;
+        simulator.scenario = busyRun();
+        simulator.pace = app::Pace{false, false, 1000};
+        LiveSession session(simulator, m_screen, m_theme, m_language, {});
         QElapsedTimer sinceTurn;
         double cpuAtTurn = 0;
         double longestCpu = 0;
@@ -212,7 +212,8 @@ private slots:
         std::string value;
         while (value.size() < ValueBytes)
             value += "订单 of the day, with a port and more in its line\\n";
-        LiveSession session(labOf("client ada: create /large \"" + value + "\"\n"), m_screen, m_theme, m_language, {});
+        LiveSession session(optionsFor("client ada: create /large \"" + value + "\"\n"), m_screen, m_theme, m_language,
+                            {});
         QTRY_VERIFY_WITH_TIMEOUT(atLeader(session, "/large"), 60'000);
         auto* editor = showZnode(session, "/large").findChild<ZnodeEditor*>();
         editor->offerBytes(std::string(ValueBytes, 'x'));
@@ -239,7 +240,7 @@ private slots:
             steps += "repeat 10 " + multi + "\nwait 10ms\n";
         for (int i = 0; i < 6000; ++i)  // 500 writes a second
             steps += "repeat 5 client ada: create -s /folder/新- \"v\"\nwait 10ms\n";
-        LiveSession session(labOf(steps), m_screen, m_theme, m_language, {});
+        LiveSession session(optionsFor(steps), m_screen, m_theme, m_language, {});
         const auto children = [&session] {
             const tree::Znode* folder = atLeader(session, "/folder");
             return folder ? folder->childCount : 0;
@@ -266,7 +267,7 @@ private slots:
         }
         for (int i = 0; i < 6000; ++i)
             steps += "client ada: set /folder \"v\"\nwait 10ms\n";
-        LiveSession session(labOf(steps), m_screen, m_theme, m_language, {});
+        LiveSession session(optionsFor(steps), m_screen, m_theme, m_language, {});
         QTRY_VERIFY_WITH_TIMEOUT(atLeader(session, "/folder") && atLeader(session, "/folder")->childCount == Sessions,
                                  300'000);
         auto* view = showZnode(session, "/folder").findChild<QTreeView*>(u"znodeTree"_s);

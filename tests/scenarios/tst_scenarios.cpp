@@ -130,8 +130,8 @@ private slots:
                 } else {
                     for (const std::string& text : place.task) {
                         const auto command = command::parse(text);
-                        const command::Command meant = scenario::withNumbers(*command, runner.lab());
-                        QVERIFY(runner.lab().execute(*command, trace::CommandSource::User).ok());
+                        const command::Command meant = scenario::withNumbers(*command, runner.simulator());
+                        QVERIFY(runner.simulator().execute(*command, trace::CommandSource::User).ok());
                         runner.collect();
                         runner.noteDeed(meant);
                     }

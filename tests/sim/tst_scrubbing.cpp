@@ -30,7 +30,7 @@ private slots:
         const int runs = qEnvironmentVariableIsSet("QS_RUNS") ? qEnvironmentVariableIntValue("QS_RUNS") : 100;
         for (std::uint64_t seed = first; seed < first + static_cast<std::uint64_t>(runs); ++seed) {
             test::RandomRun random(seed);
-            TraceIndex index(random.run.lab().setting());
+            TraceIndex index(random.run.simulator().setting());
             std::map<VirtualTime, QString> live;
             while (const auto batch = random.goOn()) {
                 // The past shows a moment as it ended, so one at which more happens was not seen yet.

@@ -3,13 +3,13 @@
 
 #include <algorithm>
 
-#include "app/backend/simulator/lab_clock.h"
+#include "app/backend/simulator/simulator_clock.h"
 
 namespace qs::test {
 
 struct CalmPlay {
-    sim::Lab& lab;
-    app::LabClock clock{lab.config()};
+    sim::Simulator& simulator;
+    app::SimulatorClock clock{simulator.config()};
     qint64 wallUs = 0;  ///< wall time that has passed so far
 
     /// Plays until `done`, for at most 100 s. Returns the wall time in seconds that it took. `take` gets the trace
@@ -23,13 +23,13 @@ struct CalmPlay {
         for (; !done() && wallUs - begin < MostUs; wallUs += TickUs) {
             clock.grant(TickUs);
             while (!done()) {
-                const VirtualTime now = lab.now();
-                clock.follow(lab.activity(), now);
+                const VirtualTime now = simulator.now();
+                clock.follow(simulator.activity(), now);
                 const VirtualTime until = clock.reach(now);
                 if (until == now) break;
-                lab.runUntil(std::max(now, std::min(until, lab.nextEventAt().value_or(until))));
-                clock.spend(lab.now() - now);
-                const trace::Batch news = lab.takeBatch();
+                simulator.runUntil(std::max(now, std::min(until, simulator.nextEventAt().value_or(until))));
+                clock.spend(simulator.now() - now);
+                const trace::Batch news = simulator.takeBatch();
                 clock.see(news.records);
                 take(news);
             }

@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "app/backend/simulator/lab_run.h"
+#include "app/backend/simulator/simulator_run.h"
 #include "engine/base/rng.h"
 
 namespace qs::test {
@@ -42,20 +42,20 @@ public:
         act();
         trace::Batch out = run.takeBatch();
         if (!out.records.empty()) m_lastSeq = out.records.back().seq;
-        if (!m_said.empty()) out.sayings.push_back({run.lab().now(), m_lastSeq, {std::exchange(m_said, {})}});
+        if (!m_said.empty()) out.sayings.push_back({run.simulator().now(), m_lastSeq, {std::exchange(m_said, {})}});
         return out;
     }
 
 private:
-    static app::LabRun beginning(std::uint64_t seed) {
+    static app::SimulatorRun beginning(std::uint64_t seed) {
         Rng rng(seed * 31);
-        sim::LabConfig config;
+        sim::SimulatorConfig config;
         config.seed = seed;
         config.voters = 1 + static_cast<int>(rng.below(5));
         config.observers = static_cast<int>(rng.below(2));
         config.snapCount = 1 + rng.below(20);
         config.readOnly = rng.chance(1, 4);
-        if (rng.chance(2, 3)) return app::LabRun(config);
+        if (rng.chance(2, 3)) return app::SimulatorRun(config);
         auto played =
             scenario::parse(
                 "expect leader as A\nclient p at all\nrepeat 3 client p: create -s /p\nsettle\non A committed\n"
@@ -63,7 +63,7 @@ private:
                 "played")
                 .value();
         played.config = config;
-        return app::LabRun(played);
+        return app::SimulatorRun(played);
     }
 
     std::string node() { return std::to_string(1 + m_rng.below(6)); }
@@ -146,7 +146,7 @@ private:
             if (!command) qFatal("%s", command.error().message().c_str());
             (void)run.execute(*command, trace::CommandSource::User, false);
         } else if (kind < 6) {
-            run.runUntil(run.lab().now() + VirtualTime{static_cast<std::int64_t>(m_rng.below(900'000))});
+            run.runUntil(run.simulator().now() + VirtualTime{static_cast<std::int64_t>(m_rng.below(900'000))});
         } else if (kind < 7) {
             for (std::uint64_t i = m_rng.below(40); i > 0; --i)
                 run.step();
@@ -192,7 +192,7 @@ private:
     std::string m_said;
 
 public:
-    app::LabRun run;
+    app::SimulatorRun run;
 };
 
 }  // namespace qs::test

@@ -5,38 +5,38 @@
 #include <string>
 #include <vector>
 
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 
 namespace qs::test {
 
 struct RecipeBench {
-    sim::Lab lab{sim::LabConfig{}};
+    sim::Simulator simulator{sim::SimulatorConfig{}};
 
     RecipeBench() { pass(2000); }
 
     Result<Text> tryTo(const std::string& words) {
         const auto command = command::parse(words);
         if (!command) qFatal("%s: %s", words.c_str(), command.error().message().c_str());
-        return lab.execute(*command, trace::CommandSource::User);
+        return simulator.execute(*command, trace::CommandSource::User);
     }
     void order(const std::string& words) {
         const auto answer = tryTo(words);
         if (!answer) qFatal("%s: %s", words.c_str(), answer.error().message().c_str());
     }
-    void pass(int ms) { lab.runUntil(lab.now() + VirtualTime::ofMs(ms)); }
+    void pass(int ms) { simulator.runUntil(simulator.now() + VirtualTime::ofMs(ms)); }
 
     /// The events of type E since the last call for any type.
     template <class E>
     std::vector<E> events() {
         std::vector<E> out;
-        for (const trace::Record& r : lab.takeBatch().records)
+        for (const trace::Record& r : simulator.takeBatch().records)
             if (const auto* event = trace::as<E>(r)) out.push_back(*event);
         return out;
     }
     /// The names below `path` in the tree of the leader.
     QStringList children(const char* path) const {
         QStringList out;
-        for (const std::string& name : lab.treeOf(lab.leader())->children(path))
+        for (const std::string& name : simulator.treeOf(simulator.leader())->children(path))
             out << QString::fromStdString(name);
         return out;
     }

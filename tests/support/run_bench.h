@@ -5,15 +5,15 @@
 
 #include "app/model/clients/placed_clients.h"
 #include "app/views/playback/writer.h"
-#include "tests/support/run_lab.h"
+#include "tests/support/run_fixture.h"
 
 namespace qs::app {
 
-struct RunBench : RunLab {
+struct RunBench : RunFixture {
     QWidget window;
     Writer& writer = *new Writer(context, window);
 
-    using RunLab::RunLab;
+    using RunFixture::RunFixture;
     /// The last request of the only client that stays at the node.
     RequestAnswer lastAt(NodeId node) const {
         for (const PlacedClient& client : clientsAt(run.index.live(), run.clients.requests))

@@ -20,7 +20,7 @@
 #include "engine/base/lesson.h"
 #include "engine/base/text.h"
 #include "engine/simulation/scenario/report.h"
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 #include "engine/trace/command/command.h"
 #include "engine/trace/record/batch.h"
 

@@ -28,7 +28,7 @@ std::string wayTo(const scenario::ExecutedCommand& next, VirtualTime at, std::ui
 
 }  // namespace
 
-CommandLog::CommandLog(const sim::LabConfig& config, const BilingualText& question)
+CommandLog::CommandLog(const sim::SimulatorConfig& config, const BilingualText& question)
     : m_ensemble((question.text.empty() ? "" : "question " + scenario::quoted(question) + "\n") +
                  scenario::ensembleLine(config) + "\n") {}
 

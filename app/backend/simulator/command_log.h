@@ -16,7 +16,7 @@ namespace qs::app {
 class CommandLog {
 public:
     /// `question`: the question that the run answers; may be empty.
-    explicit CommandLog(const sim::LabConfig& config, const BilingualText& question = {});
+    explicit CommandLog(const sim::SimulatorConfig& config, const BilingualText& question = {});
 
     void add(const scenario::ExecutedCommand& executed, bool keepAlive = false);
     /// Removes the command added last, because the Lab refused it. To be called once for a command.

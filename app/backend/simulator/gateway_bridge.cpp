@@ -45,9 +45,10 @@ bool GatewayBridge::executeRequests() {
 /// four-letter word needs no name, and a resumed session already has one.
 void GatewayBridge::nameClient(const command::ConnectionSend& handshake) {
     const auto request = codec::decodeConnectRequest(handshake.bytes.substr(codec::LengthSize));
-    if (!request || m_run.lab().namesSession(request->session)) return;
-    const std::string name = m_programs.choose(m_gateway.programOf(handshake.connection),
-                                               [this](const std::string& each) { return m_run.lab().useOf(each); });
+    if (!request || m_run.simulator().namesSession(request->session)) return;
+    const std::string name =
+        m_programs.choose(m_gateway.programOf(handshake.connection),
+                          [this](const std::string& each) { return m_run.simulator().useOf(each); });
     (void)m_run.execute(command::NameClient{handshake.connection, name}, trace::CommandSource::OutsideClient, false);
 }
 
@@ -55,15 +56,16 @@ void GatewayBridge::updateGateway() {
     for (const command::NameClient& named : m_run.takeRenamings()) {
         // The old name is the one that the process has just released. Its fault has moved to the new name.
         const auto useOf = [this](const std::string& each) {
-            return command::NameUse{false, m_run.lab().useOf(each).isHeld, {}};
+            return command::NameUse{false, m_run.simulator().useOf(each).isHeld, {}};
         };
         m_programs.rename(m_programs.earlierName(m_gateway.programOf(named.connection).process, useOf), named.name);
     }
-    for (const NodeId node : m_run.lab().membership().all().nodes())
-        m_gateway.setNode(node, m_run.lab().alive(node), m_run.lab().frozen(node) || m_run.lab().poweredOff(node));
-    m_gateway.heedCuts([this](ConnectionId client) { return m_run.lab().isCutOff(client); });
-    const auto outputs = m_run.lab().takeClientOutput();
-    if (!outputs.empty()) m_gateway.deliver(outputs, m_run.lab().now());
+    for (const NodeId node : m_run.simulator().membership().all().nodes())
+        m_gateway.setNode(node, m_run.simulator().alive(node),
+                          m_run.simulator().frozen(node) || m_run.simulator().poweredOff(node));
+    m_gateway.heedCuts([this](ConnectionId client) { return m_run.simulator().isCutOff(client); });
+    const auto outputs = m_run.simulator().takeClientOutput();
+    if (!outputs.empty()) m_gateway.deliver(outputs, m_run.simulator().now());
 }
 
 }  // namespace qs::app

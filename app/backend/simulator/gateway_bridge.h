@@ -6,14 +6,14 @@
 
 #include "app/backend/net/program_names.h"
 #include "app/backend/simulator/gateway.h"
-#include "app/backend/simulator/lab_run.h"
+#include "app/backend/simulator/simulator_run.h"
 
 namespace qs::app {
 
 class GatewayBridge {
 public:
     /// `gateway` and `run` must outlive the bridge.
-    GatewayBridge(Gateway& gateway, LabRun& run) : m_gateway(gateway), m_run(run) {}
+    GatewayBridge(Gateway& gateway, SimulatorRun& run) : m_gateway(gateway), m_run(run) {}
 
     /// Handles a command that concerns a socket or a name of an external client. Returns its result, or nullopt if the
     /// simulation should execute the command.
@@ -27,7 +27,7 @@ private:
     void nameClient(const command::ConnectionSend& handshake);
 
     Gateway& m_gateway;
-    LabRun& m_run;
+    SimulatorRun& m_run;
     ProgramNames m_programs;
 };
 

@@ -1,7 +1,7 @@
 // One TCP connection of an outside client, as a pure state machine: bytes of the socket and of the replica in, commands
 // for the Lab and bytes for the socket out. The gateway owns the sockets and the clocks.
-// Source: zookeeper-protocol.md 2. Departs from it in the pings of a session, which lives on two clocks (lab_clock.h):
-// this class answers the client's pings itself, and sends the replica pings of its own.
+// Source: zookeeper-protocol.md 2. Departs from it in the pings of a session, which lives on two clocks
+// (simulator_clock.h): this class answers the client's pings itself, and sends the replica pings of its own.
 #pragma once
 
 #include <cstddef>

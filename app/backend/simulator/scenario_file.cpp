@@ -78,7 +78,7 @@ namespace {
 
 PlayedScenario played(scenario::Runner& runner) {
     const scenario::Scenario& scenario = runner.scenario();
-    return {scenario.name, scenario.question, scenario.config.seed, runner.lab().setting(), runner.takeBatch()};
+    return {scenario.name, scenario.question, scenario.config.seed, runner.simulator().setting(), runner.takeBatch()};
 }
 
 }  // namespace

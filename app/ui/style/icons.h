@@ -45,7 +45,7 @@ enum class Icon {
     Begun,     ///< a lesson that was begun, and not ended
     Compare,
     Sentence,  ///< a stop at each sentence
-    Lab,
+    Simulator,
     Servers,
     Folder,
     File,

@@ -39,20 +39,20 @@ constexpr int BandGap = 24;  ///< between the buttons of the time and the band
 /// Returns the systems that a pane can show. All have the voters, seed, link delay and fsync time of `like`.
 std::vector<compare::SystemPlan> offeredSystems(const compare::SystemPlan& like) {
     compare::SystemPlan zab;
-    zab.lab.voters = like.lab.voters;
-    zab.lab.seed = like.lab.seed;
-    zab.lab.latency = like.lab.latency;
-    zab.lab.fsync = like.lab.fsync;
+    zab.config.voters = like.config.voters;
+    zab.config.seed = like.config.seed;
+    zab.config.latency = like.config.latency;
+    zab.config.fsync = like.config.fsync;
     compare::SystemPlan synced = zab;
     synced.syncsReads = true;
     compare::SystemPlan readOnly = zab;
-    readOnly.lab.readOnly = true;
+    readOnly.config.readOnly = true;
     compare::SystemPlan store = zab;
-    store.lab.protocol = Protocol::Eventual;
+    store.config.protocol = Protocol::Eventual;
     compare::SystemPlan leaderless = store;
-    leaderless.lab.eventual.rules = {2, 2};
+    leaderless.config.eventual.rules = {2, 2};
     compare::SystemPlan siblings = store;
-    siblings.lab.eventual.rules.keepsSiblings = true;
+    siblings.config.eventual.rules.keepsSiblings = true;
     return {zab, synced, readOnly, store, siblings, leaderless};
 }
 

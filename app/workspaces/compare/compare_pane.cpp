@@ -32,7 +32,7 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
                                tr("Plot the effect of distance between nodes instead of showing the topology"))),
       m_explore(
           makeButton(u"compareExplore"_s, tr("Open in Explore"), tr("Continue from this point with only this system"))),
-      m_picture(new ComparedPicture(system.lab.membership(), this)),
+      m_picture(new ComparedPicture(system.config.membership(), this)),
       m_plots(new DistancePlots(this)),
       m_meters(new MeterTable(this)) {
     m_words->setForegroundRole(QPalette::PlaceholderText);

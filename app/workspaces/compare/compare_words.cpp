@@ -172,7 +172,7 @@ MeterLine lostLine(const ComparedSystem& system, const ComparedMoment& moment) {
         "risk if healing the partition now would lose it. Writes overwritten by a concurrent write without a partition "
         "are counted separately, because clients cannot distinguish that from an ordinary overwrite.");
     out.isBad = gone > 0;
-    if (isExchanging(moment) && system.plan.lab.protocol == Protocol::Eventual) {
+    if (isExchanging(moment) && system.plan.config.protocol == Protocol::Eventual) {
         out.value = CompareWords::tr("...", "unknown");
         out.details = CompareWords::tr("the sides are exchanging writes");
     } else if (meters.atRisk > 0) {
@@ -466,7 +466,7 @@ QString breachWords(const ComparedSystem& system) {
                   "%1 is not linearizable: the last read returned a value that had already been overwritten")
             : CompareWords::tr("%1 is not linearizable: no order of these operations is consistent with real time");
     const QString name = systemName(system.plan);
-    const bool isZab = system.plan.lab.protocol == Protocol::Zab;
+    const bool isZab = system.plan.config.protocol == Protocol::Zab;
     return words.arg(isZab ? CompareWords::tr("%1 (CP for writes only)").arg(name) : name);
 }
 

@@ -140,7 +140,7 @@ std::vector<CutCost> costsOf(const compare::System& system, VirtualTime deadline
     const std::vector<VirtualTime> ages = compare::agesOfReads(system.history());
     std::vector<CutCost> out;
     for (const compare::Cut& cut : cuts)
-        out.push_back(costOf(cut, system.history(), ages, deadline, system.lab().now()));
+        out.push_back(costOf(cut, system.history(), ages, deadline, system.simulator().now()));
     for (const compare::LostWrite& lost : compare::lostWrites(system.history(), system.lineage(), cuts)) {
         const auto cut = std::ranges::find_if(cuts, [&lost](const compare::Cut& each) {
             return each.since < each.until && each.until >= lost.write.ended;
@@ -156,15 +156,16 @@ ComparedMeters metersOf(const compare::System& system, VirtualTime deadline) {
     const compare::History& history = system.history();
     const compare::Lineage& lineage = system.lineage();
     const std::vector<compare::Cut>& cuts = system.cuts();
-    const VirtualTime now = system.lab().now();
+    const VirtualTime now = system.simulator().now();
     ComparedMeters out;
     // Without its first moment the span has the same number of requests at any time.
     const VirtualTime from = now - deadline - Lately + VirtualTime{1};
     const VirtualTime changed = system.changedAt();
     out.isSinceChange = changed > from;
     out.lately = compare::availabilityOf(history, deadline, std::max(from, changed), now);
-    for (const NodeId node : system.lab().membership().all().nodes())
-        if (system.lab().alive(node) && !system.lab().frozen(node) && out.lately.byServer[node].due < AReadAndAWrite) {
+    for (const NodeId node : system.simulator().membership().all().nodes())
+        if (system.simulator().alive(node) && !system.simulator().frozen(node) &&
+            out.lately.byServer[node].due < AReadAndAWrite) {
             out.lately = {};
             break;
         }
@@ -278,7 +279,7 @@ ComparedSystem comparedSystemOf(const compare::System& system, const TraceIndex&
         if (!hasRunningNode(out.scene, sides[i])) out.values[i].reset();
     for (const auto& [id, node] : index.nodes())
         out.acts[id] = faultActsOf(node, index.shown());
-    out.answers = answersOf(system.history(), system.cuts(), deadline, system.lab().now());
+    out.answers = answersOf(system.history(), system.cuts(), deadline, system.simulator().now());
     out.served = compare::servedBy(system);
     out.lost = compare::lostWrites(system.history(), system.lineage(), system.cuts());
     std::erase_if(out.lost, [now](const compare::LostWrite& lost) { return lost.isCrossed() || lost.at > now; });

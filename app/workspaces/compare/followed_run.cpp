@@ -29,7 +29,7 @@ compare::History breachIn(const compare::System& system, compare::Consistency no
 FollowedRun::FollowedRun(const compare::Plan& plan, ShouldStop shouldStop)
     : m_comparison(plan), m_shouldStop(std::move(shouldStop)) {
     for (const compare::System& system : m_comparison.systems())
-        m_indices.emplace_back(system.lab().setting());
+        m_indices.emplace_back(system.simulator().setting());
     runUntil(plan.load.from);
 }
 

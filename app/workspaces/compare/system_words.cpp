@@ -31,7 +31,7 @@ SystemTexts SystemTexts::forZab(const compare::SystemPlan& system) {
                 zab + tr("In this variant, each client calls sync before it reads. Its node first catches up with the "
                          "leader, so reads are slower and a side without a leader serves none. A stale read is "
                          "possible only through a leader that has not yet detected that it is isolated.")};
-    if (system.lab.readOnly)
+    if (system.config.readOnly)
         return {
             tr("ZAB, read-only"), tr("ZAB in read-only mode", "within a sentence"), tr("reads on any node"),
             zab + tr("In this variant, a node starts serving reads to read-only sessions two seconds after it loses "
@@ -66,8 +66,8 @@ SystemTexts SystemTexts::forStore(const StoreRules& rules) {
 }
 
 SystemTexts textsOf(const compare::SystemPlan& system) {
-    return system.lab.protocol == Protocol::Eventual ? SystemTexts::forStore(system.lab.eventual.rules)
-                                                     : SystemTexts::forZab(system);
+    return system.config.protocol == Protocol::Eventual ? SystemTexts::forStore(system.config.eventual.rules)
+                                                        : SystemTexts::forZab(system);
 }
 
 }  // namespace

@@ -43,7 +43,7 @@ PaxosRow::PaxosRow(const Context& context, Proposing& proposing, const Challenge
             if (const auto next = nextStep()) m_context.sink.submit(*next);
         });
     }
-    LargeButton* challenges = add(Icon::Lab, u"largeChallenge"_s, tr("Challenge"));
+    LargeButton* challenges = add(Icon::Simulator, u"largeChallenge"_s, tr("Challenge"));
     challenges->setToolTip(tr("Play the role of the network and deliver each message yourself"));
     challenges->setMenu(makeChallenges());
     connect(challenges, &LargeButton::clicked, challenges, &LargeButton::openMenu);

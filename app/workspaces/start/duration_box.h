@@ -6,7 +6,7 @@
 #include <optional>
 
 #include "engine/base/virtual_time.h"
-#include "engine/simulation/simulator/lab_bounds.h"
+#include "engine/simulation/simulator/simulator_bounds.h"
 
 namespace qs::app {
 

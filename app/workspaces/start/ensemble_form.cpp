@@ -52,7 +52,7 @@ EnsembleForm::EnsembleForm(QWidget* parent)
       m_readOnly(m_usual->addCheck(Left, {tr("&Read-only mode without a leader"), u"newReadOnly"_s,
                                           tr("A node without a leader serves reads to clients that allow read-only "
                                              "mode. Scenario option: readonly=")})),
-      m_lab(*m_usual, u"new"_s),
+      m_simulator(*m_usual, u"new"_s),
       m_tick(m_usual->addDuration(
           Right,
           {tr("&tickTime"), u"newTick"_s,
@@ -120,32 +120,32 @@ EnsembleForm::EnsembleForm(QWidget* parent)
 }
 
 void EnsembleForm::setValue(const NewEnsemble& value) {
-    if (value.lab.protocol == Protocol::Paxos) {
+    if (value.simulator.protocol == Protocol::Paxos) {
         m_paxos->setValue(value);
         return setCurrentWidget(m_paxos);
     }
-    if (value.lab.protocol == Protocol::Eventual) {
+    if (value.simulator.protocol == Protocol::Eventual) {
         m_store->setValue(value);
         return setCurrentWidget(m_store);
     }
     if (currentWidget() == m_paxos || currentWidget() == m_store) setCurrentIndex(0);
-    const sim::LabConfig& lab = value.lab;
-    m_voters->setValue(lab.voters);
-    m_observers->setValue(lab.observers);
+    const sim::SimulatorConfig& simulator = value.simulator;
+    m_voters->setValue(simulator.voters);
+    m_observers->setValue(simulator.observers);
     m_port.isOn->setChecked(value.clientPort != 0);
     if (value.clientPort != 0) m_port.number->setValue(value.clientPort);
-    m_readOnly->setChecked(lab.readOnly);
-    m_lab.setValue(value);
-    m_tick->setValue(lab.tick);
-    m_initLimit->setValue(lab.initLimit);
-    m_syncLimit->setValue(lab.syncLimit);
-    m_finalizeWait->setValue(lab.finalizeWait);
-    m_snapCount->setValue(static_cast<int>(lab.snapCount));
-    m_window->setValue(static_cast<int>(lab.committedWindow));
-    m_startCounter->setText(QString::number(lab.startCounter));
-    m_firstSequence->setValue(lab.firstSequence);
-    m_weights->setText(QString::fromStdString(scenario::formatWeights(lab.weights)));
-    m_groups->setText(QString::fromStdString(scenario::formatGroups(lab.groups)));
+    m_readOnly->setChecked(simulator.readOnly);
+    m_simulator.setValue(value);
+    m_tick->setValue(simulator.tick);
+    m_initLimit->setValue(simulator.initLimit);
+    m_syncLimit->setValue(simulator.syncLimit);
+    m_finalizeWait->setValue(simulator.finalizeWait);
+    m_snapCount->setValue(static_cast<int>(simulator.snapCount));
+    m_window->setValue(static_cast<int>(simulator.committedWindow));
+    m_startCounter->setText(QString::number(simulator.startCounter));
+    m_firstSequence->setValue(simulator.firstSequence);
+    m_weights->setText(QString::fromStdString(scenario::formatWeights(simulator.weights)));
+    m_groups->setText(QString::fromStdString(scenario::formatGroups(simulator.groups)));
 }
 
 quint16 EnsembleForm::clientPort() const {
@@ -160,27 +160,27 @@ FilledForm EnsembleForm::read() const {
         return out;
     }
     FilledForm out;
-    sim::LabConfig& lab = out.value.lab;
-    lab.voters = m_voters->value();
-    lab.observers = m_observers->value();
-    m_lab.readInto(out);
-    lab.readOnly = m_readOnly->isChecked();
-    const int replicas = lab.voters + lab.observers;
+    sim::SimulatorConfig& simulator = out.value.simulator;
+    simulator.voters = m_voters->value();
+    simulator.observers = m_observers->value();
+    m_simulator.readInto(out);
+    simulator.readOnly = m_readOnly->isChecked();
+    const int replicas = simulator.voters + simulator.observers;
     out.value.clientPort = clientPort();
     if (m_port.isOn->isChecked() && m_port.number->value() + replicas - 1 > LastPort)
         out.refuse(tr("%1: not enough ports below 65536 for %n node(s).", nullptr, replicas)
                        .arg(m_port.number->accessibleName()));
-    out.readDuration(*m_tick, lab.tick);
-    lab.initLimit = m_initLimit->value();
-    lab.syncLimit = m_syncLimit->value();
-    out.readDuration(*m_finalizeWait, lab.finalizeWait);
-    lab.snapCount = static_cast<std::size_t>(m_snapCount->value());
-    lab.committedWindow = static_cast<std::size_t>(m_window->value());
-    out.readNumber(*m_startCounter, bounds::StartCounter, lab.startCounter);
-    lab.firstSequence = m_firstSequence->value();
-    readList(*m_weights, scenario::parseWeights, lab.weights, out);
-    readList(*m_groups, scenario::parseGroups, lab.groups, out);
-    const Text unfit = lab.membership().problem();
+    out.readDuration(*m_tick, simulator.tick);
+    simulator.initLimit = m_initLimit->value();
+    simulator.syncLimit = m_syncLimit->value();
+    out.readDuration(*m_finalizeWait, simulator.finalizeWait);
+    simulator.snapCount = static_cast<std::size_t>(m_snapCount->value());
+    simulator.committedWindow = static_cast<std::size_t>(m_window->value());
+    out.readNumber(*m_startCounter, bounds::StartCounter, simulator.startCounter);
+    simulator.firstSequence = m_firstSequence->value();
+    readList(*m_weights, scenario::parseWeights, simulator.weights, out);
+    readList(*m_groups, scenario::parseGroups, simulator.groups, out);
+    const Text unfit = simulator.membership().problem();
     if (!unfit.empty()) out.refuse(tr("Weights and groups: %1.").arg(inWindowLanguage(unfit)));
     return out;
 }

@@ -1,11 +1,11 @@
 // The form for a new simulated ensemble. It has a field for each setting in NewEnsemble except
-// LabConfig::clockOriginMs. Values have the same limits as in scenario files. The open page decides on the protocol:
-// ZAB, whose seldom needed settings have a page of their own, Paxos, or an AP store.
+// SimulatorConfig::clockOriginMs. Values have the same limits as in scenario files. The open page decides on the
+// protocol: ZAB, whose seldom needed settings have a page of their own, Paxos, or an AP store.
 #pragma once
 
 #include <QTabWidget>
 
-#include "app/workspaces/start/lab_fields.h"
+#include "app/workspaces/start/simulator_fields.h"
 
 namespace qs::app {
 
@@ -33,7 +33,7 @@ private:
     QSpinBox* m_observers;
     FormPage::SwitchedNumber m_port;
     QCheckBox* m_readOnly;
-    LabFields m_lab;
+    SimulatorFields m_simulator;
     DurationBox* m_tick;
     QSpinBox* m_initLimit;
     QSpinBox* m_syncLimit;

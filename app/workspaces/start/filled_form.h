@@ -7,7 +7,7 @@
 
 #include "app/workspaces/start/duration_box.h"
 #include "app/workspaces/start/new_ensemble.h"
-#include "engine/simulation/simulator/lab_bounds.h"
+#include "engine/simulation/simulator/simulator_bounds.h"
 
 namespace qs::app {
 

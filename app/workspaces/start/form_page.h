@@ -7,7 +7,7 @@
 #include <initializer_list>
 
 #include "app/workspaces/start/duration_box.h"
-#include "engine/simulation/simulator/lab_bounds.h"
+#include "engine/simulation/simulator/simulator_bounds.h"
 
 class QCheckBox;
 class QComboBox;

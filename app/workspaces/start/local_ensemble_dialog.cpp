@@ -17,7 +17,7 @@
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
-#include "engine/simulation/simulator/lab_bounds.h"
+#include "engine/simulation/simulator/simulator_bounds.h"
 
 namespace qs::app {
 

@@ -9,15 +9,16 @@ namespace qs::app {
 using namespace Qt::StringLiterals;
 
 QString scenarioLine(const NewEnsemble& wanted) {
-    return QString::fromStdString(scenario::ensembleLine(wanted.lab));
+    return QString::fromStdString(scenario::ensembleLine(wanted.simulator));
 }
 
 std::optional<QString> commandLine(const NewEnsemble& wanted) {
-    sim::LabConfig sayable;
-    sayable.voters = wanted.lab.voters;
-    sayable.observers = wanted.lab.observers;
-    sayable.seed = wanted.lab.seed;
-    if (scenario::ensembleLine(sayable) != scenario::ensembleLine(wanted.lab) || wanted.clientPort == 0) return {};
+    sim::SimulatorConfig sayable;
+    sayable.voters = wanted.simulator.voters;
+    sayable.observers = wanted.simulator.observers;
+    sayable.seed = wanted.simulator.seed;
+    if (scenario::ensembleLine(sayable) != scenario::ensembleLine(wanted.simulator) || wanted.clientPort == 0)
+        return {};
     const QString line = u"quorumscope --replicas %1 --observers %2 --seed %3 --client-port %4"_s.arg(sayable.voters)
                              .arg(sayable.observers)
                              .arg(sayable.seed)
@@ -28,7 +29,7 @@ std::optional<QString> commandLine(const NewEnsemble& wanted) {
 NewEnsemble lastEnsemble(const QSettings& settings) {
     NewEnsemble out;
     const auto last = scenario::parseEnsembleLine(settings.value(u"newEnsemble/line"_s).toString().toStdString());
-    if (last) out.lab = *last;
+    if (last) out.simulator = *last;
     if (!settings.value(u"newEnsemble/externalClients"_s, true).toBool()) out.clientPort = 0;
     out.paused = settings.value(u"newEnsemble/paused"_s).toBool();
     return out;
@@ -36,7 +37,7 @@ NewEnsemble lastEnsemble(const QSettings& settings) {
 
 void rememberEnsemble(QSettings& settings, const NewEnsemble& wanted) {
     settings.setValue(u"newEnsemble/line"_s, scenarioLine(wanted));
-    if (wanted.lab.protocol != Protocol::Paxos)  // it has no outside clients, whatever the user wants elsewhere
+    if (wanted.simulator.protocol != Protocol::Paxos)  // it has no outside clients, whatever the user wants elsewhere
         settings.setValue(u"newEnsemble/externalClients"_s, wanted.clientPort != 0);
     settings.setValue(u"newEnsemble/paused"_s, wanted.paused);
 }

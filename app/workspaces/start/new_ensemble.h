@@ -5,14 +5,14 @@
 #include <QString>
 #include <optional>
 
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 
 class QSettings;
 
 namespace qs::app {
 
 struct NewEnsemble {
-    sim::LabConfig lab;
+    sim::SimulatorConfig simulator;
     quint16 clientPort = 2181;  ///< client port of replica 1; 0: no outside clients
     bool paused = false;        ///< the run starts paused
 };

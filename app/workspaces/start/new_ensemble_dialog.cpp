@@ -45,7 +45,7 @@ NewEnsembleDialog::NewEnsembleDialog(const NewEnsemble& begin, QWidget* parent)
     connect(m_form, &EnsembleForm::changed, this, &NewEnsembleDialog::refresh);
     connect(restore, &QPushButton::clicked, this, [this] {
         NewEnsemble usual;
-        usual.lab.protocol = chosen().lab.protocol;
+        usual.simulator.protocol = chosen().simulator.protocol;
         m_form->setValue(usual);
     });
     m_form->setValue(begin);

@@ -45,7 +45,7 @@ PaxosForm::PaxosForm(QWidget* parent)
                           {tr("Retry &timeout"), u"newRetry"_s,
                            tr("How long to wait for a reply before resending a message. Scenario option: retry=")},
                           bounds::Period)),
-      m_lab(*this, u"newPaxos"_s) {
+      m_simulator(*this, u"newPaxos"_s) {
     connect(m_together, &QCheckBox::toggled, this, [this](bool on) {
         m_proposers->setDisabled(on);
         m_learners->setDisabled(on);
@@ -54,32 +54,32 @@ PaxosForm::PaxosForm(QWidget* parent)
 }
 
 void PaxosForm::setValue(const NewEnsemble& value) {
-    const sim::LabConfig& lab = value.lab;
-    const PaxosRules& rules = lab.paxos.rules;
+    const sim::SimulatorConfig& simulator = value.simulator;
+    const PaxosRules& rules = simulator.paxos.rules;
     m_together->setChecked(rules.proposers == rules.acceptors);
     m_proposers->setValue(rules.proposers.size());
     m_acceptors->setValue(rules.acceptors.size());
     m_learners->setValue(rules.learners.size());
     m_rules->setCurrentIndex(std::max(0, m_rules->findData(static_cast<int>(rules.variant))));
-    m_backoff->setCurrentIndex(m_backoff->findData(static_cast<int>(lab.paxos.backoff)));
-    m_retry->setValue(lab.paxos.retry);
-    m_lab.setValue(value);
+    m_backoff->setCurrentIndex(m_backoff->findData(static_cast<int>(simulator.paxos.backoff)));
+    m_retry->setValue(simulator.paxos.retry);
+    m_simulator.setValue(value);
 }
 
 FilledForm PaxosForm::read() const {
     FilledForm out;
-    sim::LabConfig& lab = out.value.lab;
-    lab.protocol = Protocol::Paxos;
-    lab.variant = static_cast<ProtocolVariant>(m_rules->currentData().toInt());
-    lab.paxos.rules = m_together->isChecked()
-                          ? PaxosRules::together(m_acceptors->value())
-                          : PaxosRules::apart(m_proposers->value(), m_acceptors->value(), m_learners->value());
-    lab.paxos.rules.variant = lab.variant;
-    lab.paxos.backoff = static_cast<Backoff>(m_backoff->currentData().toInt());
+    sim::SimulatorConfig& simulator = out.value.simulator;
+    simulator.protocol = Protocol::Paxos;
+    simulator.variant = static_cast<ProtocolVariant>(m_rules->currentData().toInt());
+    simulator.paxos.rules = m_together->isChecked()
+                                ? PaxosRules::together(m_acceptors->value())
+                                : PaxosRules::apart(m_proposers->value(), m_acceptors->value(), m_learners->value());
+    simulator.paxos.rules.variant = simulator.variant;
+    simulator.paxos.backoff = static_cast<Backoff>(m_backoff->currentData().toInt());
     out.value.clientPort = 0;
-    out.readDuration(*m_retry, lab.paxos.retry);
-    m_lab.readInto(out);
-    if (lab.variant == ProtocolVariant::Half && m_acceptors->value() % 2 != 0)
+    out.readDuration(*m_retry, simulator.paxos.retry);
+    m_simulator.readInto(out);
+    if (simulator.variant == ProtocolVariant::Half && m_acceptors->value() % 2 != 0)
         out.refuse(tr("The \"half is a quorum\" variant requires an even number of acceptors."));
     return out;
 }

@@ -1,7 +1,7 @@
 // The page for a new ensemble of Paxos: how many nodes have which role, the times, and the rules by which they play.
 #pragma once
 
-#include "app/workspaces/start/lab_fields.h"
+#include "app/workspaces/start/simulator_fields.h"
 
 namespace qs::app {
 
@@ -21,7 +21,7 @@ private:
     QComboBox* m_rules;
     QComboBox* m_backoff;
     DurationBox* m_retry;
-    LabFields m_lab;
+    SimulatorFields m_simulator;
 };
 
 }  // namespace qs::app

@@ -7,7 +7,7 @@
 
 #include "app/backend/local/server_files.h"
 #include "app/backend/net/port_block.h"
-#include "engine/simulation/simulator/lab_bounds.h"
+#include "engine/simulation/simulator/simulator_bounds.h"
 
 namespace qs::app {
 
@@ -20,10 +20,10 @@ QString groupOf(const QString& name) {
     return u"profiles/"_s + QString::fromLatin1(QUrl::toPercentEncoding(name));
 }
 
-void write(QSettings& to, const NewEnsemble& lab) {
+void write(QSettings& to, const NewEnsemble& options) {
     to.setValue(u"backend"_s, u"sim"_s);
-    rememberEnsemble(to, lab);
-    to.setValue(u"port"_s, lab.clientPort);
+    rememberEnsemble(to, options);
+    to.setValue(u"port"_s, options.clientPort);
 }
 
 void write(QSettings& to, const LocalEnsembleOptions& local) {
@@ -53,17 +53,17 @@ Result<BegunWith> readOwn(const QSettings& from) {
     return BegunWith(LocalEnsembleOptions{own, replicaProgram(), from.value(u"keepRunning"_s).toBool()});
 }
 
-Result<BegunWith> readLab(const QSettings& from) {
-    NewEnsemble lab = lastEnsemble(from);
-    lab.clientPort = static_cast<quint16>(from.value(u"port"_s).toUInt());
-    return BegunWith(lab);
+Result<BegunWith> readSimulator(const QSettings& from) {
+    NewEnsemble options = lastEnsemble(from);
+    options.clientPort = static_cast<quint16>(from.value(u"port"_s).toUInt());
+    return BegunWith(options);
 }
 
-ServerPlan planOf(const NewEnsemble& lab) {
-    ServerPlan out{lab.lab.membership(), {}, {}, lab.lab.snapCount, lab.lab.readOnly};
-    out.limits.tick = std::max(lab.lab.tick, VirtualTime::ofMs(1));
-    out.limits.initLimit = lab.lab.initLimit;
-    out.limits.syncLimit = lab.lab.syncLimit;
+ServerPlan planOf(const NewEnsemble& options) {
+    ServerPlan out{options.simulator.membership(), {}, {}, options.simulator.snapCount, options.simulator.readOnly};
+    out.limits.tick = std::max(options.simulator.tick, VirtualTime::ofMs(1));
+    out.limits.initLimit = options.simulator.initLimit;
+    out.limits.syncLimit = options.simulator.syncLimit;
     return out;
 }
 
@@ -72,7 +72,7 @@ ServerPlan planOf(const LocalEnsembleOptions& local) {
 }
 
 int firstPort(const BegunWith& ensemble) {
-    if (const auto* lab = std::get_if<NewEnsemble>(&ensemble)) return lab->clientPort;
+    if (const auto* simulator = std::get_if<NewEnsemble>(&ensemble)) return simulator->clientPort;
     return std::get<OwnServers>(std::get<LocalEnsembleOptions>(ensemble).servers).clientPort;
 }
 
@@ -107,7 +107,7 @@ Result<BegunWith> Profiles::read(const QString& name) const {
     const QString world = settings.value(u"backend"_s).toString();
     if (world == u"configured") return readConfigured(settings);
     if (world == u"local") return readOwn(settings);
-    if (world == u"sim") return readLab(settings);
+    if (world == u"sim") return readSimulator(settings);
     return Error{name.toStdString(), "no such profile"};
 }
 

@@ -134,7 +134,7 @@ QPushButton* StartPage::makeKind(bool films) {
 }
 
 Card* StartPage::makePlay() {
-    auto* card = new Card(Icon::Lab, tr("Simulate"), tr("Write to a simulated ensemble and inject faults."));
+    auto* card = new Card(Icon::Simulator, tr("Simulate"), tr("Write to a simulated ensemble and inject faults."));
     m_cards << card;
     QList<PageButton*> buttons;
     for (const int voters : {3, 5}) {

@@ -44,33 +44,33 @@ StoreForm::StoreForm(QWidget* parent)
                        tr("How long tombstones are kept. A node that is unreachable for longer can resurrect deleted "
                           "data. With 0ms, a tombstone is kept until every node has it. Scenario option: grace=")},
                       bounds::Grace)),
-      m_lab(*this, u"newStore"_s) {
+      m_simulator(*this, u"newStore"_s) {
     setValue({});
 }
 
 void StoreForm::setValue(const NewEnsemble& value) {
-    const sim::LabConfig& lab = value.lab;
-    m_servers->setValue(lab.voters);
-    m_reads->setValue(lab.eventual.rules.reads);
-    m_writes->setValue(lab.eventual.rules.writes);
-    m_handoff->setChecked(lab.eventual.handoff);
-    m_conflicts->setCurrentIndex(lab.eventual.rules.keepsSiblings ? 1 : 0);
-    m_entropy->setValue(lab.eventual.entropy);
-    m_grace->setValue(lab.eventual.grace);
-    m_lab.setValue(value);
+    const sim::SimulatorConfig& simulator = value.simulator;
+    m_servers->setValue(simulator.voters);
+    m_reads->setValue(simulator.eventual.rules.reads);
+    m_writes->setValue(simulator.eventual.rules.writes);
+    m_handoff->setChecked(simulator.eventual.handoff);
+    m_conflicts->setCurrentIndex(simulator.eventual.rules.keepsSiblings ? 1 : 0);
+    m_entropy->setValue(simulator.eventual.entropy);
+    m_grace->setValue(simulator.eventual.grace);
+    m_simulator.setValue(value);
 }
 
 FilledForm StoreForm::read() const {
     FilledForm out;
-    sim::LabConfig& lab = out.value.lab;
-    lab.protocol = Protocol::Eventual;
-    lab.voters = m_servers->value();
-    lab.eventual.rules = {m_reads->value(), m_writes->value(), m_conflicts->currentIndex() == 1};
-    lab.eventual.handoff = m_handoff->isChecked();
-    out.readDuration(*m_entropy, lab.eventual.entropy);
-    out.readDuration(*m_grace, lab.eventual.grace);
-    m_lab.readInto(out);
-    if (std::max(m_reads->value(), m_writes->value()) > lab.voters)
+    sim::SimulatorConfig& simulator = out.value.simulator;
+    simulator.protocol = Protocol::Eventual;
+    simulator.voters = m_servers->value();
+    simulator.eventual.rules = {m_reads->value(), m_writes->value(), m_conflicts->currentIndex() == 1};
+    simulator.eventual.handoff = m_handoff->isChecked();
+    out.readDuration(*m_entropy, simulator.eventual.entropy);
+    out.readDuration(*m_grace, simulator.eventual.grace);
+    m_simulator.readInto(out);
+    if (std::max(m_reads->value(), m_writes->value()) > simulator.voters)
         out.refuse(tr("The read and write quorums cannot exceed the number of nodes."));
     return out;
 }

@@ -1,7 +1,7 @@
 // The page for a new AP store: how many servers there are, and how they tell each other what they have.
 #pragma once
 
-#include "app/workspaces/start/lab_fields.h"
+#include "app/workspaces/start/simulator_fields.h"
 
 namespace qs::app {
 
@@ -21,7 +21,7 @@ private:
     QComboBox* m_conflicts;
     DurationBox* m_entropy;
     DurationBox* m_grace;
-    LabFields m_lab;
+    SimulatorFields m_simulator;
 };
 
 }  // namespace qs::app

@@ -16,7 +16,7 @@ namespace {
 /// All figures of one system.
 struct Figures {
     explicit Figures(const compare::System& system, const compare::Plan& plan)
-        : available(compare::availabilityOf(system.history(), plan.load.deadline, {}, system.lab().now())),
+        : available(compare::availabilityOf(system.history(), plan.load.deadline, {}, system.simulator().now())),
           consistency(compare::consistencyOf(system.history(), system.lineage())),
           oldReads(compare::oldReadsIn(system.history())),
           atRisk(system.atRisk()),

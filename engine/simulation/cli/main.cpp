@@ -69,11 +69,11 @@ struct RunOptions {
 bool writeTrace(const RunOptions& options, scenario::Runner& runner) {
     const trace::Batch batch = runner.takeBatch();
     std::string stream;
-    if (!options.trace.empty()) trace::StreamWriter(stream, runner.lab().setting()).write(batch);
+    if (!options.trace.empty()) trace::StreamWriter(stream, runner.simulator().setting()).write(batch);
     std::string json;
     if (!options.traceJson.empty()) {
         trace::Tables tables;  // those of the Lab forget what is old
-        tables.setRoles(runner.lab().setting().paxos);
+        tables.setRoles(runner.simulator().setting().paxos);
         tables.append(batch.texts, batch.txns);
         json = campaign::toJsonLines(batch, tables);
     }
@@ -93,7 +93,7 @@ int runOne(const RunOptions& options, const scenario::Scenario& s, std::string& 
         if (!keepsTrace) runner.takeBatch();
         runner.takeCommands();
         runner.takeAnswers();
-        runner.lab().takeClientOutput();
+        runner.simulator().takeClientOutput();
     }
     transcript += printableLines(runner.transcript());
     if (!writeTrace(options, runner)) return BadInput;

@@ -226,8 +226,8 @@ std::string describe(const explorer::Exploration& e, const std::string& file) {
     for (const std::string& command : e.commands)
         out += "    " + command + "\n";
     if (e.counterexample)
-        out += e.labFound.empty() ? "these events do not reproduce the violation in the simulator\n"
-                                  : "reproduced in the simulator: " + e.labFound + "\n";
+        out += e.simulatorViolations.empty() ? "these events do not reproduce the violation in the simulator\n"
+                                             : "reproduced in the simulator: " + e.simulatorViolations + "\n";
     if (!file.empty()) out += "saved to " + file + "\n";
     return out + states;
 }
@@ -239,7 +239,7 @@ std::string toJson(const explorer::Exploration& e, const std::string& file) {
         violation = {{"check", s.violation->check},
                      {"text", s.violation->text},
                      {"events", e.events},
-                     {"simulator", e.labFound},
+                     {"simulator", e.simulatorViolations},
                      {"scenario", file.empty() ? nlohmann::json() : nlohmann::json(file)}};
     }
     const nlohmann::json out = {{"states", s.states},         {"transitions", s.transitions},

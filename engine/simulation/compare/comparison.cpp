@@ -4,7 +4,7 @@
 #include <iterator>
 
 #include "engine/base/format.h"
-#include "engine/simulation/simulator/lab_bounds.h"
+#include "engine/simulation/simulator/simulator_bounds.h"
 
 namespace qs::compare {
 
@@ -12,13 +12,13 @@ namespace {
 
 /// The sides into which cut links divide the servers: within a side, each reaches another one in both directions. One
 /// side: there is no such cut.
-std::vector<NodeSet> sidesIn(const sim::Lab& lab) {
+std::vector<NodeSet> sidesIn(const sim::Simulator& simulator) {
     std::vector<NodeSet> out;
-    for (const NodeId node : lab.membership().all().nodes()) {
+    for (const NodeId node : simulator.membership().all().nodes()) {
         NodeSet side = NodeSet::of(node);
         const auto reaches = [&](const NodeSet& other) {
-            return std::ranges::any_of(other.nodes(),
-                                       [&](NodeId n) { return !lab.linkCut(n, node) && !lab.linkCut(node, n); });
+            return std::ranges::any_of(
+                other.nodes(), [&](NodeId n) { return !simulator.linkCut(n, node) && !simulator.linkCut(node, n); });
         };
         for (const NodeSet& other : out)
             if (reaches(other)) side = side.unite(other);
@@ -51,26 +51,26 @@ void showIn(Operation& read, const std::string& data) {
 
 System::System(const SystemPlan& plan)
     : m_plan(plan),
-      m_lab(plan.lab),
-      m_suite(m_lab.setting()),
-      m_lineage(plan.lab.protocol == Protocol::Eventual && plan.lab.eventual.rules.keepsSiblings),
-      m_distances(plan.lab.membership(), plan.lab.latency) {
+      m_simulator(plan.config),
+      m_suite(m_simulator.setting()),
+      m_lineage(plan.config.protocol == Protocol::Eventual && plan.config.eventual.rules.keepsSiblings),
+      m_distances(plan.config.membership(), plan.config.latency) {
     collect();
 }
 
 /// Returns false if the Lab has refused the command.
 bool System::give(const command::Command& command, const std::string& text) {
-    const auto done = m_lab.execute(command, trace::CommandSource::Scenario);
+    const auto done = m_simulator.execute(command, trace::CommandSource::Scenario);
     if (!done) {
-        m_refusals.push_back({m_lab.now(), text, done.error().text});
+        m_refusals.push_back({m_simulator.now(), text, done.error().text});
         return false;
     }
-    m_commands.emplace_back(m_lab.now(), text);
+    m_commands.emplace_back(m_simulator.now(), text);
     const auto* request = std::get_if<command::ClientRequest>(&command);
     const auto* start = std::get_if<command::ClientStart>(&command);
     if (request) ++m_asked[request->client];
     if (start) m_clients.emplace(start->name, *start);
-    if (!request && !start) m_changedAt = m_lab.now();
+    if (!request && !start) m_changedAt = m_simulator.now();
     return true;
 }
 
@@ -95,7 +95,7 @@ std::string System::readerNow(NodeId node, const std::string& reader) {
         for (int number = 2; m_clients.contains(start.name); ++number)
             start.name = fmt::format("{}-{}", name, number);
         if (give(start, command::format(start))) second = start.name;
-    } else if (!second.empty() && m_lab.serving(node)) {
+    } else if (!second.empty() && m_simulator.serving(node)) {
         command::ClientRequest close;
         close.client = std::exchange(second, {});
         close.verb = command::ClientVerb::Close;
@@ -108,7 +108,7 @@ std::string System::readerNow(NodeId node, const std::string& reader) {
 void System::execute(const Order& order) {
     const auto parsed = command::parse(order.command);
     if (!parsed) {
-        m_refusals.push_back({m_lab.now(), order.command, parsed.error().text});
+        m_refusals.push_back({m_simulator.now(), order.command, parsed.error().text});
         return;
     }
     command::Command command = *parsed;
@@ -117,7 +117,7 @@ void System::execute(const Order& order) {
     const bool begins = request && order.begins;
     const bool isRead = begins && !order.begins->isWrite;
     const bool readsFirst = begins && order.begins->isWrite && m_lineage.keepsSiblings();
-    if (isRead && m_plan.lab.readOnly) {
+    if (isRead && m_plan.config.readOnly) {
         request->client = readerNow(order.begins->node, request->client);
         text = command::format(command);
     }
@@ -128,7 +128,7 @@ void System::execute(const Order& order) {
     if (begins) {
         m_open[{request->client, m_asked[request->client]}] = m_history.size();
         m_history.push_back(*order.begins);
-        m_history.back().asked = m_lab.now();
+        m_history.back().asked = m_simulator.now();
     }
     noteStops();
     collect();
@@ -137,22 +137,22 @@ void System::execute(const Order& order) {
 void System::noteStops() {
     for (const auto& [request, index] : m_open) {
         Operation& op = m_history[index];
-        const bool runs = m_lab.alive(op.node) && !m_lab.frozen(op.node);
-        if (!runs && op.stopped.isNever()) op.stopped = m_lab.now();
+        const bool runs = m_simulator.alive(op.node) && !m_simulator.frozen(op.node);
+        if (!runs && op.stopped.isNever()) op.stopped = m_simulator.now();
     }
 }
 
 /// A cut that makes no sides, such as one in a single direction, counts as none.
 void System::noteSides() {
-    std::vector<NodeSet> sides = sidesIn(m_lab);
+    std::vector<NodeSet> sides = sidesIn(m_simulator);
     if (!m_cuts.empty() && m_cuts.back().until.isNever()) {
         if (m_cuts.back().sides == sides) return;
         const Writes still = atRiskWith(sides);
         std::ranges::copy_if(atRiskWith(m_cuts.back().sides), std::inserter(m_wereAtRisk, m_wereAtRisk.end()),
                              [&](const auto& write) { return !still.contains(write); });
-        m_cuts.back().until = m_lab.now();
+        m_cuts.back().until = m_simulator.now();
     }
-    if (sides.size() > 1) m_cuts.push_back({std::move(sides), m_lab.now()});
+    if (sides.size() > 1) m_cuts.push_back({std::move(sides), m_simulator.now()});
 }
 
 std::size_t System::atRisk() const {
@@ -162,26 +162,26 @@ std::size_t System::atRisk() const {
 }
 
 void System::runUntil(VirtualTime until) {
-    if (until <= m_lab.now()) return;  // as in a scenario, nothing happens between two commands at one instant
+    if (until <= m_simulator.now()) return;  // as in a scenario, nothing happens between two commands at one instant
     for (;;) {
-        const std::optional<VirtualTime> next = m_lab.nextEventAt();
+        const std::optional<VirtualTime> next = m_simulator.nextEventAt();
         const bool isOver = !next || *next > until;
-        if (!m_due.empty() && (isOver || *next > m_lab.now())) {
+        if (!m_due.empty() && (isOver || *next > m_simulator.now())) {
             giveDue();
         } else if (isOver) {
             break;
         } else {
-            m_lab.step();
+            m_simulator.step();
             takeAnswers();
         }
     }
-    m_lab.runUntil(until);
+    m_simulator.runUntil(until);
     collect();
 }
 
 /// A read whose sync was not done is over, whatever it shows.
 void System::takeAnswers() {
-    for (const client::NamedAnswer& answer : m_lab.takeClientAnswers()) {
+    for (const client::NamedAnswer& answer : m_simulator.takeClientAnswers()) {
         auto open = m_open.find({answer.client, answer.request});
         const bool isSync = open == m_open.end() && m_plan.syncsReads;
         if (isSync) open = m_open.find({answer.client, answer.request + 1});
@@ -197,7 +197,7 @@ void System::takeAnswers() {
         }
         if (waitedForRead) m_prepared.erase(open->second);
         op.outcome = waitedForRead ? Outcome::Withdrawn : outcome;
-        op.ended = m_lab.now();
+        op.ended = m_simulator.now();
         if (!op.isWrite && op.outcome == Outcome::Ok) showIn(op, answer.data);
         m_open.erase(open);
     }
@@ -215,10 +215,10 @@ void System::giveDue() {
 
 void System::collect() {
     takeAnswers();
-    trace::Batch batch = m_lab.takeBatch();
+    trace::Batch batch = m_simulator.takeBatch();
     if (batch.records.empty()) return;
-    m_suite.observe(batch, m_lab.tables());
-    m_lineage.take(batch, m_lab.tables());
+    m_suite.observe(batch, m_simulator.tables());
+    m_lineage.take(batch, m_simulator.tables());
     m_distances.take(batch);
     for (const trace::Record& record : batch.records)
         m_readOnly.fold(record);
@@ -232,15 +232,15 @@ void System::collect() {
 }
 
 trace::Batch System::takeBatch() {
-    m_pending.upTo = m_lab.now();
+    m_pending.upTo = m_simulator.now();
     m_pending.checks = m_checks;
     return std::exchange(m_pending, {});
 }
 
 scenario::Scenario System::alone(VirtualTime until) const {
-    const VirtualTime end = std::min(until, m_lab.now());
+    const VirtualTime end = std::min(until, m_simulator.now());
     scenario::Scenario out;
-    out.config = m_lab.config();
+    out.config = m_simulator.config();
     std::vector<scenario::Step> steps;
     VirtualTime last = VirtualTime::never();
     for (const auto& [at, text] : m_commands) {
@@ -257,7 +257,7 @@ scenario::Scenario System::alone(VirtualTime until) const {
 // --- All systems ---------------------------------------------------------------------------------------------------
 
 Comparison::Comparison(const Plan& plan) : m_plan(plan), m_systems(plan.systems.begin(), plan.systems.end()) {
-    const sim::LabConfig& first = plan.systems.front().lab;
+    const sim::SimulatorConfig& first = plan.systems.front().config;
     for (Order& order : ordersOf(plan.load, first.membership().all().size(), first.seed, plan.end))
         m_orders.emplace(order.at, std::move(order));
     for (const Order& order : plan.script)
@@ -286,7 +286,8 @@ void Comparison::add(const Order& order) {
 /// Behind its begin, each command of the load begins an operation.
 std::optional<std::string> Comparison::exceededLimit() const {
     constexpr auto Limit = sim::bounds::MaxMessagesInFlight;
-    if (std::ranges::none_of(m_systems, [](const System& system) { return system.lab().messagesInFlight() > Limit; }))
+    if (std::ranges::none_of(m_systems,
+                             [](const System& system) { return system.simulator().messagesInFlight() > Limit; }))
         return std::nullopt;
     return fmt::format("the run exceeds the limit of {} messages in flight", Limit);
 }

@@ -21,11 +21,11 @@ public:
 
     /// Executes the command now. If the system cannot do it at this moment, refusals() says so.
     void execute(const Order& order);
-    /// Handles all events up to and including `until`. Does nothing if that is not after lab().now().
+    /// Handles all events up to and including `until`. Does nothing if that is not after simulator().now().
     void runUntil(VirtualTime until);
 
     const SystemPlan& plan() const { return m_plan; }
-    const sim::Lab& lab() const { return m_lab; }
+    const sim::Simulator& simulator() const { return m_simulator; }
     const History& history() const { return m_history; }
     const Lineage& lineage() const { return m_lineage; }
     const std::vector<trace::CheckStatus>& checks() const { return m_checks; }
@@ -62,7 +62,7 @@ private:
     Writes atRiskWith(const std::vector<NodeSet>& sides) const { return compare::atRisk(m_history, m_lineage, sides); }
 
     SystemPlan m_plan;
-    sim::Lab m_lab;
+    sim::Simulator m_simulator;
     check::Suite m_suite;
     std::vector<trace::CheckStatus> m_checks;
     std::optional<trace::Finding> m_firstFinding;

@@ -3,7 +3,7 @@
 #include "engine/base/format.h"
 #include "engine/simulation/scenario/ensemble_line.h"
 #include "engine/simulation/scenario/scenario.h"
-#include "engine/simulation/simulator/lab_bounds.h"
+#include "engine/simulation/simulator/simulator_bounds.h"
 
 namespace qs::compare {
 
@@ -30,7 +30,7 @@ public:
         if (m_out.systems.size() < 2 || m_out.systems.size() > MostSystems)
             return Error{m_file, "a comparison needs two to four `system` lines"};
         for (const SystemPlan& system : m_out.systems)
-            if (system.lab.membership().all() != m_out.systems.front().lab.membership().all())
+            if (system.config.membership().all() != m_out.systems.front().config.membership().all())
                 return Error{m_file, "all systems must have the same number of nodes"};
         const auto parsed = scenario::parse(steps, m_file, {}, true);
         if (!parsed) return parsed.error();
@@ -70,14 +70,14 @@ private:
     void readSystem(scenario::LineReader& in) {
         SystemPlan& out = m_out.systems.emplace_back();
         const auto read = in.takeOut("read");
-        scenario::readEnsemble(in, out.lab);
+        scenario::readEnsemble(in, out.config);
         if (in.error()) return;
         out.syncsReads = read && read->text == "read=sync";
-        if (out.lab.protocol == Protocol::Paxos) {
+        if (out.config.protocol == Protocol::Paxos) {
             in.failHere("Paxos cannot be compared because it serves no clients; use zab or eventual");
         } else if (read && !out.syncsReads) {
             in.fail(*read, "expected read=sync, found " + command::quote(read->text));
-        } else if (out.syncsReads && out.lab.protocol != Protocol::Zab) {
+        } else if (out.syncsReads && out.config.protocol != Protocol::Zab) {
             in.fail(*read, "read=sync is supported only by zab");
         }
     }
@@ -107,7 +107,8 @@ private:
     std::int64_t requests() const {
         const Workload& load = m_out.load;
         const std::int64_t ms = std::max<std::int64_t>(0, (std::min(load.until, m_out.end) - load.from).ms());
-        return ms * load.rate * m_out.systems.front().lab.membership().all().size() / 1000 + std::ssize(m_out.script);
+        return ms * load.rate * m_out.systems.front().config.membership().all().size() / 1000 +
+               std::ssize(m_out.script);
     }
     bool refuse(const scenario::Step& step, const std::string& why) {
         m_error = Error{fmt::format("{}:{}", m_file, step.line), why};
@@ -127,7 +128,7 @@ Result<Plan> parsePlan(std::string_view text, const std::string& file) {
 }
 
 std::string format(const SystemPlan& system) {
-    const std::string line = scenario::ensembleLine(system.lab).substr(std::string_view("ensemble ").size());
+    const std::string line = scenario::ensembleLine(system.config).substr(std::string_view("ensemble ").size());
     return line + (system.syncsReads ? " read=sync" : "");
 }
 

@@ -16,13 +16,13 @@
 #include "engine/base/bilingual_text.h"
 #include "engine/base/result.h"
 #include "engine/simulation/compare/workload.h"
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 
 namespace qs::compare {
 
 /// One of the systems: its servers, and how its clients read.
 struct SystemPlan {
-    sim::LabConfig lab;
+    sim::SimulatorConfig config;
     /// The readers send a sync before each read (`read=sync`). Requires: Protocol::Zab, which alone has one.
     bool syncsReads = false;
 };

@@ -14,7 +14,7 @@
 
 #include "engine/base/rng.h"
 #include "engine/invariants/register_history.h"
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 
 namespace qs::campaign {
 

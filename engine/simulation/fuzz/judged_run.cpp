@@ -5,17 +5,17 @@ namespace qs::campaign {
 JudgedRun::JudgedRun(const SeedOptions& options, std::uint64_t salt, DrawConfig drawConfig)
     : m_rng(options.seed * 0x9e3779b97f4a7c15ULL + salt),
       m_config(drawConfig(options, m_rng)),
-      m_lab(m_config),
-      m_suite(m_lab.setting()),
+      m_simulator(m_config),
+      m_suite(m_simulator.setting()),
       m_judge(options.judge) {
     m_result.seed = options.seed;
     m_result.replicas = options.replicas;
     m_result.protocol = options.protocol;
-    if (options.hash) m_hash.emplace(m_lab.setting());
+    if (options.hash) m_hash.emplace(m_simulator.setting());
 }
 
 SeedResult JudgedRun::finish() {
-    m_result.totals.simulated = m_lab.now();
+    m_result.totals.simulated = m_simulator.now();
     m_result.totals.checks = m_suite.statuses();
     m_result.scenario = scenarioText();
     if (m_hash) m_result.traceHash = m_hash->value();
@@ -31,29 +31,29 @@ void JudgedRun::violation(const std::string& what, const std::string& text) {
 bool JudgedRun::execute(const std::string& text) {
     const auto command = command::parse(text);
     QS_CHECK(command.ok());
-    const VirtualTime at = m_lab.now();
-    if (!m_lab.execute(*command, trace::CommandSource::Campaign)) return false;
+    const VirtualTime at = m_simulator.now();
+    if (!m_simulator.execute(*command, trace::CommandSource::Campaign)) return false;
     m_commands.emplace_back(at, text);
     return true;
 }
 
 void JudgedRun::advance(VirtualTime span) {
-    m_lab.runUntil(m_lab.now() + span);
+    m_simulator.runUntil(m_simulator.now() + span);
     collect();
 }
 
 void JudgedRun::collect() {
-    trace::Batch batch = m_lab.takeBatch();
+    trace::Batch batch = m_simulator.takeBatch();
     if (m_hash) m_hash->add(batch);
-    m_suite.observe(batch, m_lab.tables());
+    m_suite.observe(batch, m_simulator.tables());
     m_result.totals.records += batch.records.size();
     for (const trace::Record& r : batch.records)
         note(r);
     for (const trace::Finding& f : batch.findings)
         if (m_judge.empty() || f.check == m_judge) violation(f.check, f.text.english);
-    for (const client::NamedAnswer& answer : m_lab.takeClientAnswers())
+    for (const client::NamedAnswer& answer : m_simulator.takeClientAnswers())
         onAnswer(answer);
-    m_lab.takeClientOutput();  // output to outside clients, which nobody reads
+    m_simulator.takeClientOutput();  // output to outside clients, which nobody reads
 }
 
 std::string JudgedRun::scenarioText() const {

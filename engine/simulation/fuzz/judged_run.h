@@ -11,14 +11,14 @@
 #include "engine/invariants/check.h"
 #include "engine/simulation/fuzz/swarm.h"
 #include "engine/simulation/scenario/scenario.h"
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 #include "engine/trace/stream/stream_hash.h"
 
 namespace qs::campaign {
 
 class JudgedRun {
 protected:
-    using DrawConfig = sim::LabConfig (*)(const SeedOptions& options, Rng& rng);
+    using DrawConfig = sim::SimulatorConfig (*)(const SeedOptions& options, Rng& rng);
 
     /// `salt` gives each kind of run a different random sequence for the same seed.
     JudgedRun(const SeedOptions& options, std::uint64_t salt, DrawConfig drawConfig);
@@ -31,7 +31,7 @@ protected:
     /// Takes the answer to a simulated client.
     virtual void onAnswer(const client::NamedAnswer&) {}
     /// Adds the steps that lead from the last command to the end of the run.
-    virtual void addLastSteps(scenario::Steps& steps) const { steps.add(scenario::Delay{true, m_lab.now()}); }
+    virtual void addLastSteps(scenario::Steps& steps) const { steps.add(scenario::Delay{true, m_simulator.now()}); }
 
     bool over() const { return !m_result.violated.empty(); }
     /// Notes a violation. Only the first one counts, since others may follow from it.
@@ -53,8 +53,8 @@ protected:
     }
 
     Rng m_rng;
-    sim::LabConfig m_config;
-    sim::Lab m_lab;
+    sim::SimulatorConfig m_config;
+    sim::Simulator m_simulator;
     check::Suite m_suite;
     SeedResult m_result;
 

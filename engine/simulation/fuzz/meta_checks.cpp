@@ -15,12 +15,12 @@ constexpr std::uint64_t DrillBudget = 60'000;  ///< maximum number of trace reco
 /// Plays the commands of a scenario at their times. Returns true if the check finds a violation. A run that stops at an
 /// assertion of the engine does not count as a violation; shrink() has the same rule.
 bool breaks(const scenario::Scenario& s, const std::string& check) try {
-    sim::Lab lab(s.config);
-    check::Suite suite(lab.setting());
+    sim::Simulator simulator(s.config);
+    check::Suite suite(simulator.setting());
     const auto playUntil = [&](VirtualTime until) {
-        lab.runUntil(until);
-        trace::Batch batch = lab.takeBatch();
-        suite.observe(batch, lab.tables());
+        simulator.runUntil(until);
+        trace::Batch batch = simulator.takeBatch();
+        suite.observe(batch, simulator.tables());
         return std::ranges::find(batch.findings, check, &trace::Finding::check) != batch.findings.end();
     };
     for (const scenario::Step& step : s.steps) {
@@ -28,10 +28,10 @@ bool breaks(const scenario::Scenario& s, const std::string& check) try {
             if (playUntil(delay->time)) return true;
         } else if (const auto* what = std::get_if<scenario::Do>(&step.action)) {
             const auto command = command::parse(what->text);
-            if (command) (void)lab.execute(*command, trace::CommandSource::Campaign).ok();
+            if (command) (void)simulator.execute(*command, trace::CommandSource::Campaign).ok();
         }
     }
-    return playUntil(lab.now());
+    return playUntil(simulator.now());
 } catch (const CheckFailed&) {
     return false;
 }

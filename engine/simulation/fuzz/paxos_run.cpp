@@ -12,9 +12,9 @@ namespace {
 /// Kinds of messages that a fault may single out; empty: all.
 const std::vector<std::string> Kinds{"", "PREPARE", "PROMISE", "ACCEPT", "ACCEPTED", "REJECT"};
 
-sim::LabConfig drawPaxosConfig(const SeedOptions& options, Rng& rng) {
+sim::SimulatorConfig drawPaxosConfig(const SeedOptions& options, Rng& rng) {
     static constexpr std::int64_t Latencies[] = {2, 5, 10, 20};
-    sim::LabConfig c;
+    sim::SimulatorConfig c;
     c.protocol = Protocol::Paxos;
     c.seed = options.seed;
     c.latency = VirtualTime::ofMs(Latencies[rng.below(4)]);
@@ -44,7 +44,7 @@ public:
 
 private:
     void note(const trace::Record& r) override {
-        m_goals.observe(r, m_lab.tables());
+        m_goals.observe(r, m_simulator.tables());
         if (const auto* begun = trace::as<trace::BallotBegun>(r)) m_ballots.insert(begun->ballot);
         if (trace::as<trace::ValueChosen>(r)) ++m_result.totals.committed;
         if (trace::as<trace::ValueLearned>(r)) m_knowing.insert(r.node);
@@ -67,7 +67,7 @@ private:
 
     void storm() {
         const VirtualTime end{m_rng.between(LongestStorm.us / 8, LongestStorm.us)};
-        while (!over() && m_lab.now() < end) {
+        while (!over() && m_simulator.now() < end) {
             if (m_rng.chance(1, 12)) propose();
             if (m_rng.chance(1, 6) && execute(drawStormFault(Kinds))) ++m_result.totals.faults;
             if (m_rottenDisk && m_rng.chance(1, 60)) rotOneDisk();
@@ -79,7 +79,7 @@ private:
 
     /// Longer than the limit of P-13, so that P-13 reports first.
     VirtualTime patience() const {
-        const TimeLimits limits = m_lab.timeLimits();
+        const TimeLimits limits = m_simulator.timeLimits();
         return VirtualTime{20 * (limits.tick.us * 4 + limits.connectTimeout.us * 3)};
     }
 
@@ -88,7 +88,7 @@ private:
         NodeSet learners;
         learners.insert(m_last);
         for (const NodeId n : m_config.paxos.rules.learners.nodes())
-            if (m_lab.alive(n)) learners.insert(n);
+            if (m_simulator.alive(n)) learners.insert(n);
         return learners.without(m_knowing).empty();
     }
 
@@ -103,12 +103,12 @@ private:
         execute("restart all");
         std::vector<NodeId> able;
         for (const NodeId n : proposers.nodes())
-            if (m_lab.alive(n)) able.push_back(n);
+            if (m_simulator.alive(n)) able.push_back(n);
         m_last = able[m_rng.below(able.size())];
         execute("propose " + toString(m_last) + " water");
         ++m_result.totals.operations;
-        const VirtualTime deadline = m_lab.now() + patience();
-        while (!over() && !allKnow() && m_lab.now() < deadline)
+        const VirtualTime deadline = m_simulator.now() + patience();
+        while (!over() && !allKnow() && m_simulator.now() < deadline)
             advance(Slice);
         if (!allKnow()) {
             execute("heal all");  // a check judges only when something happens
@@ -118,11 +118,11 @@ private:
             ++m_result.totals.acknowledged;
         } else {
             violation("liveness", "the proposer or a learner had not learned the chosen value " + toString(patience()) +
-                                      " after the faults were cleared: " + m_lab.status());
+                                      " after the faults were cleared: " + m_simulator.status());
         }
     }
 
-    GoalWatch m_goals{m_lab.membership()};
+    GoalWatch m_goals{m_simulator.membership()};
     std::set<Ballot> m_ballots;           ///< ballots that have begun
     NodeSet m_knowing;                    ///< nodes that know what is chosen
     NodeId m_last;                        ///< the proposer that goes on alone after the faults

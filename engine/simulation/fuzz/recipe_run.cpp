@@ -20,9 +20,9 @@ constexpr int NamesOfEach = 8;
 constexpr const char* Programs[] = {"ada", "bob", "cem", "dan",  "eve",  "fay",  "gus",  "ida",  "jan",
                                     "kim", "leo", "mia", "ada2", "bob2", "cem2", "dan2", "eve2", "fay2"};
 
-sim::LabConfig drawRecipeConfig(const SeedOptions& options, Rng& rng) {
+sim::SimulatorConfig drawRecipeConfig(const SeedOptions& options, Rng& rng) {
     static constexpr std::int64_t Latencies[] = {2, 5, 10, 20};
-    sim::LabConfig c;
+    sim::SimulatorConfig c;
     c.voters = options.replicas;
     c.seed = options.seed;
     c.latency = VirtualTime::ofMs(Latencies[rng.below(4)]);
@@ -48,8 +48,8 @@ private:
     // --- Promises --------------------------------------------------------------------------------------------------
 
     void note(const trace::Record& r) override {
-        for (const trace::TxnRef txn : m_order.advance(r, m_lab.tables()))
-            m_committed.apply(*m_lab.tables().txn(txn));
+        for (const trace::TxnRef txn : m_order.advance(r, m_simulator.tables()))
+            m_committed.apply(*m_simulator.tables().txn(txn));
         if (trace::as<trace::Committed>(r)) ++m_result.totals.committed;
         if (trace::as<trace::EpochEstablished>(r)) ++m_result.totals.epochs;
         if (const auto* written = trace::as<trace::FileWritten>(r)) onWritten(*written);
@@ -58,7 +58,7 @@ private:
 
     /// The fence takes the tokens in their order, and keeps out nobody who holds the lock.
     void onWritten(const trace::FileWritten& e) {
-        const std::string& client = m_lab.tables().text(e.client);
+        const std::string& client = m_simulator.tables().text(e.client);
         if (e.refused) {
             if (e.token == firstInLine())
                 violation("lock", "the fenced resource rejected " + client + ", which holds the lock");
@@ -82,8 +82,8 @@ private:
 
     void onLearned(const trace::ClientLearned& e) {
         ++m_result.totals.acknowledged;
-        const std::string& client = m_lab.tables().text(e.client);
-        const std::string& what = m_lab.tables().text(e.what);
+        const std::string& client = m_simulator.tables().text(e.client);
+        const std::string& what = m_simulator.tables().text(e.what);
         m_known[client] = what;
         if (e.recipe != Recipe::Names) return;
         const std::string number = what.substr(what.find('-') + 1);
@@ -112,7 +112,7 @@ private:
     }
 
     std::string drawAnyFault() {
-        const Membership& membership = m_lab.membership();
+        const Membership& membership = m_simulator.membership();
         if (m_rng.chance(1, 2)) return drawClientFault();
         if (m_badMessages && m_rng.chance(1, 3)) return campaign::drawMessageFault(membership, m_rng);
         if (m_badDisks && m_rng.chance(1, 4)) return campaign::drawDiskFault(membership, m_rng);
@@ -122,7 +122,7 @@ private:
 
     void storm() {
         const VirtualTime end = VirtualTime::ofMs(m_rng.between(5000, 30'000));
-        while (!over() && m_lab.now() < end) {
+        while (!over() && m_simulator.now() < end) {
             if (m_rng.chance(1, 6) && execute(drawAnyFault())) ++m_result.totals.faults;
             advance(VirtualTime::ofMs(m_rng.between(10, 200)));
         }
@@ -135,8 +135,8 @@ private:
             execute(text);
         for (const char* client : Programs)
             execute(std::string("thaw client ") + client);
-        const VirtualTime end = m_lab.now() + VirtualTime::ofMs(60'000);
-        while (!over() && m_lab.now() < end && !disagreement().empty())
+        const VirtualTime end = m_simulator.now() + VirtualTime::ofMs(60'000);
+        while (!over() && m_simulator.now() < end && !disagreement().empty())
             advance(VirtualTime::ofMs(100));
         if (!disagreement().empty()) violation("liveness", disagreement());
     }
@@ -144,7 +144,7 @@ private:
     /// The first thing that is not yet as it must be without faults; empty: there is none. ada publishes for bob and
     /// cem. dan and eve look up fay, gus and ida.
     std::string disagreement() {
-        if (!m_lab.converged()) return "the servers have different data: " + m_lab.status();
+        if (!m_simulator.converged()) return "the servers have different data: " + m_simulator.status();
         for (const char* reader : {"bob", "cem"})
             if (m_known[reader] != "end") return std::string(reader) + " has the value " + m_known[reader];
         for (const char* consumer : {"dan", "eve"})
@@ -152,7 +152,7 @@ private:
                 return std::string(consumer) + " sees these instances: " + m_known[consumer];
         if (m_numbers.size() != std::size_t{3} * NamesOfEach)
             return "unexpected number of names assigned: " + std::to_string(m_numbers.size());
-        return m_lab.lockHolder().empty() ? "no client holds the lock" : "";
+        return m_simulator.lockHolder().empty() ? "no client holds the lock" : "";
     }
 
     check::CommittedOrder m_order;

@@ -39,8 +39,8 @@ bool isLively(const Membership& membership) {
     });
 }
 
-void drawWeights(sim::LabConfig& c, Rng& rng) {
-    const sim::LabConfig equal = c;
+void drawWeights(sim::SimulatorConfig& c, Rng& rng) {
+    const sim::SimulatorConfig equal = c;
     for (int i = 1; i <= c.voters; ++i)
         c.weights[NodeId{static_cast<std::uint8_t>(i)}] =
             static_cast<std::uint32_t>(rng.between(i == 1 && c.voters > 3 ? 0 : 1, 2));
@@ -53,7 +53,7 @@ void drawWeights(sim::LabConfig& c, Rng& rng) {
 }
 
 /// Draws settings that most ensembles leave at their defaults.
-void drawRarities(sim::LabConfig& c, Rng& rng) {
+void drawRarities(sim::SimulatorConfig& c, Rng& rng) {
     static constexpr std::int64_t FinalizeWaits[] = {0, 20, 100};
     if (c.voters >= 3 && rng.chance(1, 8)) drawWeights(c, rng);
     if (rng.chance(1, 12)) c.firstSequence = INT32_MAX - static_cast<std::int32_t>(rng.between(3, 60));
@@ -63,10 +63,10 @@ void drawRarities(sim::LabConfig& c, Rng& rng) {
     c.readOnly = rng.chance(1, 6);
 }
 
-sim::LabConfig drawConfig(const SeedOptions& options, Rng& rng) {
+sim::SimulatorConfig drawConfig(const SeedOptions& options, Rng& rng) {
     static constexpr std::int64_t Latencies[] = {2, 5, 10, 20, 40};
     static constexpr std::int64_t Ticks[] = {200, 300, 500};
-    sim::LabConfig c;
+    sim::SimulatorConfig c;
     c.voters = options.replicas;
     c.seed = options.seed;
     c.latency = VirtualTime::ofMs(Latencies[rng.below(5)]);
@@ -105,8 +105,8 @@ public:
 
 private:
     void note(const trace::Record& r) override {
-        m_goals.observe(r, m_lab.tables());
-        m_outsideFaults.observe(r, m_lab.tables());
+        m_goals.observe(r, m_simulator.tables());
+        m_outsideFaults.observe(r, m_simulator.tables());
         Totals& t = m_result.totals;
         if (trace::as<trace::Committed>(r)) ++t.committed;
         if (const auto* sync = trace::as<trace::SyncChosen>(r)) ++t.syncs[sync->mode];
@@ -122,7 +122,7 @@ private:
     /// Starts the clients at different nodes. Some know only a few servers: while all of these are frozen, the session
     /// can expire (W-32). If disks may rot, a node may stay away for good; then every client knows all servers.
     void startClients() {
-        const auto nodes = m_lab.membership().all().nodes();
+        const auto nodes = m_simulator.membership().all().nodes();
         for (std::size_t i = 0; i < Clients; ++i) {
             std::string at;
             NodeSet servers;
@@ -145,7 +145,7 @@ private:
 
     void ask(ClientProgram& client, const std::string& request) {
         if (!execute("client " + client.name() + ": " + request)) return;
-        client.asked(m_lab.now());
+        client.asked(m_simulator.now());
         ++m_result.totals.operations;
     }
 
@@ -157,7 +157,7 @@ private:
     }
 
     void load() {
-        if (m_lab.now() >= m_pauseFrom && m_lab.now() < m_pauseUntil) return;
+        if (m_simulator.now() >= m_pauseFrom && m_simulator.now() < m_pauseUntil) return;
         for (ClientProgram& client : m_clients) {
             if (client.pending() >= (m_rudeClients ? MostOfTheRude : MaxPending) || !m_rng.chance(1, AskOneIn))
                 continue;
@@ -174,7 +174,7 @@ private:
         const std::string broken = client->answered(a, m_granted);
         m_result.totals.acknowledged += client->writesOk() - before;
         if (a.connectionLoss) ++m_result.totals.lost;
-        if (const auto op = client->registerOp(a, m_lab.now())) m_registers.add("/register", *op);
+        if (const auto op = client->registerOp(a, m_simulator.now())) m_registers.add("/register", *op);
         if (!broken.empty()) violation("durability", broken);
     }
 
@@ -188,7 +188,7 @@ private:
     bool enoughHappened() const { return m_result.totals.acknowledged >= EnoughWrites && leadersChanged(); }
 
     std::string drawAnyFault() {
-        const Membership& membership = m_lab.membership();
+        const Membership& membership = m_simulator.membership();
         if (m_badDisks && m_rng.chance(1, 3)) return drawDiskFault(membership, m_rng);
         if (m_badMessages && m_rng.chance(1, 3)) return drawMessageFault(membership, m_rng);
         if (m_badComputers && m_rng.chance(1, 3)) return drawComputerFault(membership, m_rng);
@@ -206,7 +206,7 @@ private:
     /// until enough has happened with all replicas.
     void harmADisk() {
         if (!enoughHappened()) return;
-        const auto commands = m_outsideFaults.draw(m_lab.tables(), m_rng);
+        const auto commands = m_outsideFaults.draw(m_simulator.tables(), m_rng);
         for (const std::string& command : commands)
             execute(command);
         if (!commands.empty()) ++m_result.totals.faults;
@@ -216,7 +216,7 @@ private:
     void hostileConnection() {
         m_hostile += 2;
         const std::string connection = "conn " + std::to_string(m_hostile);
-        const auto nodes = m_lab.membership().all().nodes();
+        const auto nodes = m_simulator.membership().all().nodes();
         if (!execute(connection + " open " + toString(nodes[m_rng.below(nodes.size())]))) return;
         for (const std::string& piece : drawHostileBytes(m_rng)) {
             execute(connection + " send " + hex(piece));
@@ -228,28 +228,29 @@ private:
 
     /// Injects a fault. Sometimes the load pauses soon after, so that an epoch may begin without new transactions.
     void fault() {
-        const bool late = m_lab.now() >= FaultPhase;  // the normal time is over, but too little has happened
+        const bool late = m_simulator.now() >= FaultPhase;  // the normal time is over, but too little has happened
         const std::string command = late ? drawLeaderChange(m_rng) : drawAnyFault();
         // While a disk skips syncs, only harmADisk() may switch a computer off.
         const bool power = command.find("poweroff") != std::string::npos;
         if ((power && m_outsideFaults.lying()) || !execute(command)) return;
         ++m_result.totals.faults;
         if (!m_rng.chance(1, 4)) return;
-        m_pauseFrom = m_lab.now() + VirtualTime::ofMs(200);
-        m_pauseUntil = m_lab.now() + VirtualTime::ofMs(m_rng.between(2000, 6000));
+        m_pauseFrom = m_simulator.now() + VirtualTime::ofMs(200);
+        m_pauseUntil = m_simulator.now() + VirtualTime::ofMs(m_rng.between(2000, 6000));
     }
 
     void faultPhase() {
         advance(VirtualTime::ofMs(2000));
         startClients();
-        VirtualTime nextFault = m_lab.now() + VirtualTime::ofMs(1000);
-        while (!over() && m_lab.now() < LongestFaultPhase && (m_lab.now() < FaultPhase || !enoughHappened())) {
+        VirtualTime nextFault = m_simulator.now() + VirtualTime::ofMs(1000);
+        while (!over() && m_simulator.now() < LongestFaultPhase &&
+               (m_simulator.now() < FaultPhase || !enoughHappened())) {
             load();
             if (m_rottenDisks && m_rng.chance(1, m_outsideFaults.lying() ? 20 : 60)) harmADisk();
             if (m_hostileClients && m_rng.chance(1, 40)) hostileConnection();
-            if (m_lab.now() >= nextFault) {
+            if (m_simulator.now() >= nextFault) {
                 fault();
-                nextFault = m_lab.now() + VirtualTime::ofMs(m_rng.between(100, 2500));
+                nextFault = m_simulator.now() + VirtualTime::ofMs(m_rng.between(100, 2500));
             }
             advance(Slice);
         }
@@ -258,14 +259,15 @@ private:
     }
 
     bool allVotersServe() const {
-        const auto voters = m_lab.membership().voters.nodes();
-        return m_lab.leader() && std::all_of(voters.begin(), voters.end(), [&](NodeId n) { return m_lab.serving(n); });
+        const auto voters = m_simulator.membership().voters.nodes();
+        return m_simulator.leader() &&
+               std::all_of(voters.begin(), voters.end(), [&](NodeId n) { return m_simulator.serving(n); });
     }
 
     template <typename Condition>
     void loadUntil(Condition condition) {
-        const VirtualTime deadline = m_lab.now() + patience();
-        while (!over() && !condition() && m_lab.now() < deadline) {
+        const VirtualTime deadline = m_simulator.now() + patience();
+        while (!over() && !condition() && m_simulator.now() < deadline) {
             load();
             advance(Slice);
         }
@@ -279,7 +281,7 @@ private:
         loadUntil([&] { return allVotersServe(); });
         if (over() || !execute("kill leader")) return;
         ++m_result.totals.faults;
-        loadUntil([&] { return static_cast<bool>(m_lab.leader()); });
+        loadUntil([&] { return static_cast<bool>(m_simulator.leader()); });
     }
 
     // --- Quiet -----------------------------------------------------------------------------------------------------
@@ -287,15 +289,15 @@ private:
     /// Nodes that can start. A replica whose disk is damaged beyond repair stays away for good.
     NodeSet wholeDisks() const {
         NodeSet out;
-        for (const NodeId n : m_lab.membership().all().nodes())
-            if (m_lab.canStart(n)) out.insert(n);
+        for (const NodeId n : m_simulator.membership().all().nodes())
+            if (m_simulator.canStart(n)) out.insert(n);
         return out;
     }
 
     /// Draws the core, the nodes that take part in the quiet phase: half of the time all nodes that can start,
     /// otherwise a random part of them with a quorum of the voters and a server for every client.
     void drawCore() {
-        const Membership& membership = m_lab.membership();
+        const Membership& membership = m_simulator.membership();
         const auto suffices = [&](NodeSet core) {
             return membership.isQuorum(core) &&
                    std::ranges::none_of(m_servers, [&](NodeSet servers) { return servers.intersect(core).empty(); });
@@ -317,18 +319,18 @@ private:
     /// could stay with it for reads.
     void exclude(NodeId node) {
         const bool dies = m_rng.chance(1, 2) || m_config.readOnly;
-        if (dies && m_lab.alive(node)) execute("kill " + toString(node));
+        if (dies && m_simulator.alive(node)) execute("kill " + toString(node));
         for (const NodeId inside : m_core.nodes())
             execute("cut " + toString(node) + "<->" + toString(inside));
     }
 
     bool converged() const {
-        const NodeId leader = m_lab.leader();
-        if (!leader || !m_core.contains(leader) || m_lab.pendingClientRequests() > 0) return false;
-        const tree::Tree& tree = *m_lab.treeOf(leader);
+        const NodeId leader = m_simulator.leader();
+        if (!leader || !m_core.contains(leader) || m_simulator.pendingClientRequests() > 0) return false;
+        const tree::Tree& tree = *m_simulator.treeOf(leader);
         for (const NodeId n : m_core.nodes()) {
-            if (!m_lab.serving(n)) return false;
-            const tree::Tree& other = *m_lab.treeOf(n);
+            if (!m_simulator.serving(n)) return false;
+            const tree::Tree& other = *m_simulator.treeOf(n);
             if (other.digest() != tree.digest() || other.lastZxid() != tree.lastZxid()) return false;
         }
         return true;
@@ -337,17 +339,17 @@ private:
     /// Time in which the core must converge. It is longer than both time limits of Z-23, so that Z-23 reports first,
     /// and long enough for clients to find a server.
     VirtualTime patience() const {
-        const TimeLimits limits = m_lab.timeLimits();
+        const TimeLimits limits = m_simulator.timeLimits();
         return limits.electionBound() + limits.syncTimeout() + limits.initTimeout();
     }
 
     void awaitConvergence() {
-        const VirtualTime deadline = m_lab.now() + patience();
-        while (!over() && !converged() && m_lab.now() < deadline)
+        const VirtualTime deadline = m_simulator.now() + patience();
+        while (!over() && !converged() && m_simulator.now() < deadline)
             advance(VirtualTime::ofMs(200));
         if (converged()) return;
         violation("liveness", fmt::format("no convergence {} after the core was healed: {}; pending requests: {}",
-                                          patience(), m_lab.status(), m_lab.pendingClientRequests()));
+                                          patience(), m_simulator.status(), m_simulator.pendingClientRequests()));
     }
 
     bool allWrote() const {
@@ -366,17 +368,17 @@ private:
         if (over()) return;
         liftFaults();
         drawCore();
-        for (const NodeId n : m_lab.membership().all().nodes()) {
+        for (const NodeId n : m_simulator.membership().all().nodes()) {
             if (!m_core.contains(n)) {
                 exclude(n);
-            } else if (!m_lab.alive(n)) {
+            } else if (!m_simulator.alive(n)) {
                 execute("restart " + toString(n));
             }
         }
         awaitConvergence();
         // A client's last write may fail once, if its session has expired; then the next one must succeed.
-        const VirtualTime deadline = m_lab.now() + patience();
-        while (!over() && !allWrote() && m_lab.now() < deadline) {
+        const VirtualTime deadline = m_simulator.now() + patience();
+        while (!over() && !allWrote() && m_simulator.now() < deadline) {
             for (ClientProgram& client : m_clients) {
                 if (!client.lastOk()) ask(client, client.last());
             }
@@ -390,7 +392,7 @@ private:
 
     void judgeTree() {
         for (const ClientProgram& client : m_clients) {
-            const auto loss = client.judge(*m_lab.treeOf(m_lab.leader()));
+            const auto loss = client.judge(*m_simulator.treeOf(m_simulator.leader()));
             if (!loss) continue;
             violation("durability", loss->text);
             m_lossStep =
@@ -407,15 +409,15 @@ private:
     }
 
     void addLastSteps(scenario::Steps& steps) const override {
-        if (m_core == m_lab.membership().all() && (!over() || m_lossStep))
+        if (m_core == m_simulator.membership().all() && (!over() || m_lossStep))
             steps.add(scenario::ExpectConverged{patience()});
         else
             JudgedRun::addLastSteps(steps);
         if (m_lossStep) steps.add(*m_lossStep);
     }
 
-    GoalWatch m_goals{m_lab.membership()};
-    OutsideFaults m_outsideFaults{m_lab.membership()};
+    GoalWatch m_goals{m_simulator.membership()};
+    OutsideFaults m_outsideFaults{m_simulator.membership()};
     std::vector<ClientProgram> m_clients;
     std::set<std::string> m_granted;
     check::RegisterHistory m_registers;

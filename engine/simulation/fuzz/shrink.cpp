@@ -49,15 +49,15 @@ private:
     /// count as a violation.
     /// After a violation, m_items, m_until and the seed of m_scenario describe this run.
     bool plays(const Items& items, std::uint64_t seed) try {
-        sim::LabConfig config = m_scenario.config;
+        sim::SimulatorConfig config = m_scenario.config;
         config.seed = seed;
-        sim::Lab lab(config);
-        check::Suite suite(lab.setting());
+        sim::Simulator simulator(config);
+        check::Suite suite(simulator.setting());
         Items done;
         const auto spoke = [&](VirtualTime until) {
-            lab.runUntil(until);
-            trace::Batch batch = lab.takeBatch();
-            suite.observe(batch, lab.tables());
+            simulator.runUntil(until);
+            trace::Batch batch = simulator.takeBatch();
+            suite.observe(batch, simulator.tables());
             m_spent += batch.records.size();
             const auto finding = QS_MUTANT(ShrinksToAnything)
                                      ? batch.findings.begin()
@@ -73,7 +73,7 @@ private:
             if (item.at > m_until || m_spent > m_budget) break;
             if (spoke(item.at)) return true;
             const auto command = command::parse(item.command);
-            if (command && lab.execute(*command, trace::CommandSource::Campaign).ok()) done.push_back(item);
+            if (command && simulator.execute(*command, trace::CommandSource::Campaign).ok()) done.push_back(item);
         }
         return m_spent <= m_budget && spoke(m_until);
     } catch (const CheckFailed&) {

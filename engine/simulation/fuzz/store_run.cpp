@@ -7,9 +7,9 @@ namespace {
 /// Kinds of messages that a fault may single out; empty: all.
 const std::vector<std::string> StoreKinds{"", "WRITE", "KEPT", "READ", "DIGEST", "LIST"};
 
-sim::LabConfig drawStoreConfig(const SeedOptions& options, Rng& rng) {
+sim::SimulatorConfig drawStoreConfig(const SeedOptions& options, Rng& rng) {
     static constexpr std::int64_t Latencies[] = {2, 5, 10, 20};
-    sim::LabConfig c;
+    sim::SimulatorConfig c;
     c.protocol = Protocol::Eventual;
     c.voters = options.replicas;
     c.seed = options.seed;
@@ -43,7 +43,7 @@ public:
 private:
     void note(const trace::Record& r) override {
         const auto* kept = trace::as<trace::VersionKept>(r);
-        if (kept && m_lab.tables().zxid(kept->txn).epoch().value == r.node.value) ++m_result.totals.committed;
+        if (kept && m_simulator.tables().zxid(kept->txn).epoch().value == r.node.value) ++m_result.totals.committed;
     }
 
     // --- Clients ---------------------------------------------------------------------------------------------------
@@ -89,7 +89,7 @@ private:
     void storm() {
         const VirtualTime end{m_rng.between(LongestStorm.us / 8, LongestStorm.us)};
         const auto isShort = [this] { return m_result.totals.acknowledged < SeedResult::FewestAnswers; };
-        while (!over() && (m_lab.now() < end || (isShort() && m_lab.now() < LongestStorm))) {
+        while (!over() && (m_simulator.now() < end || (isShort() && m_simulator.now() < LongestStorm))) {
             if (m_rng.chance(1, 3)) ask();
             if (m_rng.chance(1, 12) && execute(drawFault())) ++m_result.totals.faults;
             advance(Slice);
@@ -101,11 +101,11 @@ private:
         if (over()) return;
         for (const char* text : {"heal all", "disk all ok", "slow all ok", "drift all 1000", "thaw all", "restart all"})
             execute(text);
-        const TimeLimits limits = m_lab.timeLimits();
-        const VirtualTime end = m_lab.now() + VirtualTime{12 * limits.tick.us + 30 * limits.connectTimeout.us};
-        while (!over() && m_lab.now() < end)
+        const TimeLimits limits = m_simulator.timeLimits();
+        const VirtualTime end = m_simulator.now() + VirtualTime{12 * limits.tick.us + 30 * limits.connectTimeout.us};
+        while (!over() && m_simulator.now() < end)
             advance(VirtualTime::ofMs(100));
-        if (!m_lab.converged()) violation("liveness", "the servers have different data: " + m_lab.status());
+        if (!m_simulator.converged()) violation("liveness", "the servers have different data: " + m_simulator.status());
     }
 };
 

@@ -48,7 +48,7 @@ Result<Exploration> exploreZab(const scenario::Scenario& scenario, const Explore
     model.beginAt(start, {});
     out.counterexample =
         scheduleOf(model, events, out.search.violation->check + ", found by model checking " + scenario.name.text);
-    out.labFound = checksThatSpeak(*out.counterexample);
+    out.simulatorViolations = checksThatSpeak(*out.counterexample);
     return out;
 }
 
@@ -103,7 +103,7 @@ Result<Exploration> explorePaxos(const scenario::Scenario& scenario, const Explo
     out.commands = model.commands(path);
     out.counterexample = paxosSchedule(scenario, out.commands,
                                        out.search.violation->check + ", found by model checking " + scenario.name.text);
-    out.labFound = checksThatSpeak(*out.counterexample);
+    out.simulatorViolations = checksThatSpeak(*out.counterexample);
     return out;
 }
 

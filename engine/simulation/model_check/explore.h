@@ -23,7 +23,7 @@ struct Exploration {
     std::optional<scenario::Scenario> counterexample;
     /// Ids of the checks that fail when the Lab runs the counterexample, separated by blanks; "assertion": an assertion
     /// of the engine fails; empty: the Lab finds no violation.
-    std::string labFound;
+    std::string simulatorViolations;
 };
 
 /// Errors: the scenario asks for an ensemble, a limit or a step that the explorer does not take.

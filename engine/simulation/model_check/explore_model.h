@@ -66,7 +66,7 @@ public:
     /// Kind of the first message under way from `from` to `to` on their quorum connection; MessageKind::End stands for
     /// the end of the connection. Requires: there is one.
     trace::MessageKind firstKind(const State& state, NodeId from, NodeId to) const;
-    /// The state of all nodes, in the form of Lab::status().
+    /// The state of all nodes, in the form of Simulator::status().
     std::string status(const State& state) const;
 
 private:

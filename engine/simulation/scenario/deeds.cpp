@@ -10,9 +10,9 @@ namespace qs::scenario {
 
 namespace {
 
-command::Selection numbered(const command::Selection& nodes, const sim::Lab& lab) {
+command::Selection numbered(const command::Selection& nodes, const sim::Simulator& simulator) {
     command::Selection out;
-    for (const NodeId node : lab.nodes(nodes))
+    for (const NodeId node : simulator.nodes(nodes))
         out.set.push_back(command::NodeSelector::of(node));
     out.any = nodes.any;
     return out;
@@ -20,17 +20,17 @@ command::Selection numbered(const command::Selection& nodes, const sim::Lab& lab
 
 /// Whether `is` holds for each node of the selection, or for one if any of them will do.
 template <class Is>
-bool each(const command::Selection& nodes, const sim::Lab& lab, Is is) {
-    const std::vector<NodeId> found = lab.nodes(nodes);
+bool each(const command::Selection& nodes, const sim::Simulator& simulator, Is is) {
+    const std::vector<NodeId> found = simulator.nodes(nodes);
     return nodes.any ? std::ranges::any_of(found, is) : std::ranges::all_of(found, is);
 }
 
 /// Whether all links of the command, or none of them, are cut.
 template <class Links>
-bool areCut(const Links& links, const sim::Lab& lab, bool cut) {
-    return each(links.from, lab, [&](NodeId a) {
-        return each(links.to, lab, [&](NodeId b) {
-            return a == b || (lab.linkCut(a, b) == cut && (!links.bothWays || lab.linkCut(b, a) == cut));
+bool areCut(const Links& links, const sim::Simulator& simulator, bool cut) {
+    return each(links.from, simulator, [&](NodeId a) {
+        return each(links.to, simulator, [&](NodeId b) {
+            return a == b || (simulator.linkCut(a, b) == cut && (!links.bothWays || simulator.linkCut(b, a) == cut));
         });
     });
 }
@@ -41,29 +41,29 @@ bool isWrite(command::ClientVerb verb) {
 }
 
 /// Whether the ensemble is as the command leaves it; nullopt: no state tells.
-std::optional<bool> holds(const command::Command& wanted, const sim::Lab& lab) {
+std::optional<bool> holds(const command::Command& wanted, const sim::Simulator& simulator) {
     if (const auto* c = std::get_if<command::Kill>(&wanted))
-        return each(c->nodes, lab, [&](NodeId n) { return !lab.alive(n); });
+        return each(c->nodes, simulator, [&](NodeId n) { return !simulator.alive(n); });
     if (const auto* c = std::get_if<command::Restart>(&wanted))
-        return each(c->nodes, lab, [&](NodeId n) { return lab.alive(n); });
+        return each(c->nodes, simulator, [&](NodeId n) { return simulator.alive(n); });
     if (const auto* c = std::get_if<command::Freeze>(&wanted))
-        return each(c->nodes, lab, [&](NodeId n) { return lab.frozen(n); });
+        return each(c->nodes, simulator, [&](NodeId n) { return simulator.frozen(n); });
     if (const auto* c = std::get_if<command::Thaw>(&wanted))
-        return each(c->nodes, lab, [&](NodeId n) { return !lab.frozen(n); });
-    if (const auto* c = std::get_if<command::Cut>(&wanted)) return areCut(*c, lab, true);
-    if (const auto* c = std::get_if<command::Heal>(&wanted)) return areCut(*c, lab, false);
+        return each(c->nodes, simulator, [&](NodeId n) { return !simulator.frozen(n); });
+    if (const auto* c = std::get_if<command::Cut>(&wanted)) return areCut(*c, simulator, true);
+    if (const auto* c = std::get_if<command::Heal>(&wanted)) return areCut(*c, simulator, false);
     return std::nullopt;
 }
 
 /// The command without those of its nodes for which it is done.
-command::Command rest(command::Command wanted, const sim::Lab& lab) {
+command::Command rest(command::Command wanted, const sim::Simulator& simulator) {
     std::visit(
         [&](auto& c) {
             if constexpr (requires { c.nodes.set; }) {
                 if (c.nodes.any) return;
                 std::erase_if(c.nodes.set, [&, one = c](const command::NodeSelector& node) mutable {
                     one.nodes = {node};
-                    return holds(one, lab).value_or(false);
+                    return holds(one, simulator).value_or(false);
                 });
             }
         },
@@ -104,18 +104,19 @@ std::set<Change> changesOf(const command::Command& command) {
 
 }  // namespace
 
-command::Command withNumbers(command::Command command, const sim::Lab& lab) {
+command::Command withNumbers(command::Command command, const sim::Simulator& simulator) {
     std::visit(
         [&](auto& c) {
-            if constexpr (requires { c.nodes.set; }) c.nodes = numbered(c.nodes, lab);
+            if constexpr (requires { c.nodes.set; }) c.nodes = numbered(c.nodes, simulator);
             if constexpr (requires { c.from.set; }) {
-                c.from = numbered(c.from, lab);
-                c.to = numbered(c.to, lab);
+                c.from = numbered(c.from, simulator);
+                c.to = numbered(c.to, simulator);
             }
         },
         command);
     auto* act = std::get_if<command::ClientAct>(&command);
-    if (act && act->what != command::ClientAct::What::Release && act->client.empty()) act->client = lab.lockHolder();
+    if (act && act->what != command::ClientAct::What::Release && act->client.empty())
+        act->client = simulator.lockHolder();
     return command;
 }
 
@@ -136,19 +137,20 @@ void Deeds::add(const command::Command& given) {
         m_servers.insert_or_assign(start->name, start->nodes);
 }
 
-std::vector<command::Command> Deeds::missing(const std::vector<command::Command>& task, const sim::Lab& lab) const {
+std::vector<command::Command> Deeds::missing(const std::vector<command::Command>& task,
+                                             const sim::Simulator& simulator) const {
     Servers servers = m_servers;
     for (const command::Command& each : task)
         if (const auto* start = std::get_if<command::ClientStart>(&each))
             servers.insert_or_assign(start->name, start->nodes);
     const auto isRequest = [](const auto& each) { return std::holds_alternative<command::ClientRequest>(each); };
-    const auto isDone = [&](const auto& each) { return holds(each, lab).value_or(hasGiven(each, servers)); };
+    const auto isDone = [&](const auto& each) { return holds(each, simulator).value_or(hasGiven(each, servers)); };
     const bool asks = std::ranges::any_of(task, isRequest);
     const bool hasAsked = std::ranges::all_of(task, [&](const auto& each) { return !isRequest(each) || isDone(each); });
     std::vector<command::Command> out;
     for (const command::Command& each : task) {
         const bool requestTells = asks && std::holds_alternative<command::ClientStart>(each);
-        if (!(requestTells ? hasAsked : isDone(each))) out.push_back(rest(each, lab));
+        if (!(requestTells ? hasAsked : isDone(each))) out.push_back(rest(each, simulator));
     }
     return out;
 }

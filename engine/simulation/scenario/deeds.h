@@ -6,13 +6,13 @@
 #include <string>
 #include <vector>
 
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 #include "engine/trace/command/command.h"
 
 namespace qs::scenario {
 
 /// The command with the nodes that it means at this moment, by their numbers, and the holder of the lock by its name.
-command::Command withNumbers(command::Command command, const sim::Lab& lab);
+command::Command withNumbers(command::Command command, const sim::Simulator& simulator);
 /// Whether the command crashes, freezes or cuts off nodes, or ends that.
 bool isFault(const command::Command& command);
 /// Whether the command is such a fault and no part of the task. Both are as withNumbers() returns them.
@@ -25,7 +25,8 @@ public:
     /// To be called for each command that the Lab has carried out, as withNumbers() returned it before.
     void add(const command::Command& given);
     /// The commands of a task that are still to be done; empty: it is done. `task`: all, as withNumbers() returns them.
-    std::vector<command::Command> missing(const std::vector<command::Command>& task, const sim::Lab& lab) const;
+    std::vector<command::Command> missing(const std::vector<command::Command>& task,
+                                          const sim::Simulator& simulator) const;
 
 private:
     using Servers = std::map<std::string, command::Selection>;  ///< the servers that a client tries, by its name

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/format.h"
-#include "engine/simulation/simulator/lab_bounds.h"
+#include "engine/simulation/simulator/simulator_bounds.h"
 
 namespace qs::scenario {
 
@@ -31,7 +31,7 @@ bool eachPart(std::string_view text, char separator, Take take) {
 
 class EnsembleReader {
 public:
-    EnsembleReader(LineReader& in, sim::LabConfig& config) : m_in(in), m_config(config) {}
+    EnsembleReader(LineReader& in, sim::SimulatorConfig& config) : m_in(in), m_config(config) {}
 
     void readAll() {
         if (m_config.protocol == Protocol::Paxos) return readPaxos();
@@ -184,7 +184,7 @@ private:
     }
 
     LineReader& m_in;
-    sim::LabConfig& m_config;
+    sim::SimulatorConfig& m_config;
     Token m_token;
 };
 
@@ -229,7 +229,7 @@ std::string formatGroups(const Groups& groups) {
     return out;
 }
 
-void readEnsemble(LineReader& in, sim::LabConfig& config) {
+void readEnsemble(LineReader& in, sim::SimulatorConfig& config) {
     const Token word = in.next("zab, paxos or eventual");
     const std::optional<Protocol> protocol = parseProtocol(word.text);
     if (!protocol) in.failExpected(word, "zab, paxos or eventual");
@@ -237,19 +237,19 @@ void readEnsemble(LineReader& in, sim::LabConfig& config) {
     EnsembleReader(in, config).readAll();
 }
 
-Result<sim::LabConfig> parseEnsembleLine(std::string_view line) {
+Result<sim::SimulatorConfig> parseEnsembleLine(std::string_view line) {
     const command::Bindings noNames;
     const std::vector<Parameter> noParameters;
     LineReader in(line, 1, noNames, noParameters);
-    sim::LabConfig out;
+    sim::SimulatorConfig out;
     if (!in.take("ensemble")) in.failHere("expected ensemble");
     readEnsemble(in, out);
     if (in.error()) return *in.error();
     return out;
 }
 
-std::string ensembleLine(const sim::LabConfig& c) {
-    static const sim::LabConfig usual;
+std::string ensembleLine(const sim::SimulatorConfig& c) {
+    static const sim::SimulatorConfig usual;
     const std::string shared =
         fmt::format("seed={} latency={} fsync={}", c.seed, formatDuration(c.latency), formatDuration(c.fsync));
     std::string out = fmt::format("ensemble {} ", c.protocol);

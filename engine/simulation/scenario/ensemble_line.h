@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "engine/simulation/scenario/line_reader.h"
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 
 namespace qs::scenario {
 
@@ -23,10 +23,10 @@ std::optional<Groups> parseGroups(std::string_view text);
 std::string formatGroups(const Groups& groups);
 
 /// Reads the protocol and the settings after `ensemble`, up to the end of the line.
-void readEnsemble(LineReader& in, sim::LabConfig& config);
+void readEnsemble(LineReader& in, sim::SimulatorConfig& config);
 /// Reads a whole `ensemble` line. Errors: the place is "line:column", and the text says what was expected there.
-Result<sim::LabConfig> parseEnsembleLine(std::string_view line);
+Result<sim::SimulatorConfig> parseEnsembleLine(std::string_view line);
 /// Writes a whole `ensemble` line without a line end. Rare settings appear only if they differ from the default.
-std::string ensembleLine(const sim::LabConfig& config);
+std::string ensembleLine(const sim::SimulatorConfig& config);
 
 }  // namespace qs::scenario

@@ -21,7 +21,7 @@ void LessonProgress::beginPage() {
 }
 
 std::optional<Error> LessonProgress::resolveTask(const Task& task, const command::Bindings& names,
-                                                 const sim::Lab& lab) {
+                                                 const sim::Simulator& simulator) {
     if (!m_task.empty()) return std::nullopt;
     for (const std::string& text : task.commands) {
         const auto command = command::parse(text, names);
@@ -29,7 +29,7 @@ std::optional<Error> LessonProgress::resolveTask(const Task& task, const command
             m_task.clear();
             return Error{text, command.error().message()};
         }
-        m_task.push_back(withNumbers(*command, lab));
+        m_task.push_back(withNumbers(*command, simulator));
     }
     return std::nullopt;
 }
@@ -39,9 +39,9 @@ bool LessonProgress::waitAt(Stage stage) {
     return hasStudent();
 }
 
-bool LessonProgress::waitForTask(const sim::Lab& lab) {
+bool LessonProgress::waitForTask(const sim::Simulator& simulator) {
     m_place.task.clear();
-    for (const command::Command& command : missing(lab))
+    for (const command::Command& command : missing(simulator))
         m_place.task.push_back(command::format(command));
     return !m_place.task.empty() && waitAt(Stage::Task);
 }

@@ -23,13 +23,15 @@ public:
 
     void beginPage();
     /// Resolves the task's commands with withNumbers(), once per page. Fails if a name in them is not bound yet.
-    std::optional<Error> resolveTask(const Task& task, const command::Bindings& names, const sim::Lab& lab);
+    std::optional<Error> resolveTask(const Task& task, const command::Bindings& names, const sim::Simulator& simulator);
     /// Returns the commands of the task that are not done yet.
-    std::vector<command::Command> missing(const sim::Lab& lab) const { return m_deeds.missing(m_task, lab); }
+    std::vector<command::Command> missing(const sim::Simulator& simulator) const {
+        return m_deeds.missing(m_task, simulator);
+    }
     /// Enters the stage and returns true if there is a student.
     bool waitAt(Stage stage);
     /// Like waitAt(Stage::Task), but returns false if the task is done.
-    bool waitForTask(const sim::Lab& lab);
+    bool waitForTask(const sim::Simulator& simulator);
     void resume() { m_place = {m_place.page}; }
 
     /// Must be called for every executed command, as withNumbers() returned it before the execution.

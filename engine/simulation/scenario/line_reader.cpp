@@ -32,7 +32,7 @@ bool isNameChar(char c) {
 }
 
 /// Names a node or a role of the selection that the ensemble never has, whatever happens to it; empty: there is none.
-std::string missingNode(const sim::LabConfig& ensemble, const command::Selection& nodes) {
+std::string missingNode(const sim::SimulatorConfig& ensemble, const command::Selection& nodes) {
     command::Standing whole{ensemble.membership(), {}, {}, {}};
     const NodeSet& voters = whole.membership.voters;
     whole.leader = voters.nodes().front();
@@ -58,7 +58,8 @@ bool isParameterChar(char c) {
 }
 
 LineReader::LineReader(std::string_view line, int number, const command::Bindings& names,
-                       const std::vector<Parameter>& parameters, const sim::LabConfig* ensemble, std::size_t expansion)
+                       const std::vector<Parameter>& parameters, const sim::SimulatorConfig* ensemble,
+                       std::size_t expansion)
     : m_number(number),
       m_names(names),
       m_ensemble(ensemble),

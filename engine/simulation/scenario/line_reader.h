@@ -28,7 +28,7 @@ public:
     /// parameter NAME. It refuses words and nodes that `ensemble` does not have; null: it takes those of all ensembles.
     /// `expansion` is the expansion() of the previous line.
     LineReader(std::string_view line, int number, const command::Bindings& names,
-               const std::vector<Parameter>& parameters, const sim::LabConfig* ensemble = nullptr,
+               const std::vector<Parameter>& parameters, const sim::SimulatorConfig* ensemble = nullptr,
                std::size_t expansion = 0);
 
     /// Adds `bytes` to expansion(). Fails at `at` and returns false if that would exceed MaxExpansionBytes.
@@ -100,7 +100,7 @@ private:
 
     int m_number;
     const command::Bindings& m_names;
-    const sim::LabConfig* m_ensemble;
+    const sim::SimulatorConfig* m_ensemble;
     std::vector<command::Token> m_tokens;
     std::size_t m_at = 0;
     int m_endColumn = 1;

@@ -4,7 +4,7 @@
 #include <iterator>
 
 #include "engine/base/overload.h"
-#include "engine/simulation/simulator/lab_bounds.h"
+#include "engine/simulation/simulator/simulator_bounds.h"
 #include "engine/trace/stream/stream_writer.h"
 
 namespace qs::scenario {
@@ -22,22 +22,22 @@ client::NamedAnswer withoutPayload(client::NamedAnswer answer) {
 
 }  // namespace
 
-ExecutedCommand placed(const sim::Lab& lab, const command::Command& command, trace::CommandSource source) {
-    const auto next = lab.nextEventAt();
-    return {lab.now(), lab.eventsHandled(), next && *next <= lab.now(), source, command};
+ExecutedCommand placed(const sim::Simulator& simulator, const command::Command& command, trace::CommandSource source) {
+    const auto next = simulator.nextEventAt();
+    return {simulator.now(), simulator.eventsHandled(), next && *next <= simulator.now(), source, command};
 }
 
 Runner::Runner(Scenario scenario, Keeps keeps)
-    : m_scenario(std::move(scenario)), m_lab(m_scenario.config), m_suite(m_lab.setting()), m_keeps(keeps) {
+    : m_scenario(std::move(scenario)), m_simulator(m_scenario.config), m_suite(m_simulator.setting()), m_keeps(keeps) {
     collect();
 }
 
 Report Runner::report() const {
-    return {m_next, m_failure, m_suite.statuses(), m_judge.violations(m_suite.statuses()), m_lab.now()};
+    return {m_next, m_failure, m_suite.statuses(), m_judge.violations(m_suite.statuses()), m_simulator.now()};
 }
 
 trace::Batch Runner::takeBatch() {
-    m_pending.upTo = m_lab.now();
+    m_pending.upTo = m_simulator.now();
     m_pending.checks = m_suite.statuses();
     return std::exchange(m_pending, {});
 }
@@ -45,16 +45,16 @@ trace::Batch Runner::takeBatch() {
 /// Reads the trace records of the last event or command: lets the checks observe them, keeps them for takeBatch(), and
 /// notes what the steps need.
 void Runner::collect() {
-    trace::Batch batch = m_lab.takeBatch();
-    m_suite.observe(batch, m_lab.tables());
-    m_judge.take(batch.records, m_lab.tables());
-    auto answers = m_lab.takeClientAnswers();
+    trace::Batch batch = m_simulator.takeBatch();
+    m_suite.observe(batch, m_simulator.tables());
+    m_judge.take(batch.records, m_simulator.tables());
+    auto answers = m_simulator.takeClientAnswers();
     for (const client::NamedAnswer& answer : answers) {
         m_answerBytes += client::payloadBytes(answer);
         m_answers.push_back(m_answerBytes > MaxAnswerBytes ? withoutPayload(answer) : answer);
     }
     m_judge.take(std::move(answers));
-    if (m_keeps == Keeps::Transcript) m_transcript.add(batch, m_lab.tables());
+    if (m_keeps == Keeps::Transcript) m_transcript.add(batch, m_simulator.tables());
     if (!batch.records.empty()) m_lastSeq = batch.records.back().seq;
     const auto move = [](auto& from, auto& to) {
         to.insert(to.end(), std::make_move_iterator(from.begin()), std::make_move_iterator(from.end()));
@@ -86,7 +86,7 @@ std::optional<std::string> Runner::exceededLimit() const {
     };
     if (m_lastSeq - m_traceLimit.fromSeq > m_traceLimit.records)
         return message(m_traceLimit.records, "trace records " + m_traceLimit.purpose);
-    if (m_lab.messagesInFlight() > sim::bounds::MaxMessagesInFlight)
+    if (m_simulator.messagesInFlight() > sim::bounds::MaxMessagesInFlight)
         return message(sim::bounds::MaxMessagesInFlight, "messages in flight");
     constexpr std::int64_t MaxPendingRequests = 100'000;
     if (m_judge.observed().totalPending() > MaxPendingRequests) return message(MaxPendingRequests, "pending requests");
@@ -95,21 +95,21 @@ std::optional<std::string> Runner::exceededLimit() const {
     return std::nullopt;
 }
 
-void Runner::stepLab() {
+void Runner::stepSimulator() {
     noteNodesBefore();
-    m_lab.step();
+    m_simulator.step();
     collect();
 }
 
 void Runner::runUntil(VirtualTime until) {
     for (takeSteps(); !finished() && !stands(); takeSteps())
         if (!waitForEvent(deadlineOf(m_scenario.steps[m_next].action), until)) break;
-    if (m_failure || stands() || until.isNever() || m_lab.now() >= until) return;
-    while (m_lab.nextEventAt() && *m_lab.nextEventAt() <= until) {
+    if (m_failure || stands() || until.isNever() || m_simulator.now() >= until) return;
+    while (m_simulator.nextEventAt() && *m_simulator.nextEventAt() <= until) {
         if (exceededLimit()) return;
-        stepLab();
+        stepSimulator();
     }
-    m_lab.runUntil(until);
+    m_simulator.runUntil(until);
 }
 
 void Runner::waitForReaders(bool on) {
@@ -134,8 +134,8 @@ void Runner::takeSteps() {
     while (!finished() && !stands()) {
         const Action& action = m_scenario.steps[m_next].action;
         if (!m_started) {
-            m_stepStart = m_lab.now();
-            m_stepStartEvents = m_lab.eventsHandled();
+            m_stepStart = m_simulator.now();
+            m_stepStartEvents = m_simulator.eventsHandled();
         }
         m_started = true;
         if (std::visit([this](const auto& s) { return attempt(s); }, action) == Progress::Waiting || m_failure) return;
@@ -163,16 +163,16 @@ bool Runner::step() {
         takeSteps();
         return moved;
     }
-    if (!m_lab.nextEventAt()) return false;
-    stepLab();
+    if (!m_simulator.nextEventAt()) return false;
+    stepSimulator();
     return true;
 }
 
 std::optional<VirtualTime> Runner::nextAt() const {
     if (stands()) return std::nullopt;
-    const auto next = m_lab.nextEventAt();
+    const auto next = m_simulator.nextEventAt();
     if (finished()) return next;
-    if (!m_started) return m_lab.now();
+    if (!m_started) return m_simulator.now();
     const VirtualTime deadline = deadlineOf(m_scenario.steps[m_next].action);
     return next && *next <= deadline ? *next : deadline;
 }
@@ -180,16 +180,16 @@ std::optional<VirtualTime> Runner::nextAt() const {
 /// Handles the next event, or advances the clock to `deadline` if no event comes before it; the current step then
 /// fails, unless it is a Delay. Does nothing and returns false if the earlier of the two is after `until`.
 bool Runner::waitForEvent(VirtualTime deadline, VirtualTime until) {
-    const auto next = m_lab.nextEventAt();
+    const auto next = m_simulator.nextEventAt();
     const bool eventFirst = next && *next <= deadline;
     if ((eventFirst ? *next : deadline) > until) return false;
     if (eventFirst) {
-        stepLab();
+        stepSimulator();
         return true;
     }
-    m_lab.runUntil(deadline);
+    m_simulator.runUntil(deadline);
     const Action& action = m_scenario.steps[m_next].action;
-    if (!std::holds_alternative<Delay>(action)) fail(m_judge.missing(action, LabWitness(m_lab)));
+    if (!std::holds_alternative<Delay>(action)) fail(m_judge.missing(action, SimulatorProbe(m_simulator)));
     return true;
 }
 
@@ -211,14 +211,14 @@ Runner::Progress Runner::fail(std::string text) {
     m_lesson.onFailure(remaining());
     m_transcript.stepDone();
     tell({m_failure->message()});
-    m_transcript.line(m_lab.now(), "FAILED: " + m_failure->text.english);
+    m_transcript.line(m_simulator.now(), "FAILED: " + m_failure->text.english);
     return Progress::Done;
 }
 
 /// Shows the words to the audience.
 void Runner::tell(const BilingualText& words) {
-    m_pending.sayings.push_back({m_lab.now(), m_lastSeq, words});
-    m_commands.push_back(placed(m_lab, command::HealAll{}, m_source));
+    m_pending.sayings.push_back({m_simulator.now(), m_lastSeq, words});
+    m_commands.push_back(placed(m_simulator, command::HealAll{}, m_source));
     m_commands.back().saying = words;
 }
 
@@ -230,8 +230,8 @@ Runner::Progress Runner::attempt(const Delay& s) {
         return fail("a run cannot be longer than " + formatDuration(sim::bounds::LongestRun));
     if (s.absolute && m_stepStart > due) return fail("at " + formatDuration(due) + " is in the past");
     // Events due at the end of the delay come first: a replay of the recorded commands must find the same order.
-    const auto next = m_lab.nextEventAt();
-    return m_lab.now() >= due && !(next && *next <= due) ? Progress::Done : Progress::Waiting;
+    const auto next = m_simulator.nextEventAt();
+    return m_simulator.now() >= due && !(next && *next <= due) ? Progress::Done : Progress::Waiting;
 }
 
 Runner::Progress Runner::attempt(const Do& s) {
@@ -245,10 +245,10 @@ bool Runner::execute(const std::string& text) {
     const auto command = command::parse(text, m_judge.names());
     if (!command) fail(text + ": " + command.error().message());
     if (!command) return false;
-    m_commands.push_back(placed(m_lab, *command, m_source));
+    m_commands.push_back(placed(m_simulator, *command, m_source));
     noteNodesBefore();
-    const command::Command meant = withNumbers(*command, m_lab);
-    const auto answer = m_lab.execute(*command, m_source);
+    const command::Command meant = withNumbers(*command, m_simulator);
+    const auto answer = m_simulator.execute(*command, m_source);
     collect();
     if (!answer) {
         m_commands.pop_back();
@@ -262,14 +262,14 @@ bool Runner::execute(const std::string& text) {
 Runner::Progress Runner::attempt(const HandleEvents& s) {
     if (s.events == 0) {
         noteNodesBefore();
-        m_commands.push_back(placed(m_lab, command::HealAll{}, m_source));
+        m_commands.push_back(placed(m_simulator, command::HealAll{}, m_source));
         m_commands.back().settles = true;
-        if (!m_lab.settle()) m_commands.pop_back();
+        if (!m_simulator.settle()) m_commands.pop_back();
         collect();
         return Progress::Done;
     }
-    if (m_lab.eventsHandled() - m_stepStartEvents >= s.events) return Progress::Done;
-    return m_lab.nextEventAt() ? Progress::Waiting : fail("no events are pending");
+    if (m_simulator.eventsHandled() - m_stepStartEvents >= s.events) return Progress::Done;
+    return m_simulator.nextEventAt() ? Progress::Waiting : fail("no events are pending");
 }
 
 Runner::Progress Runner::attempt(const By& s) {
@@ -279,13 +279,13 @@ Runner::Progress Runner::attempt(const By& s) {
 
 Runner::Progress Runner::attempt(const Say& s) {
     tell(s.words);
-    m_transcript.line(m_lab.now(), "narration: " + s.words.text);
+    m_transcript.line(m_simulator.now(), "narration: " + s.words.text);
     return Progress::Done;
 }
 
 template <class S>
 Runner::Progress Runner::attempt(const S&) {
-    const auto done = m_judge.isDone(m_scenario.steps[m_next].action, LabWitness(m_lab), m_suite.statuses());
+    const auto done = m_judge.isDone(m_scenario.steps[m_next].action, SimulatorProbe(m_simulator), m_suite.statuses());
     if (!done) return fail(done.error().text.english);
     return *done ? Progress::Done : Progress::Waiting;
 }
@@ -298,7 +298,7 @@ void Runner::noteNodesBefore() {
         on = std::get_if<On>(&action);
         if (i != m_next && !std::holds_alternative<By>(action) && !std::holds_alternative<Say>(action)) break;
     }
-    m_judge.noteNodesBefore(on, LabWitness(m_lab));
+    m_judge.noteNodesBefore(on, SimulatorProbe(m_simulator));
 }
 
 /// Records what later steps need to know about an executed command.
@@ -315,23 +315,23 @@ Runner::Progress Runner::attempt(const Ask& s) {
     m_lesson.beginPage();
     // Resolve the task now. It often refers to the leader, which the student may crash before answering.
     if (const auto* task = remaining().size() > 1 ? std::get_if<Task>(&remaining()[1].action) : nullptr)
-        m_lesson.resolveTask(*task, m_judge.names(), m_lab);
-    m_transcript.line(m_lab.now(), "question: " + s.question.text);
-    m_transcript.line(m_lab.now(), "answer: " + std::ranges::find_if(s.choices, &Choice::isRight)->words.text);
+        m_lesson.resolveTask(*task, m_judge.names(), m_simulator);
+    m_transcript.line(m_simulator.now(), "question: " + s.question.text);
+    m_transcript.line(m_simulator.now(), "answer: " + std::ranges::find_if(s.choices, &Choice::isRight)->words.text);
     return m_lesson.waitAt(LessonPlace::Stage::Asked) ? Progress::Waiting : Progress::Done;
 }
 
 Runner::Progress Runner::attempt(const Task& s) {
-    m_transcript.line(m_lab.now(), "task: " + s.words.text);
-    if (const auto error = m_lesson.resolveTask(s, m_judge.names(), m_lab)) return fail(error->message());
-    if (m_lesson.hasStudent()) return m_lesson.waitForTask(m_lab) ? Progress::Waiting : Progress::Done;
+    m_transcript.line(m_simulator.now(), "task: " + s.words.text);
+    if (const auto error = m_lesson.resolveTask(s, m_judge.names(), m_simulator)) return fail(error->message());
+    if (m_lesson.hasStudent()) return m_lesson.waitForTask(m_simulator) ? Progress::Waiting : Progress::Done;
     const bool done = std::ranges::all_of(s.commands, [this](const std::string& text) { return execute(text); });
-    if (done && !m_lesson.missing(m_lab).empty()) return fail("the task's own commands do not complete it");
+    if (done && !m_lesson.missing(m_simulator).empty()) return fail("the task's own commands do not complete it");
     return Progress::Done;
 }
 
 Runner::Progress Runner::attempt(const Explain& s) {
-    m_transcript.line(m_lab.now(), "explanation: " + s.words.text);
+    m_transcript.line(m_simulator.now(), "explanation: " + s.words.text);
     return m_lesson.waitAt(LessonPlace::Stage::Explained) ? Progress::Waiting : Progress::Done;
 }
 
@@ -365,14 +365,14 @@ void Runner::doTask() {
 }
 
 void Runner::noteDeed(const command::Command& command) {
-    const std::size_t missingBefore = m_lesson.hasStudent() ? m_lesson.missing(m_lab).size() : 0;
+    const std::size_t missingBefore = m_lesson.hasStudent() ? m_lesson.missing(m_simulator).size() : 0;
     note(command);
     if (!m_lesson.hasStudent() || finished()) return;
     const auto* request = std::get_if<command::ClientRequest>(&command);
-    if (request && m_lesson.missing(m_lab).size() == missingBefore) m_judge.setAside(request->client);
+    if (request && m_lesson.missing(m_simulator).size() == missingBefore) m_judge.setAside(request->client);
     if (!m_lesson.allows(command, remaining())) {
         fail(command::format(command) + ": this command is not part of the current task");
-    } else if (place().stage == LessonPlace::Stage::Task && !m_lesson.waitForTask(m_lab)) {
+    } else if (place().stage == LessonPlace::Stage::Task && !m_lesson.waitForTask(m_simulator)) {
         finishStep();
     }
 }
@@ -383,10 +383,10 @@ Outcome run(const Scenario& scenario) {
     Outcome out;
     out.exitCode = runner.report().exitCode();
     out.transcript = runner.transcript();
-    trace::StreamWriter(out.trace, runner.lab().setting()).write(runner.takeBatch());
+    trace::StreamWriter(out.trace, runner.simulator().setting()).write(runner.takeBatch());
     out.failure = runner.failure();
     out.checks = runner.report().checks;
-    out.end = runner.lab().now();
+    out.end = runner.simulator().now();
     return out;
 }
 

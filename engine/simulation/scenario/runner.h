@@ -25,11 +25,11 @@ struct ExecutedCommand {
     bool amidst = false;       ///< other events due at the time `at` had not been handled yet
     trace::CommandSource source = trace::CommandSource::Scenario;
     command::Command command;
-    bool settles = false;       ///< the Lab settled (sim::Lab::settle()); `command` does not count
+    bool settles = false;       ///< the Lab settled (sim::Simulator::settle()); `command` does not count
     BilingualText saying = {};  ///< text for the audience; `command` does not count. Empty: a command
 };
 /// The ExecutedCommand for a command that is about to be executed on `lab`.
-ExecutedCommand placed(const sim::Lab& lab, const command::Command& command, trace::CommandSource source);
+ExecutedCommand placed(const sim::Simulator& simulator, const command::Command& command, trace::CommandSource source);
 
 class Runner {
 public:
@@ -75,8 +75,8 @@ public:
     void goOn();
     /// Does what is missing of the task for the pupil. A command that is impossible ends the lesson.
     void doTask();
-    /// To be called after each command that was executed on lab() directly, as withNumbers() returned it before. It may
-    /// do the task. A fault that is no part of it ends the lesson, as its explanation could be false.
+    /// To be called after each command that was executed on simulator() directly, as withNumbers() returned it before.
+    /// It may do the task. A fault that is no part of it ends the lesson, as its explanation could be false.
     void noteDeed(const command::Command& command);
     /// Runs the scenario to its end.
     void run() { runUntil(VirtualTime::never()); }
@@ -84,19 +84,19 @@ public:
     /// Reason why a step failed; nullopt if none has. The place is "file:line" of the step, or "step N" if the scenario
     /// has no file.
     const std::optional<Error>& failure() const { return m_failure; }
-    const sim::Lab& lab() const { return m_lab; }
+    const sim::Simulator& simulator() const { return m_simulator; }
     /// The ensemble, for commands outside the scenario between two calls of the runner.
-    sim::Lab& lab() { return m_lab; }
+    sim::Simulator& simulator() { return m_simulator; }
     /// Hands over the ensemble and its checks, which can go on without the scenario. The runner must not be used
     /// afterwards.
-    std::pair<sim::Lab, check::Suite> letGo() && { return {std::move(m_lab), std::move(m_suite)}; }
+    std::pair<sim::Simulator, check::Suite> letGo() && { return {std::move(m_simulator), std::move(m_suite)}; }
     const Scenario& scenario() const { return m_scenario; }
     /// Commands that the scenario has executed since the last call, and its texts, with the reason of a failure.
     std::vector<ExecutedCommand> takeCommands() { return std::exchange(m_commands, {}); }
     /// Returns the responses to simulated clients since the last call, for display. After the first 16 MiB, an ellipsis
     /// replaces the data and the child names, so memory stays bounded when the caller cannot take them in between.
     std::vector<client::NamedAnswer> takeAnswers();
-    /// Processes the trace records of commands that were executed on lab() directly.
+    /// Processes the trace records of commands that were executed on simulator() directly.
     void collect();
     /// Trace records, findings, sayings and the state of all checks since the last call.
     trace::Batch takeBatch();
@@ -119,7 +119,7 @@ private:
     void skipToQuestion();
     bool waitForEvent(VirtualTime deadline, VirtualTime until);
     void takeSteps();
-    void stepLab();
+    void stepSimulator();
     /// Ends the run with a failure of the current step. Always returns Progress::Done.
     Progress fail(std::string text);
     void tell(const BilingualText& words);
@@ -142,7 +142,7 @@ private:
     Progress attempt(const S&);
 
     Scenario m_scenario;
-    sim::Lab m_lab;
+    sim::Simulator m_simulator;
     check::Suite m_suite;
     Judge m_judge;
     Keeps m_keeps;

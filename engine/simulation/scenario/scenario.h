@@ -14,7 +14,7 @@
 #include "engine/base/bilingual_text.h"
 #include "engine/base/lesson.h"
 #include "engine/base/result.h"
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 #include "engine/trace/command/command.h"
 
 namespace qs::scenario {
@@ -31,7 +31,7 @@ struct Do {
     int times = 1;     ///< `repeat N COMMAND`, all at the same instant
     bool operator==(const Do&) const = default;
 };
-/// `step N`: lets the ensemble handle its next N events, whenever they are due. `settle`: see sim::Lab::settle().
+/// `step N`: lets the ensemble handle its next N events, whenever they are due. `settle`: see sim::Simulator::settle().
 struct HandleEvents {
     std::uint64_t events = 1;  ///< 0: `settle`
     bool operator==(const HandleEvents&) const = default;
@@ -267,7 +267,7 @@ struct Scenario {
     BilingualText name;
     BilingualText question;             ///< question that the run answers; may be empty
     std::vector<Parameter> parameters;  ///< parameters with the values in use
-    sim::LabConfig config;
+    sim::SimulatorConfig config;
     std::vector<BilingualText> branches;  ///< names of the branches; no two have the same first text
     Steps steps;
 };

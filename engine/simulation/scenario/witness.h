@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "engine/base/paxos_rules.h"
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 #include "engine/trace/command/command.h"
 #include "engine/trace/record/tables.h"
 
@@ -34,24 +34,26 @@ public:
 };
 
 /// A Lab tells of itself.
-class LabWitness final : public Witness {
+class SimulatorProbe final : public Witness {
 public:
     /// Requires: `lab` outlives this object.
-    explicit LabWitness(const sim::Lab& lab) : m_lab(lab) {}
-    const trace::Tables& tables() const override { return m_lab.tables(); }
-    std::vector<NodeId> nodes(const command::Selection& selection) const override { return m_lab.nodes(selection); }
-    NodeId leader() const override { return m_lab.leader(); }
-    trace::Role role(NodeId node) const override { return m_lab.role(node); }
-    bool serving(NodeId node) const override { return m_lab.serving(node); }
-    const tree::Tree* treeOf(NodeId node) const override { return m_lab.treeOf(node); }
-    bool converged() const override { return m_lab.converged(); }
-    bool hasClient(const std::string& name) const override { return m_lab.hasClient(name); }
-    std::vector<std::string> clients() const override { return m_lab.clients(); }
-    const PaxosRules& paxos() const override { return m_lab.config().paxos.rules; }
-    std::string status() const override { return m_lab.status(); }
+    explicit SimulatorProbe(const sim::Simulator& simulator) : m_simulator(simulator) {}
+    const trace::Tables& tables() const override { return m_simulator.tables(); }
+    std::vector<NodeId> nodes(const command::Selection& selection) const override {
+        return m_simulator.nodes(selection);
+    }
+    NodeId leader() const override { return m_simulator.leader(); }
+    trace::Role role(NodeId node) const override { return m_simulator.role(node); }
+    bool serving(NodeId node) const override { return m_simulator.serving(node); }
+    const tree::Tree* treeOf(NodeId node) const override { return m_simulator.treeOf(node); }
+    bool converged() const override { return m_simulator.converged(); }
+    bool hasClient(const std::string& name) const override { return m_simulator.hasClient(name); }
+    std::vector<std::string> clients() const override { return m_simulator.clients(); }
+    const PaxosRules& paxos() const override { return m_simulator.config().paxos.rules; }
+    std::string status() const override { return m_simulator.status(); }
 
 private:
-    const sim::Lab& m_lab;
+    const sim::Simulator& m_simulator;
 };
 
 }  // namespace qs::scenario

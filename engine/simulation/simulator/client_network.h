@@ -6,8 +6,8 @@
 #include <map>
 #include <optional>
 
-#include "engine/simulation/simulator/lab.h"
 #include "engine/simulation/simulator/scheduler.h"
+#include "engine/simulation/simulator/simulator.h"
 
 namespace qs::sim {
 

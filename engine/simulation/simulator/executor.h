@@ -6,7 +6,7 @@
 
 namespace qs::sim {
 
-/// See Lab::execute().
+/// See Simulator::execute().
 Result<Text> executeCommand(Simulation& simulation, const command::Command& command, trace::CommandSource source);
 
 }  // namespace qs::sim

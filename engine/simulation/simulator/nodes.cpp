@@ -10,7 +10,7 @@
 
 namespace qs::sim {
 
-Nodes::Nodes(const LabConfig& config)
+Nodes::Nodes(const SimulatorConfig& config)
     : m_config(config),
       m_membership(config.membership()),
       m_agreement(config),

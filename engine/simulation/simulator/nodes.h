@@ -51,17 +51,17 @@ struct Computer {
 
 class Nodes {
 public:
-    explicit Nodes(const LabConfig& config);
+    explicit Nodes(const SimulatorConfig& config);
     void attach(Journal& journal, Scheduler& scheduler, Network& network, PeerConnections& peers,
                 ClientNetwork& clientNetwork);
 
-    const LabConfig& config() const { return m_config; }
+    const SimulatorConfig& config() const { return m_config; }
     const Membership& membership() const { return m_membership; }
     /// All nodes, sorted by id.
     const std::vector<std::pair<NodeId, Computer>>& all() const { return m_computers; }
     /// Throws std::out_of_range if the node does not exist.
     const Computer& operator[](NodeId id) const;
-    /// See Lab::leader().
+    /// See Simulator::leader().
     NodeId leader() const;
     /// The current roles, which commands use to select nodes.
     command::Standing standing() const;
@@ -129,7 +129,7 @@ private:
     Network* m_network = nullptr;
     PeerConnections* m_peers = nullptr;
     ClientNetwork* m_clientNetwork = nullptr;
-    LabConfig m_config;
+    SimulatorConfig m_config;
     Membership m_membership;
     std::vector<std::pair<NodeId, Computer>> m_computers;
     Agreement m_agreement;

@@ -6,11 +6,11 @@ namespace qs::sim {
 
 namespace {
 
-std::int64_t clockOrigin(const LabConfig& config, VirtualTime wallAhead) {
+std::int64_t clockOrigin(const SimulatorConfig& config, VirtualTime wallAhead) {
     return config.clockOriginMs + wallAhead.ms();
 }
 
-node::ReplicaConfig configOf(const LabConfig& config, NodeId self, VirtualTime wallAhead) {
+node::ReplicaConfig configOf(const SimulatorConfig& config, NodeId self, VirtualTime wallAhead) {
     node::ReplicaConfig out;
     out.zab.self = self;
     out.zab.membership = config.membership();
@@ -27,7 +27,7 @@ node::ReplicaConfig configOf(const LabConfig& config, NodeId self, VirtualTime w
     return out;
 }
 
-eventual::Config storeConfigOf(const LabConfig& config, NodeId self, VirtualTime wallAhead) {
+eventual::Config storeConfigOf(const SimulatorConfig& config, NodeId self, VirtualTime wallAhead) {
     eventual::Config out;
     out.self = self;
     out.servers = config.membership().all();
@@ -40,7 +40,7 @@ eventual::Config storeConfigOf(const LabConfig& config, NodeId self, VirtualTime
     return out;
 }
 
-Machine makeMachine(const LabConfig& config, NodeId self, VirtualTime wallAhead, const Durable& durable,
+Machine makeMachine(const SimulatorConfig& config, NodeId self, VirtualTime wallAhead, const Durable& durable,
                     VirtualTime now) {
     if (config.protocol == Protocol::Paxos) {
         const paxos::Config own{self, config.paxos.rules, config.paxos.backoff, config.paxos.retry, config.seed};
@@ -85,7 +85,8 @@ Send Effects::packed(eventual::Send& send) {
                     std::move(send.message)}};
 }
 
-Process::Process(const LabConfig& config, NodeId self, VirtualTime wallAhead, const Durable& durable, VirtualTime now)
+Process::Process(const SimulatorConfig& config, NodeId self, VirtualTime wallAhead, const Durable& durable,
+                 VirtualTime now)
     : m_machine(makeMachine(config, self, wallAhead, durable, now)), m_isRestart(now.us > 0) {}
 
 void Process::start(Effects& out) {
@@ -112,7 +113,7 @@ void Process::step(machine::Received<Message>&& received, VirtualTime now, Effec
                received.message.content);
 }
 
-void Process::setClock(const LabConfig& config, VirtualTime wallAhead) {
+void Process::setClock(const SimulatorConfig& config, VirtualTime wallAhead) {
     if (auto* m = std::get_if<node::Replica>(&m_machine)) m->setClockOrigin(clockOrigin(config, wallAhead));
     if (auto* m = std::get_if<eventual::Store>(&m_machine)) m->setClockOrigin(clockOrigin(config, wallAhead));
 }
@@ -164,7 +165,7 @@ bool opensSession(const Message& message, const trace::Interner& known) {
     return packet && zab::opensSession(*packet, known);
 }
 
-TimeLimits timeLimitsOf(const LabConfig& config) {
+TimeLimits timeLimitsOf(const SimulatorConfig& config) {
     TimeLimits out;
     if (config.protocol == Protocol::Paxos || config.protocol == Protocol::Eventual) {
         out.tick = config.protocol == Protocol::Paxos ? config.paxos.retry : config.eventual.entropy;

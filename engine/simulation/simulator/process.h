@@ -10,7 +10,7 @@
 #include "engine/protocols/eventual/store.h"
 #include "engine/protocols/paxos/node.h"
 #include "engine/server/replica/replica.h"
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 #include "engine/trace/record/tables.h"
 
 namespace qs::sim {
@@ -95,7 +95,7 @@ using Machine = std::variant<node::Replica, paxos::Node, eventual::Store>;
 class Process {
 public:
     /// `wallAhead`: how far the node's wall clock is ahead of true time. `now`: by the node's own clock.
-    Process(const LabConfig& config, NodeId self, VirtualTime wallAhead, const Durable& durable, VirtualTime now);
+    Process(const SimulatorConfig& config, NodeId self, VirtualTime wallAhead, const Durable& durable, VirtualTime now);
 
     void start(Effects& out);
     void step(machine::Received<Message>&& received, VirtualTime now, Effects& out);
@@ -117,7 +117,7 @@ public:
         }
     }
     /// Sets the wall clock, see the constructor.
-    void setClock(const LabConfig& config, VirtualTime wallAhead);
+    void setClock(const SimulatorConfig& config, VirtualTime wallAhead);
 
     Status status() const;
     /// The state in words, as the command `status` prints it.
@@ -145,7 +145,7 @@ private:
 /// Whether the message belongs to the opening of a session. `known`: tables that hold the transactions of the ensemble.
 bool opensSession(const Message& message, const trace::Interner& known);
 /// Time limits of the protocol in an ensemble with this configuration.
-TimeLimits timeLimitsOf(const LabConfig& config);
+TimeLimits timeLimitsOf(const SimulatorConfig& config);
 /// Whether messages of the kind belong to an election, to discovery or to synchronization.
 bool isOfElection(trace::MessageKind kind);
 /// Whether the node only repeats earlier messages when this timer runs out.

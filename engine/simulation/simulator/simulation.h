@@ -12,7 +12,7 @@ namespace qs::sim {
 /// Owns the parts and connects them. A copy is an independent checkpoint: each part is copied as a value, and then its
 /// pointers to the other parts are set again.
 struct Simulation {
-    explicit Simulation(const LabConfig& config)
+    explicit Simulation(const SimulatorConfig& config)
         : network(Rng(config.seed), Rng(config.seed ^ 0xfa17ULL), config.latency), nodes(config) {
         if (config.protocol == Protocol::Paxos) journal.setRoles(config.paxos.rules);
         attachParts();

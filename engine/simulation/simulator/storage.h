@@ -56,8 +56,8 @@ public:
     /// 0: it makes none durable.
     virtual std::uint64_t finish(NodeId node, std::uint64_t step, Journal& journal) = 0;
     /// Begins to shorten what a start has to read, if it is time to: adds file operations to `out`, and returns the seq
-    /// of the trace record that caused them. Otherwise returns 0. `snapCount`: see LabConfig. Requires: `process` is
-    /// that of this node, and no file operation is under way.
+    /// of the trace record that caused them. Otherwise returns 0. `snapCount`: see SimulatorConfig. Requires: `process`
+    /// is that of this node, and no file operation is under way.
     virtual std::uint64_t tidy(NodeId /*node*/, const Process& /*process*/, std::size_t /*snapCount*/, Journal&,
                                std::deque<storage::Step>& /*out*/) {
         return 0;
@@ -208,7 +208,7 @@ bool isLog(const std::string& name);
 /// has accepted one of its proposals on disk, whether or not anybody knows.
 class Agreement {
 public:
-    explicit Agreement(const LabConfig& config) : m_rules(config.paxos.rules) {}
+    explicit Agreement(const SimulatorConfig& config) : m_rules(config.paxos.rules) {}
 
     /// Reads the records of the journal from the index `first` in Journal::fresh() on.
     void observe(std::size_t first, Journal& journal);

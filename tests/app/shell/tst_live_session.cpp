@@ -29,10 +29,10 @@ class TestLiveSession : public QObject {
 private slots:
     void anotherLanguageKeepsTheSizeAndTheZnode() {
         LanguageChoice language(u"en"_s);
-        LabEnsembleOptions lab;
-        lab.clientPort = 0;
-        lab.pace = app::Pace{false, false, 1};  // at the calm pace the election takes ten seconds
-        LiveSession session(lab, m_screen, m_theme, language, {});
+        SimulatorBackendOptions options;
+        options.clientPort = 0;
+        options.pace = app::Pace{false, false, 1};  // at the calm pace the election takes ten seconds
+        LiveSession session(options, m_screen, m_theme, language, {});
         QTRY_VERIFY(session.run().index.live().leader());
         m_screen.resize(m_screen.width(), Height);
         QTRY_COMPARE(session.window().height(), Height);
@@ -60,20 +60,20 @@ private slots:
     /// One key shows the highlighted lesson to a class: the window that plays it goes on in presenter mode.
     void aLessonBeginsOnStage() {
         LanguageChoice language(u"en"_s);
-        LabEnsembleOptions lab;
-        lab.clientPort = 0;
+        SimulatorBackendOptions options;
+        options.clientPort = 0;
         std::optional<Opening> asked;
         std::optional<LiveSession> session;
-        session.emplace(lab, m_screen, m_theme, language, [&asked](const Opening& what) { asked = what; });
+        session.emplace(options, m_screen, m_theme, language, [&asked](const Opening& what) { asked = what; });
         session->window().frame().open(u"learn"_s);
         QVERIFY(QTest::qWaitForWindowActive(&m_screen));
         QTest::keyClick(&session->window(), Qt::Key_F5);
         QTRY_VERIFY(asked);
         QVERIFY(session->window().presenter().isOn());
-        lab.scenario = std::get<PlayedFile>(*asked).scenario;
-        lab.page = 1;
+        options.scenario = std::get<PlayedFile>(*asked).scenario;
+        options.page = 1;
         session->saveLayout();
-        session.emplace(lab, m_screen, m_theme, language, LiveSession::Reopen());
+        session.emplace(options, m_screen, m_theme, language, LiveSession::Reopen());
         QTRY_VERIFY(session->window().presenter().isOn());
         QCOMPARE(session->window().frame().workspaces().at(session->window().frame().current()).name, u"learn"_s);
         QTest::keyClick(&session->window(), Qt::Key_F5);
@@ -84,11 +84,11 @@ private slots:
         LanguageChoice language(u"en"_s);
         for (const SuppliedScenario& each : listSuppliedScenarios()) {
             if (each.pages == 0) continue;
-            LabEnsembleOptions lab;
-            lab.clientPort = 0;
-            lab.scenario = readScenario(each.file).value();
-            lab.page = 1;
-            LiveSession session(lab, m_screen, m_theme, language, {});
+            SimulatorBackendOptions options;
+            options.clientPort = 0;
+            options.scenario = readScenario(each.file).value();
+            options.page = 1;
+            LiveSession session(options, m_screen, m_theme, language, {});
             const auto asks = [&session] { return session.window().findChild<QAbstractButton*>(u"lessonChoice1"_s); };
             QTRY_VERIFY2(asks() && session.run().index.records().size() > 0, qPrintable(each.file));
             QVERIFY(!session.window().grab().isNull());
@@ -103,10 +103,10 @@ private slots:
     void nothingRunsBeforeItIsNeeded() {
         QFETCH(QString, workspace);
         LanguageChoice language(u"en"_s);
-        LabEnsembleOptions lab;
-        lab.clientPort = 0;
-        lab.pace = app::Pace{false, false, 1};
-        LiveSession session(lab, m_screen, m_theme, language, {}, LiveSession::Begin::WhenNeeded);
+        SimulatorBackendOptions options;
+        options.clientPort = 0;
+        options.pace = app::Pace{false, false, 1};
+        LiveSession session(options, m_screen, m_theme, language, {}, LiveSession::Begin::WhenNeeded);
         QTest::qWait(3 * SettleMs);
         QCOMPARE(session.run().index.records().size(), std::size_t{0});
         session.window().frame().open(workspace);
@@ -116,9 +116,9 @@ private slots:
     /// Debug shows the panel of znodes itself.
     void thePresenterLeavesDebugItsZnodes() {
         LanguageChoice language(u"en"_s);
-        LabEnsembleOptions lab;
-        lab.clientPort = 0;
-        LiveSession session(lab, m_screen, m_theme, language, {});
+        SimulatorBackendOptions options;
+        options.clientPort = 0;
+        LiveSession session(options, m_screen, m_theme, language, {});
         MainWindow& window = session.window();
         window.frame().open(u"explore"_s);
         window.frame().panels().open(u"znodes"_s);
@@ -135,9 +135,9 @@ private slots:
     /// A try goes on before its last move, as often as wanted, and messages still wait for the user.
     void aMoveIsTakenBack() {
         LanguageChoice language(u"en"_s);
-        LabEnsembleOptions game;
-        game.lab.protocol = Protocol::Paxos;
-        game.lab.paxos.backoff = Backoff::None;
+        SimulatorBackendOptions game;
+        game.simulator.protocol = Protocol::Paxos;
+        game.simulator.paxos.backoff = Backoff::None;
         game.clientPort = 0;
         game.pace.paused = game.pace.byHand = true;
         game.challenge.kind = Challenge::Kind::BreakIt;
@@ -182,7 +182,7 @@ private slots:
         // A new try does not destroy the one before.
         const auto goOn = [&] {
             QTRY_VERIFY(asked);
-            LabEnsembleOptions last;
+            SimulatorBackendOptions last;
             const World next = worldOf(*std::exchange(asked, {}), last);
             session.emplace(next, m_screen, m_theme, language, reopen);
         };

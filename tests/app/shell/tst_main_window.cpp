@@ -36,7 +36,7 @@
 #include "app/views/history/timeline/time_band.h"
 #include "app/views/history/timeline/timeline_view.h"
 #include "app/views/playback/transport.h"
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 #include "tests/support/own_settings.h"
 #include "tests/support/sliced_work.h"
 
@@ -248,7 +248,7 @@ private slots:
     }
 
     void aSavedRunIsCalledAfterItsFile() {
-        LabEnsembleOptions lab;
+        SimulatorBackendOptions lab;
         lab.scenario.emplace();
         lab.scenario->name = {"A run of seed 1"};
         lab.scenario->file = "/runs/Friday workshop.scenario";
@@ -424,7 +424,7 @@ private slots:
 
     /// Nothing that an ensemble or its clients do changes the place or size of anything in the window.
     void nothingMovesByItself() {
-        sim::Lab lab{sim::LabConfig{}};
+        sim::Simulator lab{sim::SimulatorConfig{}};
         m_run = std::make_unique<Run>(lab.setting());
         build();
         const auto pass = [&](const std::string& order) {

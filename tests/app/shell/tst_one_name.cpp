@@ -13,8 +13,8 @@
 #include <set>
 
 #include "app/backend/net/program_names.h"
-#include "app/backend/simulator/lab_run.h"
 #include "app/backend/simulator/scenario_file.h"
+#include "app/backend/simulator/simulator_run.h"
 #include "app/model/text/caption_words.h"
 #include "app/shell/main_window.h"
 #include "app/shell/still_window.h"
@@ -120,8 +120,8 @@ struct Bench : CommandSink {
     test::OwnSettings settings;
     ThemeChoice theme;
     LanguageChoice language{u"en"_s};
-    LabRun lab{sim::LabConfig{}};
-    Run run{lab.lab().setting()};
+    SimulatorRun lab{sim::SimulatorConfig{}};
+    Run run{lab.simulator().setting()};
     LiveFacts live;
     QStringList submitted;
     MainWindow window{{}, Context{run, *this, live}, theme, language};
@@ -137,7 +137,7 @@ struct Bench : CommandSink {
         submitted << QString::fromStdString(command::format(command));
     }
     void pass(int millis) {
-        lab.runUntil(lab.lab().now() + VirtualTime::ofMs(millis));
+        lab.runUntil(lab.simulator().now() + VirtualTime::ofMs(millis));
         window.feed(lab.takeBatch());
     }
     void order(const std::string& text) {
@@ -164,7 +164,7 @@ struct Bench : CommandSink {
     }
     /// Starts `worker.py IDENTIFIER` as the process `number`, which is the number of its connection, too.
     void start(std::uint32_t number, const char* identifier) {
-        const auto useOf = [this](const std::string& name) { return lab.lab().useOf(name); };
+        const auto useOf = [this](const std::string& name) { return lab.simulator().useOf(name); };
         join(number, programs.choose({"worker", number, identifier}, useOf), identifier);
     }
     void kill(std::uint32_t number) {
@@ -219,7 +219,7 @@ private slots:
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"saved.scenario"_s);
         QVERIFY(!writeScenario(file, QString::fromStdString(b.lab.log().text({}, b.lab.end()))));
-        const auto saved = StillWindow::open({file, b.lab.lab().now(), {}, u"en"_s});
+        const auto saved = StillWindow::open({file, b.lab.simulator().now(), {}, u"en"_s});
         QVERIFY(saved.ok());
         StillWindow& again = **saved;
         again.run().state.selectClient("billing");

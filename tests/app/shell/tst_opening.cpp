@@ -13,17 +13,17 @@ class TestOpening : public QObject {
 private slots:
     /// A scenario has no port of its own. Paxos has no outside clients, which says nothing about the next ensemble.
     void a_scenario_after_paxos_lets_programs_in() {
-        LabEnsembleOptions last;
+        SimulatorBackendOptions last;
         last.clientPort = 4181;
         NewEnsemble paxos;
-        paxos.lab.protocol = Protocol::Paxos;
+        paxos.simulator.protocol = Protocol::Paxos;
         paxos.clientPort = 0;
-        QCOMPARE(std::get<LabEnsembleOptions>(worldOf(paxos, last)).clientPort, quint16(0));
-        QCOMPARE(std::get<LabEnsembleOptions>(worldOf(PlayedFile{}, last)).clientPort, quint16(4181));
+        QCOMPARE(std::get<SimulatorBackendOptions>(worldOf(paxos, last)).clientPort, quint16(0));
+        QCOMPARE(std::get<SimulatorBackendOptions>(worldOf(PlayedFile{}, last)).clientPort, quint16(4181));
         NewEnsemble closed;
         closed.clientPort = 0;
         worldOf(closed, last);
-        QCOMPARE(std::get<LabEnsembleOptions>(worldOf(PlayedFile{}, last)).clientPort, quint16(0));
+        QCOMPARE(std::get<SimulatorBackendOptions>(worldOf(PlayedFile{}, last)).clientPort, quint16(0));
     }
 };
 

@@ -26,9 +26,9 @@ private slots:
         ThemeChoice theme;
         LanguageChoice language(u"en"_s);
         ProgramWindow screen;
-        LabEnsembleOptions lab;
-        lab.clientPort = 0;
-        auto session = std::make_unique<LiveSession>(lab, screen, theme, language, LiveSession::Reopen());
+        SimulatorBackendOptions options;
+        options.clientPort = 0;
+        auto session = std::make_unique<LiveSession>(options, screen, theme, language, LiveSession::Reopen());
         QVERIFY(QTest::qWaitForWindowExposed(&screen));
         QCOMPARE(session->window().window(), &screen);
         screen.setGeometry(30, 40, 1100, 690);
@@ -36,8 +36,8 @@ private slots:
         const WId onScreen = screen.winId();
         session->saveLayout();
         session->end();
-        lab.lab.voters = 5;
-        session = std::make_unique<LiveSession>(lab, screen, theme, language, LiveSession::Reopen());
+        options.simulator.voters = 5;
+        session = std::make_unique<LiveSession>(options, screen, theme, language, LiveSession::Reopen());
         QApplication::processEvents();
         QCOMPARE(screen.winId(), onScreen);
         QCOMPARE(screen.geometry(), QRect(30, 40, 1100, 690));

@@ -29,7 +29,7 @@
 #include "app/views/playback/transport.h"
 #include "engine/base/rng.h"
 #include "engine/invariants/check.h"
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 #include "tests/support/cpu_clock.h"
 #include "tests/support/own_settings.h"
 
@@ -45,19 +45,19 @@ namespace {
 constexpr double LongestMs = 10'000;
 
 /// A Lab that executes the commands of the window. Only the test lets its virtual time pass.
-class SteppedLab : public CommandSink {
+class SteppedSimulator : public CommandSink {
 public:
-    SteppedLab() : m_lab(config()), m_suite(m_lab.setting()) {}
+    SteppedSimulator() : m_simulator(config()), m_suite(m_simulator.setting()) {}
 
-    static sim::LabConfig config() {
-        sim::LabConfig out;
+    static sim::SimulatorConfig config() {
+        sim::SimulatorConfig out;
         out.voters = 3;
         out.observers = 1;
         return out;
     }
-    trace::Setting setting() const { return m_lab.setting(); }
+    trace::Setting setting() const { return m_simulator.setting(); }
     void submit(const command::Command& command) override {
-        const auto answer = m_lab.execute(command, trace::CommandSource::User);
+        const auto answer = m_simulator.execute(command, trace::CommandSource::User);
         if (!answer) ++refused;  // for example a second kill of the same node
     }
     int refused = 0;
@@ -77,14 +77,14 @@ public:
     }
 
     /// Handles one event of the engine, for the step buttons of the window.
-    void handleOne() { m_lab.step(); }
+    void handleOne() { m_simulator.step(); }
 
     trace::Batch step(VirtualTime span) {
-        m_lab.runUntil(m_lab.now() + span);
-        trace::Batch batch = m_lab.takeBatch();
-        m_suite.observe(batch, m_lab.tables());
-        m_lab.takeClientAnswers();
-        m_lab.takeClientOutput();
+        m_simulator.runUntil(m_simulator.now() + span);
+        trace::Batch batch = m_simulator.takeBatch();
+        m_suite.observe(batch, m_simulator.tables());
+        m_simulator.takeClientAnswers();
+        m_simulator.takeClientOutput();
         return batch;
     }
 
@@ -95,7 +95,7 @@ private:
         submit(*command);
     }
 
-    sim::Lab m_lab;
+    sim::Simulator m_simulator;
     check::Suite m_suite;
 };
 
@@ -321,10 +321,10 @@ private:
         return lesson;
     }
     /// The test controls the time: a step button handles one event of the Lab, and every goal counts as met at once.
-    static void connectTransport(MainWindow& window, SteppedLab& lab) {
+    static void connectTransport(MainWindow& window, SteppedSimulator& simulator) {
         Transport& bar = window.transport();
-        QObject::connect(&bar, &Transport::stepEventAsked, [&lab] { lab.handleOne(); });
-        QObject::connect(&bar, &Transport::stepMessageAsked, [&lab] { lab.handleOne(); });
+        QObject::connect(&bar, &Transport::stepEventAsked, [&simulator] { simulator.handleOne(); });
+        QObject::connect(&bar, &Transport::stepMessageAsked, [&simulator] { simulator.handleOne(); });
         QObject::connect(
             &bar, &Transport::goalChosen, &bar, [&bar] { bar.showStopped(); }, Qt::QueuedConnection);
     }
@@ -343,20 +343,20 @@ private slots:
         rememberFolderOf(home.filePath(QStringLiteral("file")));
         const auto seed = static_cast<std::uint64_t>(
             qEnvironmentVariableIsSet("QS_UI_SEED") ? qEnvironmentVariableIntValue("QS_UI_SEED") : 1);
-        SteppedLab lab;
-        Run run(lab.setting());
+        SteppedSimulator simulator;
+        Run run(simulator.setting());
         LanguageChoice language(QStringLiteral("en"));
         ThemeChoice theme;
         theme.choose(QStringLiteral("light"));
         LiveFacts live;
         WindowFacts facts;
         if (workspace == QStringLiteral("learn")) facts.lesson = lessonThatGoesOn();
-        MainWindow window(facts, Context{run, lab, live}, theme, language);
+        MainWindow window(facts, Context{run, simulator, live}, theme, language);
         window.show();
         QVERIFY(QTest::qWaitForWindowExposed(&window));
-        lab.begin();
-        window.feed(lab.step(VirtualTime::ofMs(1500)));
-        connectTransport(window, lab);
+        simulator.begin();
+        window.feed(simulator.step(VirtualTime::ofMs(1500)));
+        connectTransport(window, simulator);
         const QuietPlatform quiet;
         std::set_terminate(&sayWhatWasPlayed);
         Monkey monkey(window, seed);
@@ -369,8 +369,8 @@ private slots:
             const double begun = test::cpuMs();
             monkey.play(number);
             QApplication::processEvents();
-            lab.live(number);
-            window.feed(lab.step(VirtualTime::ofMs(20)));
+            simulator.live(number);
+            window.feed(simulator.step(VirtualTime::ofMs(20)));
             live.setMoment(run.index.live().now());
             if (!window.isVisible()) window.show();
             const double took = test::cpuMs() - begun;

@@ -39,7 +39,7 @@ private slots:
     void init() {
         m_folder = std::make_unique<QTemporaryDir>();
         m_settings.emplace();
-        m_run = std::make_unique<Run>(sim::Lab(sim::LabConfig{}).setting());
+        m_run = std::make_unique<Run>(sim::Simulator(sim::SimulatorConfig{}).setting());
         build();
     }
     void cleanup() {
@@ -57,7 +57,7 @@ private slots:
             QTest::keyClick(dialog, Qt::Key_Return);
             QCOMPARE(opened.count(), 1);
             const auto what = opened.takeFirst().at(0).value<Opening>();
-            QCOMPARE(std::get<NewEnsemble>(what).lab.voters, voters);
+            QCOMPARE(std::get<NewEnsemble>(what).simulator.voters, voters);
             build();
             dialog = newEnsemble();
             QVERIFY(dialog->findChild<QPlainTextEdit*>(u"newScenarioLine"_s)
@@ -90,10 +90,10 @@ private slots:
     void aNewEnsembleIsOfferedForTheOpenProtocol() {
         for (const Protocol protocol : {Protocol::Paxos, Protocol::Eventual, Protocol::Zab}) {
             NewEnsemble open;
-            open.lab.protocol = protocol;
+            open.simulator.protocol = protocol;
             m_files->setBegunWith(open);
             auto* dialog = newEnsemble();
-            QVERIFY(dialog->chosen().lab.protocol == protocol);
+            QVERIFY(dialog->chosen().simulator.protocol == protocol);
             dialog->close();
         }
     }
@@ -430,7 +430,7 @@ private slots:
     void profilesAreSavedOpenedAndRemoved() {
         QVERIFY(!profiles()->findChild<QAction*>(u"saveProfile"_s)->isEnabled());
         NewEnsemble lab;
-        lab.lab.voters = 7;
+        lab.simulator.voters = 7;
         m_files->setBegunWith(lab);
         saveProfile(u"  seven  of them "_s);
         saveProfile(u"   "_s);
@@ -439,7 +439,7 @@ private slots:
         QSignalSpy opened(m_files, &RunFiles::openAsked);
         profile(u"seven of them"_s)->trigger();
         QTRY_COMPARE(opened.count(), 1);
-        QCOMPARE(std::get<NewEnsemble>(opened.at(0).at(0).value<Opening>()).lab.voters, 7);
+        QCOMPARE(std::get<NewEnsemble>(opened.at(0).at(0).value<Opening>()).simulator.voters, 7);
         QAction* remove = profiles()->findChild<QMenu*>(u"removeProfile"_s)->actions().first();
         remove->trigger();
         QTRY_VERIFY(Profiles().names().isEmpty());
@@ -467,10 +467,10 @@ private slots:
             });
         };
         QVERIFY(!savesRun());
-        sim::LabConfig paxos;
+        sim::SimulatorConfig paxos;
         paxos.protocol = Protocol::Paxos;
         m_window.reset();
-        m_run = std::make_unique<Run>(sim::Lab(paxos).setting());
+        m_run = std::make_unique<Run>(sim::Simulator(paxos).setting());
         build();
         QVERIFY(savesRun());
     }
@@ -481,7 +481,7 @@ private slots:
         const QString folder = path(u"out"_s);
         QVERIFY(QDir().mkpath(folder));
         NewEnsemble paxos;
-        paxos.lab.protocol = Protocol::Paxos;
+        paxos.simulator.protocol = Protocol::Paxos;
         m_files->setBegunWith(paxos);
         QVERIFY(!exports->isEnabled());
         m_files->setBegunWith(NewEnsemble{});
@@ -605,7 +605,7 @@ private:
 
     /// Begins another run, in which the user has killed a replica. This command is not saved yet.
     void doSomething() {
-        sim::Lab lab{sim::LabConfig{}};
+        sim::Simulator lab{sim::SimulatorConfig{}};
         m_run = std::make_unique<Run>(lab.setting());
         build();
         QVERIFY(lab.execute(command::Kill{{command::NodeSelector::of(NodeId{1})}}, trace::CommandSource::User).ok());

@@ -10,7 +10,7 @@
 #include "app/ui/frame/sentence_bar.h"
 #include "app/ui/style/type.h"
 #include "engine/simulation/scenario/runner.h"
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 
 namespace tst_sentences_fit {
 
@@ -87,7 +87,7 @@ private slots:
             QVERIFY(parsed.ok());
             scenario::Runner runner(scenario::futures(*parsed).front());
             runner.run();
-            Run run(runner.lab().setting());
+            Run run(runner.simulator().setting());
             run.append(runner.takeBatch());
             measure(run, room);
         }
@@ -99,10 +99,10 @@ private slots:
 private:
     /// Seven nodes, and every fault that has words of its own.
     void measureFaults(const Room& room, Protocol protocol) {
-        sim::LabConfig config;
+        sim::SimulatorConfig config;
         config.protocol = protocol;
         config.voters = 7;
-        sim::Lab lab(config);
+        sim::Simulator lab(config);
         for (const char* order : {"client you at all",
                                   "client you: create /services/payments/primary \"10.0.0.17:8080\"",
                                   "client you: get /services/payments/primary",

@@ -29,7 +29,7 @@ class TestStartDesk : public QObject {
 private slots:
     void init() {
         m_settings.emplace();
-        m_run.emplace(sim::Lab(sim::LabConfig{}).setting());
+        m_run.emplace(sim::Simulator(sim::SimulatorConfig{}).setting());
         m_preferences.emplace();
         m_window = std::make_unique<QWidget>();
         m_files = new RunFiles(*m_run, *m_preferences, *m_window);
@@ -104,7 +104,7 @@ private slots:
         QSignalSpy opened(m_files, &RunFiles::openAsked);
         button(u"startEnsemble5"_s)->click();
         QCOMPARE(opened.count(), 1);
-        QCOMPARE(std::get<NewEnsemble>(opened.first().first().value<Opening>()).lab.voters, 5);
+        QCOMPARE(std::get<NewEnsemble>(opened.first().first().value<Opening>()).simulator.voters, 5);
     }
 
     /// Servers start at once, unless the folder holds an ensemble of another size: then the dialog shows what is there.
@@ -120,7 +120,7 @@ private slots:
         QCOMPARE(folderOf(options), folder.path());
 
         NewEnsemble five;
-        five.lab.voters = 5;
+        five.simulator.voters = 5;
         QVERIFY(exportServers(folder.path(), five).ok());
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);  // deletes the previous dialog
         button(u"startServers"_s)->click();

@@ -17,7 +17,7 @@
 #include "app/views/znodes/editor/znode_editor.h"
 #include "app/workspaces/remote/attach_window.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 #include "tests/support/own_settings.h"
 
 namespace tst_unsaved_text {
@@ -31,7 +31,7 @@ class TestUnsavedText : public QObject {
 private slots:
     /// Opens a window of server processes, with a tree from a Lab, and types text for the znode /a.
     void init() {
-        sim::Lab lab{sim::LabConfig{}};
+        sim::Simulator lab{sim::SimulatorConfig{}};
         for (const char* order : {"client ada at all", "client ada: create /a \"x\"", "client ada: create /b \"x\""}) {
             lab.runUntil(lab.now() + VirtualTime::ofMs(3000));
             QVERIFY(lab.execute(*command::parse(order), trace::CommandSource::User).ok());
@@ -158,7 +158,7 @@ private slots:
 
     void anotherEnsembleAsksFirst() {
         QSignalSpy opened(&m_window->files(), &RunFiles::openAsked);
-        m_window->files().beginLab(3);
+        m_window->files().startSimulator(3);
         QCOMPARE(opened.count(), 0);
         discard();
         QCOMPARE(opened.count(), 1);

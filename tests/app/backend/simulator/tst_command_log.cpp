@@ -2,7 +2,7 @@
 // by step, by a scenario, or with commands between events of the same instant.
 #include <QTest>
 
-#include "app/backend/simulator/lab_run.h"
+#include "app/backend/simulator/simulator_run.h"
 #include "engine/trace/stream/stream_hash.h"
 
 namespace tst_command_log {
@@ -14,29 +14,29 @@ namespace {
 
 /// A run with its whole trace as one batch.
 struct Live {
-    LabRun run;
+    SimulatorRun run;
     trace::Batch all;
 
-    explicit Live(LabRun begun) : run(std::move(begun)) {}
+    explicit Live(SimulatorRun begun) : run(std::move(begun)) {}
     void user(const std::string& text) {
         const auto command = command::parse(text);
         if (!command) qFatal("%s", text.c_str());
         const auto answer = run.execute(*command, trace::CommandSource::User, false);
         if (!answer) qFatal("%s: %s", text.c_str(), answer.error().message().c_str());
     }
-    void pass(int millis) { run.runUntil(run.lab().now() + VirtualTime::ofMs(millis)); }
+    void pass(int millis) { run.runUntil(run.simulator().now() + VirtualTime::ofMs(millis)); }
     std::string text() { return run.log().text({"saved"}, run.end()); }
     void collect() { append(all, run.takeBatch()); }
     std::uint64_t hash() {
         collect();
-        trace::StreamHash out(run.lab().setting());
+        trace::StreamHash out(run.simulator().setting());
         out.add(all);
         return out.value();
     }
 };
 
-sim::LabConfig someConfig() {
-    sim::LabConfig config;
+sim::SimulatorConfig someConfig() {
+    sim::SimulatorConfig config;
     config.voters = 5;
     config.observers = 1;
     config.seed = 77;
@@ -58,9 +58,9 @@ void playsToTheSame(Live& live) {
     scenario::Runner runner(saved);
     runner.run();
     QVERIFY2(!runner.failure(), (runner.failure() ? runner.failure()->message() + "\n" + text : "").c_str());
-    QCOMPARE(runner.lab().now().us, live.run.lab().now().us);
-    QCOMPARE(runner.lab().eventsHandled(), live.run.lab().eventsHandled());
-    trace::StreamHash hash(runner.lab().setting());
+    QCOMPARE(runner.simulator().now().us, live.run.simulator().now().us);
+    QCOMPARE(runner.simulator().eventsHandled(), live.run.simulator().eventsHandled());
+    trace::StreamHash hash(runner.simulator().setting());
     hash.add(runner.takeBatch());
     QCOMPARE(hash.value(), live.hash());
 }
@@ -73,7 +73,7 @@ class TstCommandLog : public QObject {
 private slots:
     /// A sentence for the audience is in the saved text, at its place, and changes nothing of the run.
     void whatWasSaidIsSaidAgain() {
-        Live live{LabRun(someConfig())};
+        Live live{SimulatorRun(someConfig())};
         live.pass(3000);
         live.user("kill leader");
         live.run.logSaying("Who \"leads\" now?");
@@ -83,14 +83,14 @@ private slots:
     }
 
     void anUntouchedRun() {
-        Live live{LabRun(someConfig())};
+        Live live{SimulatorRun(someConfig())};
         playsToTheSame(live);
         live.pass(2500);
         playsToTheSame(live);
     }
 
     void commandsAtSpeed() {
-        Live live{LabRun(someConfig())};
+        Live live{SimulatorRun(someConfig())};
         live.pass(3000);
         live.user("kill leader");
         live.pass(123);
@@ -105,7 +105,7 @@ private slots:
     }
 
     void commandsAmidstEventsOfTheSameInstant() {
-        Live live{LabRun(someConfig())};
+        Live live{SimulatorRun(someConfig())};
         live.user("hold all<->all");
         live.user("hold timers all");
         live.pass(50);
@@ -124,7 +124,7 @@ private slots:
     }
 
     void aRefusedCommandIsNoPartOfIt() {
-        Live live{LabRun(someConfig())};
+        Live live{SimulatorRun(someConfig())};
         live.pass(3000);
         live.run.log().setRecording(true);
         QVERIFY(!live.run.execute(command::parse("thaw 1").value(), trace::CommandSource::User, false));
@@ -134,12 +134,12 @@ private slots:
     }
 
     void bytesOfOutsideClientsAndTheirKeepAlives() {
-        Live live{LabRun(someConfig())};
+        Live live{SimulatorRun(someConfig())};
         live.pass(3000);
         const ConnectionId c{1};
         const auto outside = [&](const command::Command& command, bool keepAlive) {
             QVERIFY(live.run.execute(command, trace::CommandSource::OutsideClient, keepAlive).ok());
-            live.run.runUntil(live.run.lab().now());
+            live.run.runUntil(live.run.simulator().now());
         };
         outside(command::ConnectionOpen{c, NodeId{1}}, false);
         outside(command::ConnectionSend{c, "ruok"}, false);
@@ -152,16 +152,17 @@ private slots:
 
     /// A run that is played again starts the window's client; the user may have done so before.
     void aRunPlaysOnWhenTheUserHasStartedItsClient() {
-        Live live{LabRun(read("after 5s client you at all\nclient you: create /run 1\nexpect response you ok\n"))};
+        Live live{
+            SimulatorRun(read("after 5s client you at all\nclient you: create /run 1\nexpect response you ok\n"))};
         live.pass(3000);
         live.user("client you at all");
         live.pass(5000);
-        QVERIFY(live.run.lab().treeOf(live.run.lab().leader())->find("/run"));
+        QVERIFY(live.run.simulator().treeOf(live.run.simulator().leader())->find("/run"));
     }
 
     /// Its window and its menu entry are called after the file.
     void aRunWithoutANameStaysWithout() {
-        const CommandLog log{sim::LabConfig{}};
+        const CommandLog log{sim::SimulatorConfig{}};
         const auto saved = scenario::parse(log.text({}, {}), "f");
         QVERIFY(saved.ok());
         QVERIFY(saved->name.text.empty());
@@ -169,16 +170,16 @@ private slots:
 
     void aScenarioWithCommandsOfTheUserBesideIt() {
         Live live{
-            LabRun(read("scenario \"s\"\n"
-                        "expect leader as A\n"
-                        "client x at A\n"
-                        "client x: create /x 1\n"
-                        "on A logged path=/x\n"
-                        "  kill A\n"
-                        "  say \"Only A has it.\"\n"
-                        "wait 5s\n"
-                        "restart A\n"
-                        "wait 2s\n"))};
+            SimulatorRun(read("scenario \"s\"\n"
+                              "expect leader as A\n"
+                              "client x at A\n"
+                              "client x: create /x 1\n"
+                              "on A logged path=/x\n"
+                              "  kill A\n"
+                              "  say \"Only A has it.\"\n"
+                              "wait 5s\n"
+                              "restart A\n"
+                              "wait 2s\n"))};
         QVERIFY(live.run.playing());
         for (int i = 0; i < 300; ++i)
             live.run.step();
@@ -196,19 +197,19 @@ private slots:
     }
 
     void aFailedExpectationIsSaidAndTheRunGoesOn() {
-        Live live{LabRun(read("at 2s kill 1\nexpect role 1 leading within 1s\nkill 2\n"))};
+        Live live{SimulatorRun(read("at 2s kill 1\nexpect role 1 leading within 1s\nkill 2\n"))};
         live.pass(10'000);
         QVERIFY(!live.run.playing());
         live.collect();
         const auto& sayings = live.all.sayings;
         QCOMPARE(sayings.size(), std::size_t{1});
         QVERIFY2(sayings[0].words.text.find("saved.scenario:2") != std::string::npos, sayings[0].words.text.c_str());
-        QVERIFY(live.run.lab().alive(NodeId{2}));
-        QCOMPARE(live.run.lab().now().ms(), 10'000);
+        QVERIFY(live.run.simulator().alive(NodeId{2}));
+        QCOMPARE(live.run.simulator().now().ms(), 10'000);
     }
 
     void whatWasRecordedIsMarked() {
-        Live live{LabRun(someConfig())};
+        Live live{SimulatorRun(someConfig())};
         live.pass(2000);
         live.user("freeze 1");
         live.pass(2000);
@@ -223,9 +224,9 @@ private slots:
     /// again.
     void theTextsOfAScenarioAreSavedWithTheRun() {
         Live live{
-            LabRun(read("question \"Who leads?\" zh_CN \"谁是领导者？\"\n"
-                        "expect leader as A\nsay \"One leads.\" zh_CN \"有一个领导者。\"\n"
-                        "on A looking within 1s\n  kill 1\n"))};
+            SimulatorRun(read("question \"Who leads?\" zh_CN \"谁是领导者？\"\n"
+                              "expect leader as A\nsay \"One leads.\" zh_CN \"有一个领导者。\"\n"
+                              "on A looking within 1s\n  kill 1\n"))};
         live.pass(9000);
         live.collect();
         QCOMPARE(live.all.sayings.size(), std::size_t{2});  // the second one tells why the scenario ended
@@ -233,7 +234,7 @@ private slots:
             const scenario::Scenario saved = read(text);
             QCOMPARE(saved.name.chinese, std::string(times == 1 ? "" : "再来"));
             QCOMPARE(saved.question.chinese, std::string("谁是领导者？"));
-            LabRun again(saved);
+            SimulatorRun again(saved);
             again.runUntil(VirtualTime::ofMs(9000));
             const auto sayings = again.takeBatch().sayings;
             QCOMPARE(sayings.size(), std::size_t{2});

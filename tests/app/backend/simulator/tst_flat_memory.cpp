@@ -4,7 +4,7 @@
 
 #include <QTest>
 
-#include "app/backend/simulator/lab_run.h"
+#include "app/backend/simulator/simulator_run.h"
 #include "tests/support/random_run.h"
 
 namespace tst_flat_memory {
@@ -29,7 +29,7 @@ class TestFlatMemory : public QObject {
     Q_OBJECT
 private slots:
     void aWriteLeavesNothingInMemory() {
-        LabRun run{sim::LabConfig{}};
+        SimulatorRun run{sim::SimulatorConfig{}};
         const auto command = [&run](const std::string& text) {
             const auto parsed = command::parse(text);
             QVERIFY(parsed.ok() && run.execute(*parsed, trace::CommandSource::User, false).ok());
@@ -39,7 +39,7 @@ private slots:
             for (int wanted = answered + count; answered < wanted;) {
                 for (int i = 0; i < 100; ++i)
                     command("client a: set /x hello");
-                run.runUntil(run.lab().now() + VirtualTime::ofMs(100));
+                run.runUntil(run.simulator().now() + VirtualTime::ofMs(100));
                 QVERIFY(run.takeBatch().findings.empty());
                 for (const client::NamedAnswer& answer : run.takeAnswers())
                     answered += answer.error == tree::ErrorCode::Ok ? 1 : 0;
@@ -55,7 +55,7 @@ private slots:
     /// Programs that come, ask nothing and leave, as health checks do.
     void aSessionLeavesNothingInMemory() {
         const std::string closeSession = test::frame(test::big(1, 4) + test::big(0xfffffff5, 4));
-        LabRun run{sim::LabConfig{}};
+        SimulatorRun run{sim::SimulatorConfig{}};
         run.runUntil(VirtualTime::ofMs(3000));
         const ConnectionId connection{1};
         const auto visit = [&](int count) {
@@ -67,13 +67,13 @@ private slots:
                                                      command::ConnectionSend{connection, closeSession}};
                 for (const command::Command& each : commands) {
                     QVERIFY(run.execute(each, trace::CommandSource::OutsideClient, false).ok());
-                    run.runUntil(run.lab().now() + VirtualTime::ofMs(60));
+                    run.runUntil(run.simulator().now() + VirtualTime::ofMs(60));
                 }
                 // The server may have ended the connection already.
                 (void)run.execute(command::ConnectionClose{connection}, trace::CommandSource::OutsideClient, false);
-                run.runUntil(run.lab().now() + VirtualTime::ofMs(60));
+                run.runUntil(run.simulator().now() + VirtualTime::ofMs(60));
                 QVERIFY(run.takeBatch().findings.empty());
-                run.lab().takeClientOutput();
+                run.simulator().takeClientOutput();
             }
         };
         // Two transactions a session: the tables forget old ones in portions of 4096, and the counts end alike.

@@ -5,7 +5,7 @@
 #include <QTest>
 
 #include "app/backend/net/listen_address.h"
-#include "app/backend/simulator/lab_ensemble.h"
+#include "app/backend/simulator/simulator_backend.h"
 
 namespace tst_gateway {
 
@@ -81,12 +81,12 @@ private slots:
     /// Port numbers end. A Lab whose block would go beyond them opens no port at all.
     void aBlockEndsWithTheLastPort() {
         QVERIFY(roomProblem(LastPort - 2, 3).empty());
-        LabEnsembleOptions options;
-        options.lab.voters = 9;
+        SimulatorBackendOptions options;
+        options.simulator.voters = 9;
         options.clientPort = LastPort - 4;
         for (const WhenBusy whenBusy : {WhenBusy::Refuse, WhenBusy::NextBlock}) {
             options.whenBusy = whenBusy;
-            LabEnsemble ensemble(options);
+            SimulatorBackend ensemble(options);
             QStringList told;
             const auto tell = [&told](const Text& text) { told << QString::fromStdString(text.english); };
             connect(&ensemble, &Backend::portsBusy, this, tell);

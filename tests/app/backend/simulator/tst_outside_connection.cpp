@@ -255,7 +255,7 @@ private slots:
         QVERIFY(c.complaint().empty());
     }
 
-    void leavingBeforeTheLabKnewLeavesNoTrace() {
+    void disconnectBeforeOpenSendsNoCommands() {
         OutsideConnection c(Id, Node, Start);
         c.fromClient(ConnectRequest, Start);  // the Lab is paused, so it takes no commands
         c.tcpClosed();
@@ -270,7 +270,7 @@ private slots:
         QVERIFY(passed(c) == "<close>");
     }
 
-    void badFirstBytesNeverReachTheLab_data() {
+    void rejectsInvalidFirstBytes_data() {
         QTest::addColumn<QByteArray>("bytes");
         QTest::newRow("HTTP") << QByteArray("GET / HTTP/1.1\r\n\r\n");
         QTest::newRow("unknown four-letter word") << QByteArray("quit");
@@ -278,7 +278,7 @@ private slots:
         QTest::newRow("negative length") << QByteArray(8, '\xff');
         QTest::newRow("longer than a connect request") << QByteArray("\x00\x00\x04\x01", 4);
     }
-    void badFirstBytesNeverReachTheLab() {
+    void rejectsInvalidFirstBytes() {
         QFETCH(QByteArray, bytes);
         OutsideConnection c(Id, Node, Start);
         c.fromClient({bytes.constData(), static_cast<std::size_t>(bytes.size())}, Start);

@@ -43,7 +43,7 @@ class TstSavedRuns : public QObject {
     Q_OBJECT
 
     /// Saves the run, opens the file and plays it. Returns how it differs; empty: it does not.
-    QString playsToTheSame(LabRun& run, const QString& live) {
+    QString playsToTheSame(SimulatorRun& run, const QString& live) {
         const QString file = m_folder.filePath(u"run.scenario"_s);
         const QString saved = QString::fromStdString(run.log().text({"run"}, run.end()));
         if (const auto problem = writeScenario(file, saved)) return QString::fromStdString(problem->message());
@@ -52,8 +52,8 @@ class TstSavedRuns : public QObject {
         scenario::Runner runner(*opened);
         runner.run();
         if (runner.failure()) return QString::fromStdString(runner.failure()->message()) + u'\n' + saved;
-        const QString played = digest(runner.takeBatch(), runner.lab().setting());
-        if (played == live && runner.lab().now() == run.lab().now()) return {};
+        const QString played = digest(runner.takeBatch(), runner.simulator().setting());
+        if (played == live && runner.simulator().now() == run.simulator().now()) return {};
         return u"trace mismatch: got %1, expected %2\n"_s.arg(played, live) + saved;
     }
 
@@ -75,14 +75,14 @@ private slots:
     /// A client that has given its password may read again in the played run, and neither the trace nor the file holds
     /// the password.
     void aSavedRunHoldsNoPassword() {
-        LabRun run{sim::LabConfig()};
+        SimulatorRun run{sim::SimulatorConfig()};
         for (const char* order : {"client ada at all", "client eve at all", "client ada: auth digest ada:secret",
                                   "client ada: create /diary Monday auth::cdrwa", "client eve: get /diary",
                                   "client eve: auth digest ada:secret", "client eve: get /diary"}) {
-            run.runUntil(run.lab().now() + VirtualTime::ofMs(2000));
+            run.runUntil(run.simulator().now() + VirtualTime::ofMs(2000));
             QVERIFY2(run.execute(*command::parse(order), trace::CommandSource::User, false).ok(), order);
         }
-        run.runUntil(run.lab().now() + VirtualTime::ofMs(2000));
+        run.runUntil(run.simulator().now() + VirtualTime::ofMs(2000));
         const trace::Batch all = run.takeBatch();
         std::vector<tree::ErrorCode> reads;
         for (const trace::Record& each : all.records) {
@@ -92,7 +92,7 @@ private slots:
         QVERIFY((reads == std::vector{tree::ErrorCode::NoAuth, tree::ErrorCode::Ok}));
         for (const Text& text : all.texts)
             QVERIFY2(text.english.find("secret") == std::string::npos, text.english.c_str());
-        const QString difference = playsToTheSame(run, digest(all, run.lab().setting()));
+        const QString difference = playsToTheSame(run, digest(all, run.simulator().setting()));
         QVERIFY2(difference.isEmpty(), qPrintable(difference));
         QFile saved(m_folder.filePath(u"run.scenario"_s));
         QVERIFY(saved.open(QIODevice::ReadOnly));
@@ -105,10 +105,10 @@ private slots:
         const int runs = qEnvironmentVariableIsSet("QS_RUNS") ? qEnvironmentVariableIntValue("QS_RUNS") : 300;
         for (std::uint64_t seed = first; seed < first + static_cast<std::uint64_t>(runs); ++seed) {
             Live live(seed);
-            const QString trace = digest(live.all, live.random.run.lab().setting());
+            const QString trace = digest(live.all, live.random.run.simulator().setting());
             QString difference = playsToTheSame(live.random.run, trace);
             QVERIFY2(difference.isEmpty(), qPrintable(u"QS_RUN_SEED=%1 QS_RUNS=1: %2"_s.arg(seed).arg(difference)));
-            LabRun again(*readScenario(m_folder.filePath(u"run.scenario"_s)));
+            SimulatorRun again(*readScenario(m_folder.filePath(u"run.scenario"_s)));
             while (again.playing())
                 again.step();
             difference = playsToTheSame(again, trace);

@@ -22,7 +22,7 @@ struct Played {
               scenario::futures(
                   scenario::parse("scenario \"x\"\nensemble paxos " + settings + "\n" + steps + "\n", "test").value())
                   .front()),
-          index(runner.lab().setting()) {
+          index(runner.simulator().setting()) {
         runner.run();
         index.append(runner.takeBatch());
     }

@@ -5,7 +5,7 @@
 #include "app/model/history/trace_index.h"
 #include "app/model/text/caption_words.h"
 #include "app/model/text/status_sentence.h"
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 
 namespace tst_fault_sentences {
 
@@ -16,25 +16,25 @@ using namespace Qt::StringLiterals;
 namespace {
 
 struct Bench {
-    sim::Lab lab;
-    TraceIndex index{lab.setting()};
+    sim::Simulator simulator;
+    TraceIndex index{simulator.setting()};
     RequestLedger requests;
 
-    explicit Bench(Protocol protocol = Protocol::Zab) : lab(configOf(protocol)) { pass(3000); }
-    static sim::LabConfig configOf(Protocol protocol) {
-        sim::LabConfig out;
+    explicit Bench(Protocol protocol = Protocol::Zab) : simulator(configOf(protocol)) { pass(3000); }
+    static sim::SimulatorConfig configOf(Protocol protocol) {
+        sim::SimulatorConfig out;
         out.protocol = protocol;
         return out;
     }
     void pass(int millis) {
-        lab.runUntil(lab.now() + VirtualTime::ofMs(millis));
-        index.append(lab.takeBatch());
+        simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis));
+        index.append(simulator.takeBatch());
     }
     /// Executes the command, and returns the caption about it.
     CaptionText said(const char* command) {
-        const auto done = lab.execute(command::parse(command).value(), trace::CommandSource::User);
+        const auto done = simulator.execute(command::parse(command).value(), trace::CommandSource::User);
         if (!done) qFatal("%s: %s", command, done.error().message().c_str());
-        index.append(lab.takeBatch());
+        index.append(simulator.takeBatch());
         const auto& captions = index.captions().captions();
         return captions.empty() ? CaptionText() : wordsOf(captions.back(), index, requests);
     }
@@ -157,7 +157,7 @@ private slots:
     /// The others replace a frozen leader only if they are a quorum.
     void a_frozen_leader_of_too_few_is_not_replaced() {
         Bench b;
-        QVERIFY(b.lab.leader() == NodeId{3});
+        QVERIFY(b.simulator.leader() == NodeId{3});
         b.title("freeze 3");
         QVERIFY2(b.status().contains(u"until it is replaced"_s), qPrintable(b.status()));
         b.title("kill 1");

@@ -7,7 +7,7 @@
 #include "app/model/history/trace_index.h"
 #include "app/views/faults/fault_history.h"
 #include "engine/base/rng.h"
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 
 namespace tst_fault_history {
@@ -23,13 +23,13 @@ class Bench : public CommandSink {
 public:
     Bench() {
         pass(3000);
-        (void)lab.execute(command::parse("client ada at all").value(), trace::CommandSource::Scenario);
+        (void)simulator.execute(command::parse("client ada at all").value(), trace::CommandSource::Scenario);
         observe();
     }
 
     void submit(const command::Command& command) override {
         lines.append(QString::fromStdString(command::format(command)));
-        (void)lab.execute(command, trace::CommandSource::User);
+        (void)simulator.execute(command, trace::CommandSource::User);
     }
     void user(const char* text) {
         history.submit(command::parse(text).value());
@@ -44,11 +44,11 @@ public:
         observe();
     }
     void pass(int millis) {
-        lab.runUntil(lab.now() + VirtualTime::ofMs(millis));
+        simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis));
         observe();
     }
     void observe() {
-        const trace::Batch batch = lab.takeBatch();
+        const trace::Batch batch = simulator.takeBatch();
         for (const trace::Record& r : batch.records)
             if (const auto* killed = trace::as<trace::NodeKilled>(r)) noPower[r.node] = killed->power;
         index.append(batch);
@@ -89,8 +89,8 @@ public:
         return out.join(u'\n');
     }
 
-    sim::Lab lab{sim::LabConfig{}};
-    TraceIndex index{lab.setting()};
+    sim::Simulator simulator{sim::SimulatorConfig{}};
+    TraceIndex index{simulator.setting()};
     ClientFacts clients{index};
     FaultHistory history{*this, index.records(), clients.requests};
     QStringList lines;
@@ -170,17 +170,17 @@ private slots:
 
     void the_leader_that_was_killed_comes_back() {
         Bench b;
-        const NodeId leader = b.lab.leader();
+        const NodeId leader = b.simulator.leader();
         b.user("kill leader");
-        QVERIFY(!b.lab.alive(leader));
+        QVERIFY(!b.simulator.alive(leader));
         QCOMPARE(b.history.undoText(), u"kill leader"_s);
         b.pass(5000);  // meanwhile another node becomes the leader
         b.undo();
-        QVERIFY(b.lab.alive(leader));
+        QVERIFY(b.simulator.alive(leader));
         QVERIFY(!b.history.canUndo());
         QCOMPARE(b.history.redoText(), u"kill leader"_s);
         b.redo();
-        QVERIFY(!b.lab.alive(leader));
+        QVERIFY(!b.simulator.alive(leader));
         QVERIFY(b.history.canUndo() && !b.history.canRedo());
     }
 
@@ -192,11 +192,12 @@ private slots:
         b.user("delay 2->3 70ms exp");
         b.user("hold timers 3");
         b.user("heal all");
-        QVERIFY(!b.lab.linkCut(NodeId{1}, NodeId{2}) && b.index.holds().empty());
+        QVERIFY(!b.simulator.linkCut(NodeId{1}, NodeId{2}) && b.index.holds().empty());
         b.undo();
         for (const auto& [from, to] : {std::pair{1, 2}, {2, 1}, {3, 1}})
-            QVERIFY(b.lab.linkCut(NodeId{static_cast<std::uint8_t>(from)}, NodeId{static_cast<std::uint8_t>(to)}));
-        QVERIFY(!b.lab.linkCut(NodeId{1}, NodeId{3}));
+            QVERIFY(
+                b.simulator.linkCut(NodeId{static_cast<std::uint8_t>(from)}, NodeId{static_cast<std::uint8_t>(to)}));
+        QVERIFY(!b.simulator.linkCut(NodeId{1}, NodeId{3}));
         QCOMPARE(b.index.holds().size(), std::size_t{1});
         QCOMPARE(b.index.delays().at({NodeId{2}, NodeId{3}}).by.ms(), 70);
         QVERIFY(b.index.delays().at({NodeId{2}, NodeId{3}}).spread == trace::Spread::Exponential);
@@ -237,7 +238,7 @@ private slots:
         b.history.submitAll({command::parse("cut 1<->2").value(), command::parse("freeze 3").value()});
         b.observe();
         b.undo();
-        QVERIFY(!b.lab.linkCut(NodeId{1}, NodeId{2}) && !b.lab.frozen(NodeId{3}));
+        QVERIFY(!b.simulator.linkCut(NodeId{1}, NodeId{2}) && !b.simulator.frozen(NodeId{3}));
         QVERIFY(!b.history.canUndo());
         QCOMPARE(b.lines.mid(2), (QStringList{u"thaw 3"_s, u"heal 1<->2"_s}));
     }
@@ -297,7 +298,7 @@ private slots:
         b.undo();
         b.redo();
         QCOMPARE(b.lines.mid(3), (QStringList{u"thaw client x"_s, u"freeze client x"_s}));
-        QVERIFY(b.lab.linkCut(NodeId{1}, NodeId{2}));
+        QVERIFY(b.simulator.linkCut(NodeId{1}, NodeId{2}));
     }
 
     /// Nothing brings it back, so that undo takes the fault before it.
@@ -309,7 +310,7 @@ private slots:
         b.user("kill client x");
         b.undo();
         QCOMPARE(b.lines.last(), u"thaw 2"_s);
-        QVERIFY(!b.lab.frozen(NodeId{2}) && !b.history.canUndo());
+        QVERIFY(!b.simulator.frozen(NodeId{2}) && !b.history.canUndo());
     }
 
     /// A disk that is full, or fails, ends the process at its next write. Another fault may come before that.
@@ -326,14 +327,14 @@ private slots:
         b.user("client a at 1");
         b.user("client a: create /a");
         b.pass(3000);
-        QVERIFY(!b.lab.alive(NodeId{2}));
+        QVERIFY(!b.simulator.alive(NodeId{2}));
         b.undo();
         QCOMPARE(b.lines.last(), u"delay 1->2 ok"_s);
         b.undo();
         QCOMPARE(b.lines.mid(b.lines.size() - 2), (QStringList{u"disk 2 ok"_s, u"restart 2"_s}));
-        QVERIFY(b.lab.alive(NodeId{2}) && !b.index.node(NodeId{2}).disk.any() && !b.history.canUndo());
+        QVERIFY(b.simulator.alive(NodeId{2}) && !b.index.node(NodeId{2}).disk.any() && !b.history.canUndo());
         b.redo();
-        QVERIFY(!b.lab.alive(NodeId{2}) && b.index.node(NodeId{2}).disk.any());
+        QVERIFY(!b.simulator.alive(NodeId{2}) && b.index.node(NodeId{2}).disk.any());
     }
 
     /// A name is no fault, and the faults of a program go with it.
@@ -365,11 +366,11 @@ private slots:
             for (const command::Command& each : std::vector<command::Command>{
                      command::ConnectionOpen{connection, NodeId{1}}, command::NameClient{connection, "python3"},
                      command::ConnectionSend{connection, codec::encodeConnectRequest(request)}})
-                QVERIFY(b.lab.execute(each, trace::CommandSource::OutsideClient));
+                QVERIFY(b.simulator.execute(each, trace::CommandSource::OutsideClient));
             b.pass(500);
         };
         connect(ConnectionId{51});
-        const auto response = codec::decodeConnectResponse(b.lab.takeClientOutput().at(0).bytes.substr(4));
+        const auto response = codec::decodeConnectResponse(b.simulator.takeClientOutput().at(0).bytes.substr(4));
         request.session = response->session;
         request.password = response->password;
         b.user("delay client python3 200ms");
@@ -395,7 +396,7 @@ private slots:
         b.user("freeze 3");
         b.user("kill 3");
         b.undo();
-        QVERIFY(b.lab.alive(NodeId{3}) && b.lab.frozen(NodeId{3}));
+        QVERIFY(b.simulator.alive(NodeId{3}) && b.simulator.frozen(NodeId{3}));
     }
 
     /// What is left of a clog comes back. A clog that has ended by itself is no entry any more.
@@ -407,10 +408,10 @@ private slots:
         b.user("heal all");
         b.pass(4000);
         b.undo();
-        QCOMPARE((b.index.clogs().at({NodeId{1}, NodeId{3}}) - b.lab.now()).ms() / 100, 30);
+        QCOMPARE((b.index.clogs().at({NodeId{1}, NodeId{3}}) - b.simulator.now()).ms() / 100, 30);
         b.pass(4000);
         b.undo();
-        QVERIFY(!b.lab.frozen(NodeId{2}));
+        QVERIFY(!b.simulator.frozen(NodeId{2}));
     }
 
     void a_death_at_the_disk_is_an_entry_of_its_own() {
@@ -421,7 +422,7 @@ private slots:
         QCOMPARE(b.history.undoText(), u"disk 3 crash 900"_s);
         b.undo();
         QCOMPARE(b.lines.mid(3), (QStringList{u"disk 3 ok"_s, u"disk 3 slow 4"_s}));
-        QVERIFY(b.lab.frozen(NodeId{2}) && b.index.node(NodeId{3}).disk.factor() == 4);
+        QVERIFY(b.simulator.frozen(NodeId{2}) && b.index.node(NodeId{3}).disk.factor() == 4);
         b.redo();
         QCOMPARE(b.lines.last(), u"disk 3 crash 900"_s);
     }
@@ -432,9 +433,9 @@ private slots:
         b.user("client a at all");
         b.user("client a: create /a");
         b.pass(3000);
-        QVERIFY(!b.lab.alive(NodeId{3}));
+        QVERIFY(!b.simulator.alive(NodeId{3}));
         b.undo();
-        QVERIFY(b.lab.alive(NodeId{3}) && !b.history.canUndo());
+        QVERIFY(b.simulator.alive(NodeId{3}) && !b.history.canUndo());
     }
 
     void something_new_ends_what_could_be_done_again() {

@@ -12,7 +12,7 @@
 #include "app/backend/local/local_limits.h"
 #include "app/views/faults/fault_palette.h"
 #include "app/views/faults/network_shapes.h"
-#include "tests/support/lab_bench.h"
+#include "tests/support/simulator_fixture.h"
 
 namespace tst_fault_palette {
 
@@ -22,7 +22,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct Bench : LabBench {
+struct Bench : SimulatorFixture {
     /// True: whyNot() refuses what server processes cannot do. Declared before `palette`, whose constructor calls
     /// whyNot().
     bool local = false;
@@ -30,7 +30,7 @@ struct Bench : LabBench {
     QPushButton* apply = palette.findChild<QPushButton*>(u"faultApply"_s);
     QLabel* text = palette.findChild<QLabel*>(u"faultText"_s);
 
-    explicit Bench(int voters = 3, int observers = 0) : LabBench(voters, observers) { palette.show(); }
+    explicit Bench(int voters = 3, int observers = 0) : SimulatorFixture(voters, observers) { palette.show(); }
     QString whyNot(const command::Command& command) const override {
         return local ? QString::fromStdString(localRefusal(command).english) : QString();
     }
@@ -64,7 +64,7 @@ struct Bench : LabBench {
     bool linked(int a, int b) const {
         const NodeId x{static_cast<std::uint8_t>(a)};
         const NodeId y{static_cast<std::uint8_t>(b)};
-        return !lab.linkCut(x, y) && !lab.linkCut(y, x);
+        return !simulator.linkCut(x, y) && !simulator.linkCut(y, x);
     }
 };
 
@@ -92,10 +92,10 @@ private slots:
 
     /// An ensemble of Paxos has no leader: its nodes are offered by their roles and names.
     void nodesOfPaxosHaveNames() {
-        sim::LabConfig config;
+        sim::SimulatorConfig config;
         config.protocol = Protocol::Paxos;
         config.paxos.rules = PaxosRules::apart(2, 3, 1);
-        LabBench bench(config);
+        SimulatorFixture bench(config);
         FaultPalette palette(bench.index, bench.view, bench);
         const auto* to = palette.findChild<QComboBox*>(u"faultTo"_s);
         QVERIFY(to->findText(u"leader"_s) < 0 && to->findText(u"acceptors"_s) >= 0 && to->findText(u"A2"_s) >= 0);
@@ -183,7 +183,7 @@ private slots:
 
     void the_leader_alone_and_a_split() {
         Bench b(5);
-        const int leader = b.lab.leader().value;
+        const int leader = b.simulator.leader().value;
         QTest::mouseClick(b.shape(NetworkShape::LeaderAlone), Qt::LeftButton);
         for (int i = 1; i <= 5; ++i)
             for (int j = i + 1; j <= 5; ++j)

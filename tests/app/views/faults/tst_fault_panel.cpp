@@ -8,8 +8,8 @@
 #include "app/views/faults/fault_panel.h"
 #include "app/views/faults/network_shapes.h"
 #include "tests/support/batches.h"
-#include "tests/support/lab_bench.h"
 #include "tests/support/recording_sink.h"
+#include "tests/support/simulator_fixture.h"
 
 namespace tst_fault_panel {
 
@@ -93,7 +93,7 @@ private slots:
 
     /// However many links it takes, a partition is one fault with one remedy.
     void a_split_is_one_fault() {
-        LabBench b(5);
+        SimulatorFixture b(5);
         b.order("cut 1,2<->3,4,5");
         const auto faults = activeFaults(b.index);
         QCOMPARE(faults.size(), 1);
@@ -109,7 +109,7 @@ private slots:
     /// A shape without sides, such as a bridge, is one fault with one remedy, too.
     void a_shape_of_the_network_is_one_fault() {
         for (const NetworkShape shape : {NetworkShape::Bridge, NetworkShape::Ring, NetworkShape::Chain}) {
-            LabBench b(5);
+            SimulatorFixture b(5);
             for (const command::Command& each : planOf(shape, b.index, b).commands)
                 b.submit(each);
             const auto faults = activeFaults(b.index);
@@ -118,7 +118,7 @@ private slots:
             QVERIFY(b.index.cuts().empty());
         }
         for (const char* more : {"cut 1<->2", "cut 2->3"}) {
-            LabBench ring(5);
+            SimulatorFixture ring(5);
             for (const command::Command& each : planOf(NetworkShape::Ring, ring.index, ring).commands)
                 ring.submit(each);
             ring.order(more);
@@ -128,7 +128,7 @@ private slots:
             ring.submit(faults.first().remedy);
             QVERIFY(ring.index.cuts().empty());
         }
-        LabBench b(5);
+        SimulatorFixture b(5);
         b.order("cut 1,4<->3,5");
         b.order("cut 2->3");
         QCOMPARE(activeFaults(b.index).size(), 2);
@@ -136,7 +136,7 @@ private slots:
     }
 
     void what_a_film_holds_is_no_fault() {
-        LabBench b;
+        SimulatorFixture b;
         b.stage("hold PROPOSAL leader->followers");
         QVERIFY(activeFaults(b.index).isEmpty());
         b.order("hold ACK 1->3");
@@ -144,7 +144,7 @@ private slots:
     }
 
     void all_faults_have_few_remedies() {
-        LabBench b(5);
+        SimulatorFixture b(5);
         for (const char* order : {"kill 1", "kill 2", "freeze 3", "cut 4->5", "delay 4->3 20ms", "disk 5 full"})
             b.order(order);
         const auto remedies = remediesOf(activeFaults(b.index));
@@ -170,7 +170,7 @@ private slots:
     }
 
     void manual_mode_is_one_line() {
-        LabBench b;
+        SimulatorFixture b;
         b.order("hold timers all");
         b.order("hold all<->all");
         const auto faults = activeFaults(b.index);

@@ -10,7 +10,7 @@
 #include <algorithm>
 
 #include "app/views/messages/node_inbox.h"
-#include "tests/support/lab_bench.h"
+#include "tests/support/simulator_fixture.h"
 
 namespace tst_inbox_panel {
 
@@ -30,7 +30,7 @@ QModelIndexList rowsOf(const InboxModel& model, const QModelIndex& parent) {
     return out;
 }
 
-struct Bench : LabBench {
+struct Bench : SimulatorFixture {
     LiveFacts live;
     NodeInbox panel{index, view, *this, live};
     QTreeView* tree = panel.findChild<QTreeView*>(u"inbox"_s);
@@ -181,7 +181,7 @@ private slots:
             return item.state == InboxItem::State::OnItsWay && item.message.kind == MessageKind::Proposal;
         };
         for (int i = 0; i < 200 && !b.choose(onItsWay); ++i)
-            b.lab.step(), b.observe();
+            b.simulator.step(), b.observe();
         const InboxItem* item = b.choose(onItsWay);
         QVERIFY(item);
         const std::uint64_t sent = item->sent;
@@ -204,19 +204,19 @@ private slots:
         b.order("client x: create /a");
         const auto isProposal = [](const InboxItem& item) { return item.message.kind == MessageKind::Proposal; };
         const InboxItem* proposal = nullptr;
-        for (int i = 0; !proposal && i < 500 && b.lab.step(); ++i) {
+        for (int i = 0; !proposal && i < 500 && b.simulator.step(); ++i) {
             b.observe();
             proposal = b.choose(
                 [&](const InboxItem& item) { return isProposal(item) && item.state == InboxItem::State::OnItsWay; });
         }
         QVERIFY(proposal);
         const std::uint64_t sent = proposal->sent;
-        const VirtualTime then = b.lab.now();
+        const VirtualTime then = b.simulator.now();
         QTest::mouseClick(b.button(u"inboxDeliver"_s), Qt::LeftButton);
         QVERIFY2(b.refusals.isEmpty(), qPrintable(b.refusals.join(u'\n')));
         b.pass(0);
         QVERIFY(!b.index.flights().contains(sent));
-        QCOMPARE(b.lab.now().us, then.us);
+        QCOMPARE(b.simulator.now().us, then.us);
     }
 
     void by_hand_is_asked_for_and_shown() {
@@ -268,7 +268,7 @@ private slots:
             return !item.isTimer() && item.message.kind == MessageKind::Notification;
         };
         for (int i = 0; i < 2000 && !b.choose(isVote); ++i)
-            b.lab.step(), b.observe();
+            b.simulator.step(), b.observe();
         const InboxItem* vote = b.choose(isVote);
         QVERIFY(vote);
         const QString drop = b.button(u"inboxDrop"_s)->toolTip();
@@ -291,7 +291,7 @@ private slots:
         Bench b;
         b.order("hold PING all->all");
         b.pass(1200);
-        b.index.showMoment(b.lab.now() - VirtualTime::ofMs(100));
+        b.index.showMoment(b.simulator.now() - VirtualTime::ofMs(100));
         QVERIFY(b.choose(InboxItem::State::Held));
         QVERIFY(!b.button(u"inboxDeliver"_s)->isEnabled());
         QVERIFY(b.button(u"inboxDeliver"_s)->toolTip().contains(u"viewing history"_s));
@@ -312,7 +312,7 @@ private slots:
                                [](const auto& f) { return f.second.message.kind == MessageKind::Ping; });
         };
         while (!onItsWay())
-            b.lab.step(), b.observe();
+            b.simulator.step(), b.observe();
         QVERIFY(!b.choose(isPing));
         b.view.setShown(MessageKind::Ping, true);
         QVERIFY(b.choose(isPing));

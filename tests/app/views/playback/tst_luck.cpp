@@ -5,7 +5,7 @@
 #include <QWidget>
 
 #include "app/views/playback/luck.h"
-#include "tests/support/lab_bench.h"
+#include "tests/support/simulator_fixture.h"
 
 namespace tst_luck {
 
@@ -17,7 +17,7 @@ namespace {
 
 /// Runs a Lab, and pauses it at the goal of the transport bar as an ensemble does.
 struct Stage {
-    LabBench bench;
+    SimulatorFixture bench;
     LiveFacts live;
     QWidget window;
     Transport bar{bench.index, bench.view, live, window};
@@ -33,12 +33,12 @@ struct Stage {
 
     NodeId leader() const { return bench.index.live().leader(); }
     void pass(int millis) {
-        const VirtualTime end = bench.lab.now() + VirtualTime::ofMs(millis);
-        while (!bar.pace().paused && bench.lab.now() < end && bench.lab.step())
+        const VirtualTime end = bench.simulator.now() + VirtualTime::ofMs(millis);
+        while (!bar.pace().paused && bench.simulator.now() < end && bench.simulator.step())
             observe();
     }
     void observe() {
-        const trace::Batch batch = bench.lab.takeBatch();
+        const trace::Batch batch = bench.simulator.takeBatch();
         bench.index.append(batch);
         for (const trace::Record& record : batch.records) {
             if (!goal || !goal->metBy(record)) continue;
@@ -78,7 +78,7 @@ private slots:
         const trace::Record* kill = s.commandAfter(s.metAt);
         QVERIFY(kill);
         QVERIFY(kill->at == records.at(s.metAt).at);
-        QVERIFY(!s.bench.lab.alive(leader));
+        QVERIFY(!s.bench.simulator.alive(leader));
         QVERIFY(!s.luck.pending());
         QVERIFY(s.live.trap().isEmpty());
         QVERIFY2(!s.bar.pace().paused, "the run must resume automatically");
@@ -156,7 +156,7 @@ private slots:
         s.bar.setPaused(true);
         s.luck.withholdBestVote();
         for (int i = 0; i < 100'000 && s.luck.pending(); ++i) {
-            s.bench.lab.step();
+            s.bench.simulator.step();
             s.bench.observe();
         }
         QVERIFY(!s.luck.pending());

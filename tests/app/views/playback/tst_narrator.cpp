@@ -12,10 +12,10 @@
 #include "app/views/playback/narrator.h"
 #include "engine/base/phrases.h"
 #include "engine/simulation/scenario/runner.h"
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 #include "tests/support/batches.h"
-#include "tests/support/lab_bench.h"
 #include "tests/support/recording_sink.h"
+#include "tests/support/simulator_fixture.h"
 
 namespace tst_narrator {
 
@@ -178,7 +178,7 @@ private slots:
         for (const scenario::Scenario& future : scenario::futures(*parsed)) {
             scenario::Runner runner(future);
             runner.run();
-            TraceIndex index(runner.lab().setting());
+            TraceIndex index(runner.simulator().setting());
             index.append(runner.takeBatch());
             const auto& captions = index.captions().captions();
             QVERIFY(captions.size() >= 4);
@@ -305,10 +305,10 @@ private slots:
 
     /// Why a proposer gives up its own value is what Paxos is about: no sentence before it keeps it away.
     void a_value_that_is_taken_over_is_told_at_once() {
-        sim::LabConfig config;
+        sim::SimulatorConfig config;
         config.protocol = Protocol::Paxos;
-        sim::Lab lab(config);
-        Run run(lab.setting());
+        sim::Simulator simulator(config);
+        Run run(simulator.setting());
         RecordingSink sink;
         LiveFacts live;
         const Narrator narrator(Context{run, sink, live});
@@ -316,40 +316,40 @@ private slots:
             const auto* proposed = trace::as<trace::ValueProposed>(r);
             return proposed && proposed->reporter;
         };
-        QVERIFY(lab.execute(command::parse("propose P1 tea").value(), trace::CommandSource::User).ok());
-        lab.runUntil(lab.now() + VirtualTime::ofMs(3000));
-        QVERIFY(lab.execute(command::parse("propose P2 coffee").value(), trace::CommandSource::User).ok());
-        run.append(lab.takeBatch());
+        QVERIFY(simulator.execute(command::parse("propose P1 tea").value(), trace::CommandSource::User).ok());
+        simulator.runUntil(simulator.now() + VirtualTime::ofMs(3000));
+        QVERIFY(simulator.execute(command::parse("propose P2 coffee").value(), trace::CommandSource::User).ok());
+        run.append(simulator.takeBatch());
         QTRY_VERIFY(narrator.words().title.startsWith(u"P2 prepares"_s));
         for (bool found = false; !found;) {
-            QVERIFY(lab.nextEventAt());
-            lab.runUntil(*lab.nextEventAt());
-            const trace::Batch news = lab.takeBatch();
+            QVERIFY(simulator.nextEventAt());
+            simulator.runUntil(*simulator.nextEventAt());
+            const trace::Batch news = simulator.takeBatch();
             found = std::ranges::any_of(news.records, isTakenOver);
             run.append(news);
         }
         waitForRefresh();
         QCOMPARE(narrator.words().title, u"P2 must propose tea."_s);
-        lab.runUntil(lab.now() + VirtualTime::ofMs(3000));
-        run.append(lab.takeBatch());
+        simulator.runUntil(simulator.now() + VirtualTime::ofMs(3000));
+        run.append(simulator.takeBatch());
         waitForRefresh();
         QCOMPARE(narrator.words().title, u"P2 must propose tea."_s);
     }
 
     /// In Paxos a promise is a message, so no promise is "broken".
     void a_broken_rule_of_paxos_is_no_broken_promise() {
-        sim::LabConfig config;
+        sim::SimulatorConfig config;
         config.protocol = Protocol::Paxos;
         config.variant = config.paxos.rules.variant = ProtocolVariant::Notes;
-        sim::Lab lab(config);
-        Run run(lab.setting());
+        sim::Simulator simulator(config);
+        Run run(simulator.setting());
         RecordingSink sink;
         LiveFacts live;
         for (const char* order : {"propose P1 tea", "propose P2 coffee"}) {
-            QVERIFY(lab.execute(command::parse(order).value(), trace::CommandSource::User).ok());
-            lab.runUntil(lab.now() + VirtualTime::ofMs(3000));
+            QVERIFY(simulator.execute(command::parse(order).value(), trace::CommandSource::User).ok());
+            simulator.runUntil(simulator.now() + VirtualTime::ofMs(3000));
         }
-        trace::Batch batch = lab.takeBatch();
+        trace::Batch batch = simulator.takeBatch();
         batch.findings.push_back({"P-06", 1, "P2 proposes coffee"});
         run.append(batch);
         const Narrator narrator(Context{run, sink, live});
@@ -413,15 +413,15 @@ private slots:
 
     /// Each way of causes through a split ends at the command that made it, or at the start of the nodes.
     void every_event_of_a_split_has_its_cause() {
-        sim::LabConfig config;
+        sim::SimulatorConfig config;
         config.voters = 7;
-        sim::Lab lab(config);
-        Run run(lab.setting());
+        sim::Simulator simulator(config);
+        Run run(simulator.setting());
         RecordingSink sink;
         LiveFacts live;
-        const auto pass = [&](int millis) { lab.runUntil(lab.now() + VirtualTime::ofMs(millis)); };
+        const auto pass = [&](int millis) { simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis)); };
         const auto order = [&](const char* text) {
-            QVERIFY(lab.execute(command::parse(text).value(), trace::CommandSource::User).ok());
+            QVERIFY(simulator.execute(command::parse(text).value(), trace::CommandSource::User).ok());
         };
         pass(3000);
         order("client you at all");
@@ -431,7 +431,7 @@ private slots:
         pass(15'000);
         order("heal all");
         pass(10'000);
-        run.append(lab.takeBatch());
+        run.append(simulator.takeBatch());
         Narrator narrator(Context{run, sink, live});
         QObject::connect(&run.state, &ViewState::cursorChanged, &run.index, [&run] {
             if (run.state.cursor()) run.index.showRecord(run.state.cursor()->record);
@@ -458,23 +458,23 @@ private slots:
     /// What the user does to a client has a sentence, and so has the deed at which "Why?" ends.
     /// "Node 3 proposes ...": whoever goes back to that sentence sees the proposal under way.
     void a_step_back_shows_the_messages_that_the_event_sent() {
-        LabBench lab;
-        lab.order("client ada at 1");
-        lab.pass(1000);
-        lab.order("client ada: create /hello 1");
-        lab.pass(3000);
-        const CaptionLog& log = lab.index.captions();
+        SimulatorFixture bench;
+        bench.order("client ada at 1");
+        bench.pass(1000);
+        bench.order("client ada: create /hello 1");
+        bench.pass(3000);
+        const CaptionLog& log = bench.index.captions();
         int sentences = 0;
         for (const Caption& each : log.captions()) {
             const bool isCommitted = each.kind == CaptionKind::Committed;
             if (!isCommitted && each.kind != CaptionKind::FirstProposal) continue;
             ++sentences;
             const Cursor moment = log.momentOf(each);
-            lab.index.showRecord(moment.record);
+            bench.index.showRecord(moment.record);
             QCOMPARE(log.at(moment.record)->record.seq, each.record.seq);
             const MessageKind kind = isCommitted ? MessageKind::Commit : MessageKind::Proposal;
             const auto isOfIt = [kind](const auto& flight) { return flight.second.message.kind == kind; };
-            QCOMPARE(std::ranges::count_if(lab.index.flights(), isOfIt), 2);
+            QCOMPARE(std::ranges::count_if(bench.index.flights(), isOfIt), 2);
         }
         QVERIFY(sentences >= 2);
     }
@@ -497,16 +497,16 @@ private slots:
     }
     void what_the_user_does_is_told_in_words() {
         QFETCH(QByteArray, command);
-        sim::Lab lab(sim::LabConfig{});
-        Run run(lab.setting());
+        sim::Simulator simulator(sim::SimulatorConfig{});
+        Run run(simulator.setting());
         RecordingSink sink;
         LiveFacts live;
         for (const std::string& order : {std::string("client amy at 1"), command.toStdString()}) {
-            lab.runUntil(lab.now() + VirtualTime::ofMs(3000));
-            QVERIFY(lab.execute(command::parse(order).value(), trace::CommandSource::User).ok());
+            simulator.runUntil(simulator.now() + VirtualTime::ofMs(3000));
+            QVERIFY(simulator.execute(command::parse(order).value(), trace::CommandSource::User).ok());
         }
-        lab.runUntil(lab.now() + VirtualTime::ofMs(60));
-        run.append(lab.takeBatch());
+        simulator.runUntil(simulator.now() + VirtualTime::ofMs(60));
+        run.append(simulator.takeBatch());
         Narrator narrator(Context{run, sink, live});
         QTEST(narrator.words().title, "title");
         QObject::connect(&run.state, &ViewState::cursorChanged, &run.index, [&run] {

@@ -17,7 +17,7 @@
 #include "app/views/playback/run_until_dialog.h"
 #include "app/views/playback/time_controls.h"
 #include "engine/base/phrases.h"
-#include "tests/support/lab_bench.h"
+#include "tests/support/simulator_fixture.h"
 
 namespace tst_transport {
 
@@ -103,32 +103,32 @@ private slots:
 
     /// By hand no time passes: the message that the picture marks arrives, which need not be the first to come.
     void a_step_by_hand_delivers_the_marked_message() {
-        sim::LabConfig paxos;
+        sim::SimulatorConfig paxos;
         paxos.protocol = Protocol::Paxos;
-        LabBench lab(paxos);
+        SimulatorFixture bench(paxos);
         LiveFacts live;
         QWidget window;
-        Transport time(lab.index, lab.view, live, window);
-        QObject::connect(&time, &Transport::stepByHandAsked, [&](const command::Command& it) { lab.submit(it); });
+        Transport time(bench.index, bench.view, live, window);
+        QObject::connect(&time, &Transport::stepByHandAsked, [&](const command::Command& it) { bench.submit(it); });
         time.setByHand(true);
         const QSignalSpy said(&live, &LiveFacts::noticed);
         time.step();
         QCOMPARE(said.size(), 1);
-        lab.order("propose P1 tea");
-        lab.lab.settle();  // the round is on disk
-        lab.observe();
-        QVERIFY(lab.index.flights().size() >= 2);
-        const std::uint64_t first = lab.index.flights().begin()->first;
-        const std::uint64_t last = lab.index.flights().rbegin()->first;
+        bench.order("propose P1 tea");
+        bench.simulator.settle();  // the round is on disk
+        bench.observe();
+        QVERIFY(bench.index.flights().size() >= 2);
+        const std::uint64_t first = bench.index.flights().begin()->first;
+        const std::uint64_t last = bench.index.flights().rbegin()->first;
         time.step();
-        QCOMPARE(lab.lines.size(), 1);
-        QVERIFY2(lab.lines.first().endsWith(u"sent=%1"_s.arg(first)), qPrintable(lab.lines.first()));
-        lab.view.selectRecord(last);
+        QCOMPARE(bench.lines.size(), 1);
+        QVERIFY2(bench.lines.first().endsWith(u"sent=%1"_s.arg(first)), qPrintable(bench.lines.first()));
+        bench.view.selectRecord(last);
         time.step();
-        QVERIFY2(lab.lines.last().endsWith(u"sent=%1"_s.arg(last)), qPrintable(lab.lines.last()));
+        QVERIFY2(bench.lines.last().endsWith(u"sent=%1"_s.arg(last)), qPrintable(bench.lines.last()));
         live.setHintedStep(u"propose P2 coffee"_s);  // with a hint, the step is that of the hint
         time.step();
-        QCOMPARE(lab.lines.last(), u"propose P2 coffee"_s);
+        QCOMPARE(bench.lines.last(), u"propose P2 coffee"_s);
     }
 
     void a_pace_is_chosen_in_the_menu() {
@@ -177,40 +177,40 @@ private slots:
     }
 
     void the_run_stops_at_each_new_sentence() {
-        LabBench lab;
+        SimulatorFixture bench;
         LiveFacts live;
         QWidget window;
-        Transport time(lab.index, lab.view, live, window);
-        lab.order("kill 1");
+        Transport time(bench.index, bench.view, live, window);
+        bench.order("kill 1");
         QVERIFY(!time.pace().paused);
         live.setPace({false, true, 1, false, true});
-        lab.pass(1000);
+        bench.pass(1000);
         live.setPace({false, true, 1, false, true});
-        lab.pass(1000);
+        bench.pass(1000);
         QVERIFY(!time.pace().paused);  // nothing new is said
-        lab.order("freeze 2");
+        bench.order("freeze 2");
         QVERIFY(time.pace().paused);
         time.setPaused(false);
-        lab.pass(10);
+        bench.pass(10);
         QVERIFY(!time.pace().paused);
         time.runUntil(RunGoal{});
-        lab.order("thaw 2");
+        bench.order("thaw 2");
         QVERIFY(!time.pace().paused);  // a goal is not given up for a sentence
     }
 
     /// Each sentence of a crash can be read before the next one comes.
     void the_run_goes_on_to_the_next_sentence() {
-        LabBench lab;
+        SimulatorFixture bench;
         LiveFacts live;
         QWidget window;
-        Transport time(lab.index, lab.view, live, window);
+        Transport time(bench.index, bench.view, live, window);
         time.setPaused(true);
         emit live.nextSentenceAsked();
         QVERIFY(!time.pace().paused && time.pace().stopsAtSentences);
-        lab.order("kill 1");
+        bench.order("kill 1");
         QVERIFY(time.pace().paused && !time.pace().stopsAtSentences);
         time.setPaused(false);
-        lab.order("freeze 2");
+        bench.order("freeze 2");
         QVERIFY(!time.pace().paused);  // it was one sentence, not each
         emit live.nextSentenceAsked();
         time.setPaused(true);
@@ -250,54 +250,54 @@ private slots:
 
     /// Somebody who shows a moment again wants to see what came after it.
     void continue_plays_the_past_up_to_the_present() {
-        LabBench lab;
+        SimulatorFixture bench;
         LiveFacts live;
         QWidget window;
-        Transport time(lab.index, lab.view, live, window);
-        connect(&lab.view, &ViewState::cursorChanged, &lab.index, [&lab] {
-            const auto& cursor = lab.view.cursor();
-            if (!cursor) return lab.index.showLive();
-            if (cursor->record) return lab.index.showRecord(cursor->record);
-            lab.index.showMoment(cursor->moment);
+        Transport time(bench.index, bench.view, live, window);
+        connect(&bench.view, &ViewState::cursorChanged, &bench.index, [&bench] {
+            const auto& cursor = bench.view.cursor();
+            if (!cursor) return bench.index.showLive();
+            if (cursor->record) return bench.index.showRecord(cursor->record);
+            bench.index.showMoment(cursor->moment);
         });
-        const VirtualTime written = lab.lab.now();
-        lab.order("client ada at 3");
-        lab.order("client ada: create /a");
-        lab.pass(60'000);
-        const std::uint64_t end = lab.index.live().seq();
-        PastPlayer past(lab.index, lab.view, live, &window);
-        lab.view.setCursor(Cursor{written, 0});
+        const VirtualTime written = bench.simulator.now();
+        bench.order("client ada at 3");
+        bench.order("client ada: create /a");
+        bench.pass(60'000);
+        const std::uint64_t end = bench.index.live().seq();
+        PastPlayer past(bench.index, bench.view, live, &window);
+        bench.view.setCursor(Cursor{written, 0});
         QVERIFY(live.pace().paused);
         past.play();
         QVERIFY(past.isPlaying());
         int wallMs = 0;
         int onTheWay = 0;  // time for which a proposal is seen on its way
         std::uint64_t seq = 0;
-        for (; !lab.index.isLive() && wallMs < 60'000; wallMs += 20) {
-            QVERIFY(lab.index.shown().seq() >= seq);
-            seq = lab.index.shown().seq();
+        for (; !bench.index.isLive() && wallMs < 60'000; wallMs += 20) {
+            QVERIFY(bench.index.shown().seq() >= seq);
+            seq = bench.index.shown().seq();
             const auto isProposal = [](const auto& each) {
                 return each.second.message.kind == MessageKind::Proposal && !each.second.message.opensSession;
             };
-            if (std::ranges::any_of(lab.index.flights(), isProposal)) onTheWay += 20;
+            if (std::ranges::any_of(bench.index.flights(), isProposal)) onTheWay += 20;
             past.goOn(20'000);
         }
         QVERIFY2(wallMs > 3000 && wallMs < 10'000,
                  qPrintable(QString::number(wallMs)));  // the minute after it is folded
         QVERIFY2(onTheWay > 600 && onTheWay < 1500, qPrintable(QString::number(onTheWay)));
         QVERIFY(!past.isPlaying());
-        QCOMPARE(lab.index.shown().seq(), end);
+        QCOMPARE(bench.index.shown().seq(), end);
         QVERIFY(!live.pace().paused);  // the run itself goes on
 
         live.setPace({false, true, 1, false, true});  // stops at each sentence
-        lab.view.setCursor(Cursor{written, 0});
+        bench.view.setCursor(Cursor{written, 0});
         past.play();
         for (int i = 0; i < 1000 && past.isPlaying(); ++i)
             past.goOn(20'000);
-        QVERIFY(!past.isPlaying() && !lab.index.isLive());
-        const Caption* told = lab.index.captions().at(lab.index.shown().seq());
+        QVERIFY(!past.isPlaying() && !bench.index.isLive());
+        const Caption* told = bench.index.captions().at(bench.index.shown().seq());
         QVERIFY(told);
-        QCOMPARE(lab.index.shown().seq(), lab.index.captions().momentOf(*told).record);
+        QCOMPARE(bench.index.shown().seq(), bench.index.captions().momentOf(*told).record);
     }
 
     /// The button and the key do it, and say so.

@@ -82,7 +82,7 @@ private slots:
     /// The next write creates the znode, because the refused one has not.
     void a_refused_write_is_withdrawn() {
         RunBench b(5);
-        const NodeId node = b.lab.nodes(command::parseSelection("minority").value()).front();
+        const NodeId node = b.simulator.nodes(command::parseSelection("minority").value()).front();
         b.order("cut minority<->majority");
         b.pass(3000);
         b.writer.writeNextAt(node);
@@ -115,7 +115,7 @@ private slots:
 
     void a_proposed_write_is_not_refused() {
         RunBench b(5);
-        const NodeId leader = b.lab.leader();
+        const NodeId leader = b.simulator.leader();
         b.writer.putClientAt(leader);
         b.pass(500);
         b.order("cut minority<->majority");
@@ -237,7 +237,8 @@ private slots:
     /// A node that is cut off goes on answering reads until it notices.
     void a_read_says_how_far_the_node_is_behind() {
         RunBench b;
-        const NodeId follower{b.lab.leader() == NodeId{2} ? NodeId{3} : NodeId{2}};  // the writer connects to node 1
+        const NodeId follower{b.simulator.leader() == NodeId{2} ? NodeId{3}
+                                                                : NodeId{2}};  // the writer connects to node 1
         b.writer.writeNext();
         b.writer.putClientAt(follower);
         b.pass(500);

@@ -8,7 +8,7 @@
 #include "app/ui/style/type.h"
 #include "app/views/topology/flight_layer.h"
 #include "app/views/topology/scene_painter.h"
-#include "tests/support/lab_bench.h"
+#include "tests/support/simulator_fixture.h"
 
 namespace tst_message_labels {
 
@@ -20,32 +20,32 @@ namespace {
 
 /// A Lab with the layer of its messages, in a picture of a certain size.
 struct Bench {
-    LabBench lab;
+    SimulatorFixture simulator;
     Layout layout;
-    FlightLayer flights{lab.index, lab.view};
+    FlightLayer flights{simulator.index, simulator.view};
     QImage image;
     Scene scene;
     std::vector<QRectF> taken;
 
     Bench(int voters, QSize size)
-        : lab(voters),
-          layout(layoutOf(lab.index.membership(), {}, size)),
+        : simulator(voters),
+          layout(layoutOf(simulator.index.membership(), {}, size)),
           image(size, QImage::Format_ARGB32_Premultiplied) {
         flights.reset(lightTheme(), typeFont(Type::Table), 1, 1);
     }
     const std::vector<LabelPlaces::Label>& labels() {
-        scene = sceneOf(lab.index, lab.view, {});
+        scene = sceneOf(simulator.index, simulator.view, {});
         taken = takenBoxes(scene, layout);
         QPainter p(&image);
-        flights.paint(p, {scene, layout, {}, lab.index.now(), taken, {}, {}});
+        flights.paint(p, {scene, layout, {}, simulator.index.now(), taken, {}, {}});
         return flights.labels();
     }
     /// Number of links on which a message with a label is on its way.
     std::size_t linksWithWords() const {
         std::set<DirectedLink> out;
-        for (const auto& [sent, flight] : lab.index.flights()) {
+        for (const auto& [sent, flight] : simulator.index.flights()) {
             const bool hasWords = shapeOf(flight.message.kind) != MessageShape::Vote && !labelOf(flight).isEmpty();
-            if (hasWords && scene.passages.shows(flight, lab.view)) out.insert({flight.from, flight.message.to});
+            if (hasWords && scene.passages.shows(flight, simulator.view)) out.insert({flight.from, flight.message.to});
         }
         return out.size();
     }
@@ -67,17 +67,17 @@ private slots:
         QFETCH(int, voters);
         QFETCH(QSize, size);
         Bench bench(voters, size);
-        bench.lab.order("client ada at 1");
-        bench.lab.pass(500);
+        bench.simulator.order("client ada at 1");
+        bench.simulator.pass(500);
         std::map<DirectedLink, QRectF> before;
         int shown = 0;
         int missing = 0;
         int moved = 0;
         for (const char* order : {"client ada: create /hello a", "client ada: set /hello b", "kill leader"}) {
-            bench.lab.order(order);
+            bench.simulator.order(order);
             const bool isWrite = order[0] == 'c';
             for (int ms = 0; ms < 400; ++ms) {
-                bench.lab.pass(1);
+                bench.simulator.pass(1);
                 const std::vector<LabelPlaces::Label>& labels = bench.labels();
                 std::map<DirectedLink, QRectF> now;
                 for (const LabelPlaces::Label& label : labels) {

@@ -13,7 +13,7 @@
 #include "app/views/topology/paxos_painter.h"
 #include "app/views/topology/scene_painter.h"
 #include "app/views/topology/topology_canvas.h"
-#include "tests/support/lab_bench.h"
+#include "tests/support/simulator_fixture.h"
 
 namespace tst_paxos_scene {
 
@@ -23,8 +23,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-sim::LabConfig paxos(const PaxosRules& rules = PaxosRules::apart(2, 3, 1)) {
-    sim::LabConfig out;
+sim::SimulatorConfig paxos(const PaxosRules& rules = PaxosRules::apart(2, 3, 1)) {
+    sim::SimulatorConfig out;
     out.protocol = Protocol::Paxos;
     out.paxos.rules = rules;
     return out;
@@ -68,7 +68,7 @@ private slots:
 
     /// Each message can be read: its card covers neither another card nor a node.
     void cardsCoverNothing() {
-        LabBench bench(paxos());
+        SimulatorFixture bench(paxos());
         bench.order("propose P1 tea");
         bench.order("propose P2 coffee");
         const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
@@ -99,7 +99,7 @@ private slots:
     void cardsLeaveTheWordsOfNodesFree() {
         QFETCH(const int, acceptors);
         QFETCH(const QSizeF, size);
-        LabBench bench(paxos(PaxosRules::apart(2, acceptors, 1)));
+        SimulatorFixture bench(paxos(PaxosRules::apart(2, acceptors, 1)));
         bench.order("hold all->all");
         bench.order("propose P1 tea");
         bench.order("propose P2 coffee");
@@ -124,7 +124,7 @@ private slots:
 
     /// A proposer and a learner talk past the acceptors. The mark of a fault on their line covers none.
     void marksOfFaultsLeaveTheAcceptorsFree() {
-        LabBench bench(paxos());
+        SimulatorFixture bench(paxos());
         bench.order("hold all->all");
         bench.order("cut P2->L1");
         const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
@@ -139,9 +139,9 @@ private slots:
     /// forgotten.
     void aCrashedAcceptorShowsItsDisk() {
         for (const ProtocolVariant variant : {ProtocolVariant::None, ProtocolVariant::Forgetful}) {
-            sim::LabConfig config = paxos();
+            sim::SimulatorConfig config = paxos();
             config.variant = config.paxos.rules.variant = variant;
-            LabBench bench(config);
+            SimulatorFixture bench(config);
             bench.order("hold PROMISE all->all");
             bench.order("propose P1 tea");
             bench.pass(100);
@@ -154,7 +154,7 @@ private slots:
     }
 
     void repeatedMessagesShareACardOnTheirLine() {
-        LabBench bench(paxos());
+        SimulatorFixture bench(paxos());
         bench.order("hold all->all");
         bench.order("propose P1 tea");
         bench.order("propose P2 coffee");
@@ -175,7 +175,7 @@ private slots:
 
     /// The arrow of a card points to the receiver. The marked message stands for those that share its card.
     void cardsPointToTheReceiver() {
-        LabBench bench(paxos());
+        SimulatorFixture bench(paxos());
         bench.order("propose P1 tea");
         bench.pass(12);  // promises are under way
         bench.order("hold all->all");
@@ -208,7 +208,7 @@ private slots:
         QFETCH(int, acceptors);
         QFETCH(QSizeF, size);
         QFETCH(bool, isCrowded);
-        LabBench bench(paxos(PaxosRules::apart(2, acceptors, 1)));
+        SimulatorFixture bench(paxos(PaxosRules::apart(2, acceptors, 1)));
         bench.order("propose P1 tea");
         bench.pass(12);  // promises of P1's ballot are under way
         bench.order("hold all->all");
@@ -243,7 +243,7 @@ private slots:
 
     /// "A2 has accepted it, and said so in its promise": whoever goes back to that sentence sees the promise.
     void theMessageOfAPastSentenceHasACard() {
-        LabBench bench(paxos());
+        SimulatorFixture bench(paxos());
         bench.order("propose P1 tea");
         bench.pass(3000);
         bench.order("propose P2 coffee");
@@ -276,7 +276,7 @@ private slots:
 
     /// "A1, A2 and A3 promise ballot 1.2": a step back to a sentence shows each message that it tells of.
     void aStepBackShowsAllMessagesOfTheSentence() {
-        LabBench bench(paxos());
+        SimulatorFixture bench(paxos());
         bench.order("propose P1 tea");
         bench.pass(3000);
         bench.order("propose P2 coffee");
@@ -301,7 +301,7 @@ private slots:
 
     /// At "You did this. P2 prepares ballot 1.2" no message has left that the sentence tells of.
     void aCommandTellsOfNoMessages() {
-        LabBench bench(paxos());
+        SimulatorFixture bench(paxos());
         bench.order("propose P1 tea");
         for (int ms = 0; ms < 100 && bench.index.flights().empty(); ++ms)
             bench.pass(1);
@@ -321,7 +321,7 @@ private slots:
 
     /// Whoever delivers one message finds the others where they were.
     void aDeliveryMovesNoOtherCard() {
-        LabBench bench(paxos());
+        SimulatorFixture bench(paxos());
         bench.order("hold all->all");
         bench.order("propose P1 tea");
         bench.order("propose P2 coffee");
@@ -366,7 +366,7 @@ private slots:
 
     /// A double click delivers a message, and only it.
     void aDoubleClickDelivers() {
-        LabBench bench(paxos());
+        SimulatorFixture bench(paxos());
         TopologyCanvas canvas(bench.index, bench.view, bench);
         canvas.resize(1204, 456);
         canvas.show();
@@ -410,7 +410,7 @@ private slots:
     }
 
     void linksAreBetweenRoles() {
-        LabBench bench(paxos());
+        SimulatorFixture bench(paxos());
         SceneFocus focus;
         focus.hovered = {NodeId{1}, {}};
         const Scene scene = sceneOf(bench.index, bench.view, focus);

@@ -8,7 +8,7 @@
 #include "app/ui/style/type.h"
 #include "app/views/topology/scene_painter.h"
 #include "app/views/topology/topology_canvas.h"
-#include "tests/support/lab_bench.h"
+#include "tests/support/simulator_fixture.h"
 
 namespace tst_scene {
 
@@ -34,7 +34,7 @@ private slots:
     void linksAreWhereMessagesFlow() {
         QFETCH(QString, orders);
         QFETCH(int, hovered);
-        LabBench bench(5);
+        SimulatorFixture bench(5);
         for (const QString& order : orders.split(u';', Qt::SkipEmptyParts))
             bench.order(qPrintable(order));
         bench.pass(orders.startsWith(u"kill"_s) ? 40 : 10'000);
@@ -51,7 +51,7 @@ private slots:
 
     /// A new leader leads from the moment when it serves, as the time band says, too.
     void aLeaderThatDoesNotServeYetIsElected() {
-        LabBench bench(3);
+        SimulatorFixture bench(3);
         bench.order("kill leader");
         QStringList words;
         for (int i = 0; i < 2000; ++i) {
@@ -65,7 +65,7 @@ private slots:
 
     /// Nobody asked for the write that opens a session. After a refusal it would pass for the refused one.
     void theOpeningOfASessionIsNoWrite() {
-        LabBench bench(3);
+        SimulatorFixture bench(3);
         const auto watch = [&bench](int millis) {
             std::set<MessageKind> seen;
             std::size_t pies = 0;
@@ -93,14 +93,14 @@ private slots:
 
     /// A disk that forgets can take an answered write with it. Then the card does not go on saying that it is written.
     void aLostWriteIsNotCalledWritten() {
-        sim::Lab lab{sim::LabConfig{}};
-        Run run(lab.setting());
+        sim::Simulator simulator{sim::SimulatorConfig{}};
+        Run run(simulator.setting());
         const auto answerAfter = [&](const QStringList& orders, int millis) {
             for (const QString& order : orders)
-                if (!lab.execute(command::parse(order.toStdString()).value(), trace::CommandSource::User).ok())
+                if (!simulator.execute(command::parse(order.toStdString()).value(), trace::CommandSource::User).ok())
                     qFatal("%s", qPrintable(order));
-            lab.runUntil(lab.now() + VirtualTime::ofMs(millis));
-            run.append(lab.takeBatch());
+            simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis));
+            run.append(simulator.takeBatch());
             const auto cards = sceneOf(run.index, run.state, {}, run.clients.requests).cards;
             return cards.empty() ? QString() : cards.front().answer;
         };
@@ -112,7 +112,7 @@ private slots:
 
     /// However many faults a link has, each can be read, in a level link as in a steep one.
     void labelsOfFaultsDoNotOverlap() {
-        LabBench bench(3);
+        SimulatorFixture bench(3);
         for (const char* fault : {"hold PROPOSAL 3->1,2", "hold ACK 1,2->3", "hold COMMIT 3->1,2", "cut 1<->2",
                                   "hold ACK 1->2", "delay 1->2 20ms"})
             bench.order(fault);
@@ -127,7 +127,7 @@ private slots:
 
     /// Nothing is broken while a film shows one message after the other.
     void messagesThatAFilmHoldsAreNoFault() {
-        LabBench bench(3);
+        SimulatorFixture bench(3);
         for (const char* order : {"hold PROPOSAL 3->1,2", "hold ACK 1,2->3", "hold COMMIT 3->1,2"})
             bench.stage(order);
         const auto links = [&bench] { return sceneOf(bench.index, bench.view, {}).links; };
@@ -142,7 +142,7 @@ private slots:
     }
 
     void labelsOfFaultsLeaveProposalsFree() {
-        LabBench bench(3);
+        SimulatorFixture bench(3);
         bench.order("client ada at 3");
         bench.pass(500);
         for (const char* fault : {"hold PROPOSAL 3->1,2", "hold ACK 1,2->3", "hold COMMIT 3->1,2"})
@@ -213,7 +213,7 @@ private slots:
 
     /// The end of a session is no write that somebody made: after a refusal it would pass for the refused one.
     void the_end_of_a_session_is_told_as_such() {
-        LabBench bench(3);
+        SimulatorFixture bench(3);
         bench.order("client ada at 1");
         bench.pass(500);
         bench.order("client ada: close");
@@ -223,7 +223,7 @@ private slots:
 
     /// Beside "cannot commit", an older write would pass for one that was committed there.
     void aSideThatCannotCommitShowsNoCommittedWrite() {
-        LabBench bench(3);
+        SimulatorFixture bench(3);
         bench.order("client ada at all");
         bench.order("client ada: create /a");
         bench.pass(300);
@@ -237,12 +237,12 @@ private slots:
 
     /// The picture shows where the button Write writes, before the first request and after it.
     void theClientOfTheWindowHasAPencil() {
-        LabBench bench(3);
+        SimulatorFixture bench(3);
         RequestLedger ledger(bench.index.clientIndex(), bench.index.tables());
         bench.index.attach(ledger);
         for (const char* order : {"client ben at 2", "client you at 1,3", "client you: create /a"}) {
-            QVERIFY(bench.lab.execute(command::parse(order).value(), trace::CommandSource::User).ok());
-            bench.lab.runUntil(bench.lab.now() + VirtualTime::ofMs(10'000));  // by then its card has folded
+            QVERIFY(bench.simulator.execute(command::parse(order).value(), trace::CommandSource::User).ok());
+            bench.simulator.runUntil(bench.simulator.now() + VirtualTime::ofMs(10'000));  // by then its card has folded
             bench.observe();
             const NodeId node = nodeOf("you", bench.index.shown(), ledger);
             QCOMPARE(bool(node), order != std::string_view("client ben at 2"));
@@ -260,7 +260,7 @@ private slots:
     }
     void aClientIsShownWhateverItsSideCanDo() {
         QFETCH(const int, at);
-        LabBench bench(3);
+        SimulatorFixture bench(3);
         RequestLedger ledger(bench.index.clientIndex(), bench.index.tables());
         bench.index.attach(ledger);
         TopologyCanvas canvas(bench.index, bench.view, bench);
@@ -270,10 +270,10 @@ private slots:
         QVERIFY(QTest::qWaitForWindowExposed(&canvas));
         const std::string node = std::to_string(at);
         const auto order = [&](const std::string& text) {
-            QVERIFY(bench.lab.execute(command::parse(text).value(), trace::CommandSource::User).ok());
+            QVERIFY(bench.simulator.execute(command::parse(text).value(), trace::CommandSource::User).ok());
         };
         const auto pass = [&](int millis) {
-            bench.lab.runUntil(bench.lab.now() + VirtualTime::ofMs(millis));
+            bench.simulator.runUntil(bench.simulator.now() + VirtualTime::ofMs(millis));
             bench.observe();
             canvas.grab();
         };
@@ -290,13 +290,13 @@ private slots:
         order("cut " + node + "<->all");
         for (const int wait : {1, 500, 1800, 3000, 3000}) {
             pass(wait);
-            QVERIFY2(isShown(), qPrintable(QString::number(bench.lab.now().ms())));
+            QVERIFY2(isShown(), qPrintable(QString::number(bench.simulator.now().ms())));
         }
     }
 
     /// Each node says for whom it votes. Its votes on their way say it again while time stands, each once.
     void votesInMotionHaveNoWords() {
-        LabBench bench(5);
+        SimulatorFixture bench(5);
         TopologyCanvas canvas(bench.index, bench.view, bench);
         canvas.resize(1300, 700);
         bench.order("kill leader");
@@ -327,7 +327,7 @@ private slots:
 
     /// Votes that a looking node sends over a cut arrive nowhere, and are not shown.
     void votesIntoACutAreNotShown() {
-        LabBench bench(5);
+        SimulatorFixture bench(5);
         for (const char* cut : {"cut 1,2,3<->4,5", "heal 3<->4,5"}) {
             bench.order(cut);
             int waiting = 0;

@@ -11,7 +11,7 @@
 #include "app/views/topology/scene_painter.h"
 #include "app/views/topology/topology_canvas.h"
 #include "tests/support/batches.h"
-#include "tests/support/lab_bench.h"
+#include "tests/support/simulator_fixture.h"
 
 namespace tst_topology_canvas {
 
@@ -220,7 +220,7 @@ private slots:
     void whatIsPaintedInPartsIsThePictureOfTheWhole() {
         QFETCH(double, zoom);
         QFETCH(int, width);
-        LabBench bench(5, 1);
+        SimulatorFixture bench(5, 1);
         const auto prepare = [&](TopologyCanvas& canvas) {
             canvas.resize(width, 600);
             canvas.setTheme(darkTheme());
@@ -366,7 +366,7 @@ private slots:
 
     /// While only heartbeats are under way, nothing is painted; during a cut, its age is painted once a second.
     void anIdleEnsembleIsNotPainted() {
-        LabBench bench(5, 1);
+        SimulatorFixture bench(5, 1);
         TopologyCanvas canvas(bench.index, bench.view, bench);
         canvas.resize(900, 600);
         canvas.show();
@@ -397,7 +397,7 @@ private slots:
 
     /// Nodes glide to the sides of a partition, and with reduced motion they jump there.
     void aPartitionMovesNodesOnce() {
-        LabBench bench(5);
+        SimulatorFixture bench(5);
         TopologyCanvas canvas(bench.index, bench.view, bench);
         canvas.resize(900, 600);
         canvas.show();

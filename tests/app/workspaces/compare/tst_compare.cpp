@@ -245,7 +245,7 @@ private slots:
     void a_proof_ends_with_the_answer_that_is_wrong() {
         KeptComparison kept;
         compare::Plan plan = kept.run().thread.plan();
-        plan.systems[0].lab.readOnly = true;
+        plan.systems[0].config.readOnly = true;
         FollowedRun run(plan);
         run.runFor(VirtualTime::ofMs(4000));
         run.execute({{{}, "cut 4,5<->1,2,3"}});
@@ -272,7 +272,7 @@ private slots:
         };
         QCOMPARE(wordsOn(0), u"Every node can still reach a quorum and could lead."_s);
         QCOMPARE(wordsOn(1), u"Each node serves requests on its own."_s);
-        plan.systems[1].lab.eventual.rules = {2, 2};
+        plan.systems[1].config.eventual.rules = {2, 2};
         QCOMPARE(wordsOn(1), u"Every node can still reach enough peers to respond."_s);
     }
 
@@ -356,7 +356,7 @@ private slots:
     void a_write_that_was_never_confirmed_can_win() {
         KeptComparison kept;
         compare::Plan plan = kept.run().thread.plan();
-        plan.systems[1].lab.eventual.rules = {2, 2};
+        plan.systems[1].config.eventual.rules = {2, 2};
         plan.load.until = plan.load.from + VirtualTime::ofMs(7000);  // so that no client still waits when the cut heals
         FollowedRun run(plan);
         run.runFor(VirtualTime::ofMs(2000));
@@ -600,7 +600,7 @@ private slots:
         QFETCH(QString, expected);
         KeptComparison kept;
         compare::Plan plan = kept.run().thread.plan();
-        plan.systems[0].syncsReads = plan.systems[1].lab.eventual.rules.keepsSiblings = isOtherPair;
+        plan.systems[0].syncsReads = plan.systems[1].config.eventual.rules.keepsSiblings = isOtherPair;
         FollowedRun run(plan);
         run.runFor(VirtualTime::ofMs(4000));
         const QString before = conclusionOf(*run.moment());
@@ -656,7 +656,7 @@ private slots:
     void siblings_are_shown_in_full() {
         KeptComparison kept;
         compare::Plan plan = kept.run().thread.plan();
-        plan.systems[1].lab.eventual.rules.keepsSiblings = true;
+        plan.systems[1].config.eventual.rules.keepsSiblings = true;
         FollowedRun run(plan);
         run.execute({{{}, "cut 1,2<->3,4,5"}});
         run.runFor(VirtualTime::ofMs(8000));
@@ -674,7 +674,7 @@ private slots:
         KeptComparison kept;
         compare::Plan plan = kept.run().thread.plan();
         plan.systems[0].syncsReads = true;
-        plan.systems[1].lab.eventual.rules = {2, 2};
+        plan.systems[1].config.eventual.rules = {2, 2};
         FollowedRun run(plan);
         run.runFor(VirtualTime::ofMs(3000));
         QVERIFY(!run.moment()->systems[0].values[0]->isEmpty());

@@ -18,7 +18,7 @@
 #include "app/workspaces/debug/debug_page.h"
 #include "app/workspaces/debug/ensemble_sketch.h"
 #include "app/workspaces/debug/request_model.h"
-#include "tests/support/run_lab.h"
+#include "tests/support/run_fixture.h"
 #include "tests/support/sliced_work.h"
 
 namespace tst_debug {
@@ -29,7 +29,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct Bench : RunLab {
+struct Bench : RunFixture {
     QStringList chosen;  ///< znodes that the page has gone to
     QStringList locks;   ///< locks whose pictures the page has asked for
     DebugPage page{context,
@@ -247,7 +247,7 @@ private slots:
     }
 
     void five_nodes_stand_in_a_ring() {
-        RunLab b(5);
+        RunFixture b(5);
         EnsembleSketch sketch(b.context);
         sketch.setFixedSize(320, 160);
         sketch.show();

@@ -9,7 +9,7 @@
 #include "app/model/run/arrival.h"
 #include "app/views/messages/paxos_inbox.h"
 #include "app/workspaces/explore/challenge_box.h"
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 
 namespace tst_challenge {
 
@@ -21,7 +21,7 @@ namespace {
 
 /// A Lab in which no time passes, with the box of a challenge over it.
 struct Table : CommandSink {
-    sim::Lab lab;
+    sim::Simulator lab;
     Run run{lab.setting()};
     LiveFacts live;
     Context context{run, *this, live};
@@ -32,8 +32,8 @@ struct Table : CommandSink {
         : lab(configOf(challenge.variant)), box(context, challenge, best) {
         observe();
     }
-    static sim::LabConfig configOf(ProtocolVariant variant) {
-        sim::LabConfig out;
+    static sim::SimulatorConfig configOf(ProtocolVariant variant) {
+        sim::SimulatorConfig out;
         out.protocol = Protocol::Paxos;
         if (variant == ProtocolVariant::Half) out.paxos.rules = PaxosRules::apart(2, 4, 1);
         out.variant = out.paxos.rules.variant = variant;

@@ -33,7 +33,7 @@ struct Bench : RunBench {
             out << card.client + u": "_s + card.answer;
         return out;
     }
-    NodeId outcast() const { return lab.nodes(command::parseSelection("minority").value()).front(); }
+    NodeId outcast() const { return simulator.nodes(command::parseSelection("minority").value()).front(); }
 };
 
 }  // namespace
@@ -118,7 +118,7 @@ private slots:
     /// The point of the program: two of three are enough. In an ensemble of equal nodes the third ack follows at once.
     void the_quorum_of_the_first_write_can_be_seen() {
         Bench b;
-        test::CalmPlay play{b.lab};
+        test::CalmPlay play{b.simulator};
         b.writer.writeNext();
         std::map<QString, qint64> since;  // wall time at which the picture began to say this
         const auto look = [&] {

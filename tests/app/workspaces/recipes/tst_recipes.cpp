@@ -10,7 +10,7 @@
 #include "app/workspaces/recipes/recipe_canvas.h"
 #include "app/workspaces/recipes/recipe_page.h"
 #include "app/workspaces/recipes/recipe_row.h"
-#include "tests/support/run_lab.h"
+#include "tests/support/run_fixture.h"
 
 namespace tst_recipes {
 
@@ -20,7 +20,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct Bench : RunLab {
+struct Bench : RunFixture {
     QStringList begun;  ///< commands by which the page has begun recipes
     int explored = 0;
     std::shared_ptr<ShownRecipe> shown = std::make_shared<ShownRecipe>();

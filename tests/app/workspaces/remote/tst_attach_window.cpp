@@ -14,7 +14,7 @@
 
 #include "app/backend/api/backend_handle.h"
 #include "app/backend/remote/server_word.h"
-#include "app/backend/simulator/lab_ensemble.h"
+#include "app/backend/simulator/simulator_backend.h"
 #include "app/views/znodes/actions/acl_dialog.h"
 #include "app/views/znodes/actions/delete_dialog.h"
 #include "app/views/znodes/browser/znode_browser.h"
@@ -35,8 +35,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-LabEnsembleOptions labOptions() {
-    LabEnsembleOptions out;
+SimulatorBackendOptions simulatorOptions() {
+    SimulatorBackendOptions out;
     out.clientPort = 21'700;
     out.pace = Pace{false, false, 5.0};
     return out;
@@ -49,11 +49,11 @@ class TstAttachWindow : public QObject, test::AttachDriver {
 
 private slots:
     void init() {
-        m_lab = std::make_unique<BackendHandle>(std::make_unique<LabEnsemble>(labOptions()));
-        connect(&m_lab->backend(), &Backend::batchReady, this, [this] { m_lab->backend().acknowledge(); });
-        connect(&m_lab->backend(), &Backend::endpointsChanged, this,
+        m_simulator = std::make_unique<BackendHandle>(std::make_unique<SimulatorBackend>(simulatorOptions()));
+        connect(&m_simulator->backend(), &Backend::batchReady, this, [this] { m_simulator->backend().acknowledge(); });
+        connect(&m_simulator->backend(), &Backend::endpointsChanged, this,
                 [this](const QList<Endpoint>& now) { m_endpoints = now; });
-        m_lab->start();
+        m_simulator->start();
         tell("client ada at 1,2,3");
         tell("client ada: create /app \"one\"");
         tell("client ada: create /app/child \"two\"");
@@ -68,7 +68,7 @@ private slots:
     }
     void cleanup() {
         delete m_window;
-        m_lab.reset();
+        m_simulator.reset();
     }
 
     void theNamesBelowAZnodeAreReadWhenItIsOpened() {
@@ -360,7 +360,7 @@ private slots:
 
     /// What was asked meanwhile is withdrawn after ten seconds.
     void anEnsembleThatStartsLateIsReadAllTheSame() {
-        LabEnsembleOptions options = labOptions();
+        SimulatorBackendOptions options = simulatorOptions();
         options.clientPort = 21'720;
         AttachWindow window(Connection{u"127.0.0.1:21720"_s});
         window.setAttribute(Qt::WA_DeleteOnClose, false);
@@ -380,7 +380,7 @@ private slots:
         QVERIFY(asked.contains(u"/new"_s));
         const QModelIndex top = tree.index(0, 1);
         QTRY_VERIFY_WITH_TIMEOUT(top.data().toString().contains(u"no server"_s), PatienceMs);
-        BackendHandle late(std::make_unique<LabEnsemble>(options));
+        BackendHandle late(std::make_unique<SimulatorBackend>(options));
         connect(&late.backend(), &Backend::batchReady, &window, [&late] { late.backend().acknowledge(); });
         late.start();
         QTRY_VERIFY_WITH_TIMEOUT(test::textsOf(tree, tree.index(0, 0)).contains(u"zookeeper"_s), PatienceMs);
@@ -499,7 +499,7 @@ private slots:
     }
 
 private:
-    void tell(const char* text) { m_lab->execute(command::parse(text).value(), trace::CommandSource::User); }
+    void tell(const char* text) { m_simulator->execute(command::parse(text).value(), trace::CommandSource::User); }
     /// Replaces the window by one into `server`, whose folder gets the children 1000 to 1999.
     void openFolder(test::FolderServer& server) {
         std::vector<std::string> names;
@@ -522,7 +522,7 @@ private:
     bool isSearching() const { return m_window->findChild<ZnodeSearch*>()->running(); }
 
     test::OwnSettings m_settings;
-    std::unique_ptr<BackendHandle> m_lab;
+    std::unique_ptr<BackendHandle> m_simulator;
     QList<Endpoint> m_endpoints;
 };
 

@@ -35,7 +35,7 @@ private slots:
 
     void typingBeginsWithTheVoters() {
         QTest::keyClicks(m_dialog->focusWidget(), u"7"_s);
-        QCOMPARE(m_dialog->chosen().lab.voters, 7);
+        QCOMPARE(m_dialog->chosen().simulator.voters, 7);
     }
 
     void theTextsSayWhatTheFieldsSay() {
@@ -84,7 +84,7 @@ private slots:
                  u"weights=1:2,3:0 groups=1,2|3,4,5"_s);
         const auto read = scenario::parseEnsembleLine(line().toStdString());
         QVERIFY2(read.ok(), read.ok() ? "" : read.error().message().c_str());
-        QCOMPARE(scenario::ensembleLine(*read), scenario::ensembleLine(m_dialog->chosen().lab));
+        QCOMPARE(scenario::ensembleLine(*read), scenario::ensembleLine(m_dialog->chosen().simulator));
     }
 
     /// The page of Paxos makes an ensemble of Paxos.
@@ -96,7 +96,7 @@ private slots:
         type(u"newAcceptors"_s, u"5"_s);
         type(u"newRetry"_s, u"70ms"_s);
         type(u"newPaxosSeed"_s, u"42"_s);
-        const sim::LabConfig chosen = m_dialog->chosen().lab;
+        const sim::SimulatorConfig chosen = m_dialog->chosen().simulator;
         QVERIFY(chosen.paxos.rules == PaxosRules::apart(3, 5, 1));
         QCOMPARE(chosen.seed, std::uint64_t{42});
         const auto read = scenario::parseEnsembleLine(line().toStdString());
@@ -118,7 +118,7 @@ private slots:
         type(u"newReads"_s, u"2"_s);
         type(u"newWrites"_s, u"3"_s);
         field<QComboBox>(u"newConflicts"_s)->setCurrentIndex(1);
-        const sim::LabConfig chosen = m_dialog->chosen().lab;
+        const sim::SimulatorConfig chosen = m_dialog->chosen().simulator;
         QCOMPARE(m_dialog->chosen().clientPort, quint16(2181));
         const auto read = scenario::parseEnsembleLine(line().toStdString());
         QVERIFY(read.ok() && read->eventual == chosen.eventual && read->voters == 5);
@@ -253,9 +253,9 @@ private slots:
         QSettings settings(folder.filePath(u"some.ini"_s), QSettings::IniFormat);
         QCOMPARE(scenarioLine(lastEnsemble(settings)), scenarioLine({}));
         NewEnsemble wanted;
-        wanted.lab.voters = 7;
-        wanted.lab.tick = VirtualTime::ofMs(50);
-        wanted.lab.weights[NodeId{2}] = 3;
+        wanted.simulator.voters = 7;
+        wanted.simulator.tick = VirtualTime::ofMs(50);
+        wanted.simulator.weights[NodeId{2}] = 3;
         wanted.clientPort = 0;
         wanted.paused = true;
         rememberEnsemble(settings, wanted);
@@ -266,12 +266,12 @@ private slots:
         wanted.clientPort = 2181;
         rememberEnsemble(settings, wanted);
         NewEnsemble paxos;
-        paxos.lab.protocol = Protocol::Paxos;
+        paxos.simulator.protocol = Protocol::Paxos;
         paxos.clientPort = 0;
         rememberEnsemble(settings, paxos);
         QVERIFY(lastEnsemble(settings).clientPort != 0);
         settings.setValue(u"newEnsemble/line"_s, u"ensemble zab replicas=99"_s);  // invalid, so it is ignored
-        QCOMPARE(lastEnsemble(settings).lab.voters, 3);
+        QCOMPARE(lastEnsemble(settings).simulator.voters, 3);
     }
 
     /// Every field has a name for screen readers, and the Tab key reaches it.

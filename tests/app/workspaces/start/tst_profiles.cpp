@@ -21,18 +21,18 @@ private slots:
         m_settings.emplace();
     }
 
-    void ofALab() {
-        NewEnsemble lab;
-        lab.lab.voters = 5;
-        lab.lab.weights = {{NodeId{2}, 3}};
-        lab.clientPort = 0;
-        lab.paused = true;
-        Profiles().save(u"five/weighted & more"_s, lab);
+    void roundTripsSimulatorProfile() {
+        NewEnsemble ensemble;
+        ensemble.simulator.voters = 5;
+        ensemble.simulator.weights = {{NodeId{2}, 3}};
+        ensemble.clientPort = 0;
+        ensemble.paused = true;
+        Profiles().save(u"five/weighted & more"_s, ensemble);
         QCOMPARE(Profiles().names(), QStringList{u"five/weighted & more"_s});
         const auto read = Profiles().read(u"five/weighted & more"_s);
         QVERIFY(read.ok());
         const auto& back = std::get<NewEnsemble>(*read);
-        QCOMPARE(scenarioLine(back), scenarioLine(lab));
+        QCOMPARE(scenarioLine(back), scenarioLine(ensemble));
         QCOMPARE(back.clientPort, quint16{0});
         QVERIFY(back.paused);
     }
@@ -68,14 +68,14 @@ private slots:
     }
 
     void replacedRemovedAndUnknown() {
-        NewEnsemble lab;
+        NewEnsemble ensemble;
         for (const int voters : {5, 7}) {
-            lab.lab.voters = voters;
-            Profiles().save(u"b"_s, lab);
+            ensemble.simulator.voters = voters;
+            Profiles().save(u"b"_s, ensemble);
         }
-        Profiles().save(u"A"_s, lab);
+        Profiles().save(u"A"_s, ensemble);
         QCOMPARE(Profiles().names(), (QStringList{u"A"_s, u"b"_s}));
-        QCOMPARE(std::get<NewEnsemble>(*Profiles().read(u"b"_s)).lab.voters, 7);
+        QCOMPARE(std::get<NewEnsemble>(*Profiles().read(u"b"_s)).simulator.voters, 7);
         Profiles().save(u"b"_s, LocalEnsembleOptions{OwnServers{}});
         QVERIFY(std::holds_alternative<LocalEnsembleOptions>(*Profiles().read(u"b"_s)));
         Profiles().remove(u"b"_s);
@@ -86,25 +86,25 @@ private slots:
     }
 
     /// findServerSet() reads the exported files and finds the members and settings of the ensemble.
-    void aLabAsFiles() {
-        NewEnsemble lab;
-        lab.lab.voters = 5;
-        lab.lab.observers = 1;
-        lab.lab.tick = VirtualTime::ofMs(200);
-        lab.lab.initLimit = 7;
-        lab.lab.snapCount = 123;
-        lab.lab.groups = {NodeSet(0b0110), NodeSet(0b111000)};
-        lab.lab.weights = {{NodeId{5}, 2}};
-        lab.clientPort = 3000;
+    void exportsSimulatorConfig() {
+        NewEnsemble ensemble;
+        ensemble.simulator.voters = 5;
+        ensemble.simulator.observers = 1;
+        ensemble.simulator.tick = VirtualTime::ofMs(200);
+        ensemble.simulator.initLimit = 7;
+        ensemble.simulator.snapCount = 123;
+        ensemble.simulator.groups = {NodeSet(0b0110), NodeSet(0b111000)};
+        ensemble.simulator.weights = {{NodeId{5}, 2}};
+        ensemble.clientPort = 3000;
         const QString folder = m_home->filePath(u"six"_s);
-        const auto written = exportServers(folder, lab);
+        const auto written = exportServers(folder, ensemble);
         QVERIFY2(written.ok(), written.ok() ? "" : written.error().message().c_str());
         const auto found = findServerSet(folder);
         QVERIFY2(found.ok() && found->has_value(), found.ok() ? "" : found.error().message().c_str());
         const ServerSet& set = **found;
-        QVERIFY(set.membership.voters == lab.lab.membership().voters);
-        QVERIFY(set.membership.observers == lab.lab.membership().observers);
-        QVERIFY(set.membership.groups == lab.lab.groups);
+        QVERIFY(set.membership.voters == ensemble.simulator.membership().voters);
+        QVERIFY(set.membership.observers == ensemble.simulator.membership().observers);
+        QVERIFY(set.membership.groups == ensemble.simulator.groups);
         QCOMPARE(set.membership.weightOf(NodeId{5}), std::uint64_t{2});
         QCOMPARE(set.limits.tick.ms(), 200);
         QCOMPARE(set.limits.initLimit, 7);
@@ -115,9 +115,9 @@ private slots:
 
     /// ZooKeeper ignores weights without groups, so the export puts all voters into one group.
     void weightsWithoutGroups() {
-        NewEnsemble lab;
-        lab.lab.weights = {{NodeId{1}, 3}};
-        QVERIFY(exportServers(m_home->filePath(u"e"_s), lab).ok());
+        NewEnsemble ensemble;
+        ensemble.simulator.weights = {{NodeId{1}, 3}};
+        QVERIFY(exportServers(m_home->filePath(u"e"_s), ensemble).ok());
         const auto found = findServerSet(m_home->filePath(u"e"_s));
         QVERIFY(found.ok() && found->has_value());
         QVERIFY((*found)->membership.isQuorum(NodeSet(0b10)));
@@ -130,11 +130,11 @@ private slots:
         const auto written = exportServers(folder, LocalEnsembleOptions{OwnServers{}});
         QVERIFY(!written.ok());
         QCOMPARE(QString::fromStdString(written.error().message()), folder + u": the folder is not empty"_s);
-        NewEnsemble lab;
-        lab.clientPort = 65527;
-        QVERIFY(exportServers(m_home->filePath(u"fits"_s), lab).ok());
-        lab.clientPort = 65528;
-        const auto high = exportServers(m_home->filePath(u"high"_s), lab);
+        NewEnsemble ensemble;
+        ensemble.clientPort = 65527;
+        QVERIFY(exportServers(m_home->filePath(u"fits"_s), ensemble).ok());
+        ensemble.clientPort = 65528;
+        const auto high = exportServers(m_home->filePath(u"high"_s), ensemble);
         QVERIFY(!high.ok());
         QVERIFY(QString::fromStdString(high.error().message()).contains(u"not enough ports below 65536"_s));
     }

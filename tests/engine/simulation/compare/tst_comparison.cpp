@@ -49,7 +49,8 @@ class TestComparison : public QObject {
 private slots:
     void initTestCase() {
         const Plan plan = planOf("one_cut_two_answers");
-        QVERIFY(plan.systems[0].lab.protocol == Protocol::Zab && plan.systems[1].lab.protocol == Protocol::Eventual);
+        QVERIFY(plan.systems[0].config.protocol == Protocol::Zab &&
+                plan.systems[1].config.protocol == Protocol::Eventual);
         m_comparison.emplace(plan);
         m_comparison->runUntil(plan.end);
         for (const System& system : m_comparison->systems()) {
@@ -89,7 +90,7 @@ private slots:
         QVERIFY(store().atRisk() > 0);
         QCOMPARE(lost.toOtherSide, store().atRisk());
         QCOMPARE(lost.toNothing, 0U);
-        QVERIFY(store().lab().converged());
+        QVERIFY(store().simulator().converged());
     }
 
     /// The same number from the clients alone. Each server is asked for each register after the load, before the cut
@@ -225,7 +226,7 @@ private slots:
     void eachRunsAsItWouldAlone() {
         for (System& system : m_comparison->systems()) {
             std::string together;
-            trace::StreamWriter(together, system.lab().setting()).write(system.takeBatch());
+            trace::StreamWriter(together, system.simulator().setting()).write(system.takeBatch());
             const scenario::Outcome alone = scenario::run(system.alone());
             QVERIFY(!alone.failure);
             QVERIFY(alone.trace == together);
@@ -264,7 +265,7 @@ private slots:
             QVERIFY(again.systems()[i].history().size() > 100);
             const auto traceOf = [&](Comparison& of) {
                 std::string out;
-                trace::StreamWriter(out, of.systems()[i].lab().setting()).write(of.systems()[i].takeBatch());
+                trace::StreamWriter(out, of.systems()[i].simulator().setting()).write(of.systems()[i].takeBatch());
                 return out;
             };
             QVERIFY(traceOf(again) == traceOf(comparison));
@@ -284,7 +285,7 @@ private slots:
                     return static_cast<int>(served.writes.median.ms());
             return -1;
         };
-        const int leader = comparison.systems()[0].lab().leader().value;
+        const int leader = comparison.systems()[0].simulator().leader().value;
         QCOMPARE(leader, 5);
         QVERIFY(writeAt(0, leader, 20) < 40);
         QVERIFY(writeAt(0, leader, 200) >= 200);
@@ -322,7 +323,7 @@ private slots:
         }
         QVERIFY(lateReads > 0);
         std::string together;
-        trace::StreamWriter(together, synced.lab().setting()).write(synced.takeBatch());
+        trace::StreamWriter(together, synced.simulator().setting()).write(synced.takeBatch());
         QVERIFY(scenario::run(synced.alone()).trace == together);
     }
 
@@ -331,7 +332,7 @@ private slots:
     void aReadOnlyServerAnswersReads() {
         Plan plan = planOf("one_cut_two_answers");
         plan.systems[1] = plan.systems[0];
-        plan.systems[1].lab.readOnly = true;
+        plan.systems[1].config.readOnly = true;
         plan.load.until = VirtualTime::never();
         Comparison comparison(plan);
         comparison.runUntil(plan.end);
@@ -351,7 +352,7 @@ private slots:
         QVERIFY(oldReadsIn(system.history()).count > oldReadsIn(comparison.systems()[0].history()).count);
         QCOMPARE(lostIn(system.history(), system.lineage(), system.cuts()).count(), 0U);
         std::string together;
-        trace::StreamWriter(together, system.lab().setting()).write(system.takeBatch());
+        trace::StreamWriter(together, system.simulator().setting()).write(system.takeBatch());
         QVERIFY(scenario::run(system.alone()).trace == together);
     }
 
@@ -359,7 +360,7 @@ private slots:
     /// clients had seen, so nobody goes back.
     void aWriteThatIsNotCommittedIsNoStepBack() {
         Plan plan = planOf("one_cut_two_answers");
-        plan.systems[0].lab.readOnly = true;
+        plan.systems[0].config.readOnly = true;
         plan.load.until = VirtualTime::never();
         plan.script = {{CutAt, "cut 1,2<->3,4,5"}, {CutAt, "cut 3,4<->5"}};
         Comparison comparison(plan);
@@ -376,7 +377,7 @@ private slots:
     /// while the other side takes new ones.
     void whatWasNeverConfirmedGetsOld() {
         Plan plan = planOf("one_cut_two_answers");
-        plan.systems[0].lab.readOnly = true;
+        plan.systems[0].config.readOnly = true;
         plan.load.until = VirtualTime::never();
         plan.script = {{CutAt, "cut 4,5<->1,2,3"}};
         Comparison comparison(plan);
@@ -400,7 +401,7 @@ private slots:
     void anElectionEndsNoSession() {
         Plan plan = planOf("one_cut_two_answers");
         plan.systems[1] = plan.systems[0];
-        plan.systems[1].lab.readOnly = true;
+        plan.systems[1].config.readOnly = true;
         plan.load.until = VirtualTime::never();
         plan.script = {{CutAt, "kill leader"}, {CutAt + VirtualTime::ofMs(3000), "restart all"}};
         Comparison comparison(plan);
@@ -421,7 +422,7 @@ private slots:
     /// answer.
     void twoTakePartInEachRequest() {
         Plan plan = planOf("one_cut_two_answers");
-        plan.systems[1].lab.eventual.rules = {2, 2};
+        plan.systems[1].config.eventual.rules = {2, 2};
         plan.script = {{VirtualTime::ofMs(5000), "cut 1,2<->3,4,5"}, {VirtualTime::ofMs(9000), "cut 1<->2"}};
         const auto read = parsePlan(format(plan), "f");
         QVERIFY(read.ok());
@@ -445,7 +446,7 @@ private slots:
     /// Clients that read before they write lose nothing to a cut: they find the values of both sides, and replace them.
     void siblingsLoseNothing() {
         Plan plan = planOf("one_cut_two_answers");
-        plan.systems[1].lab.eventual.rules.keepsSiblings = true;
+        plan.systems[1].config.eventual.rules.keepsSiblings = true;
         const auto read = parsePlan(format(plan), "f");
         QVERIFY(read.ok());
         Comparison comparison(*read);
@@ -459,9 +460,9 @@ private slots:
         QCOMPARE(lostIn(system.history(), system.lineage(), system.cuts()).count(), 0U);
         QVERIFY(system.lineage().settled() > 0);
         QVERIFY(std::ranges::any_of(system.history(), [](const Operation& op) { return !op.beside.empty(); }));
-        QVERIFY(system.lab().converged());
+        QVERIFY(system.simulator().converged());
         std::string together;
-        trace::StreamWriter(together, system.lab().setting()).write(system.takeBatch());
+        trace::StreamWriter(together, system.simulator().setting()).write(system.takeBatch());
         QVERIFY(scenario::run(system.alone()).trace == together);
     }
 

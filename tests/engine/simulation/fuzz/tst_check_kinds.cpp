@@ -30,14 +30,14 @@ private slots:
         const trace::Batch batch = runner.takeBatch();
         QVERIFY(batch.records.size() > 1000);
 
-        const trace::Setting setting = runner.lab().setting();
+        const trace::Setting setting = runner.simulator().setting();
         for (const auto& check : check::checksFor(setting, check::Shared(setting))) {
             const auto choosy = check->clone();
             check->share(check::Shared(setting));
             choosy->share(check::Shared(setting));
             for (const trace::Record& r : batch.records) {
-                check->observe(r, runner.lab().tables());
-                if (check->kinds().contains(r.event.index())) choosy->observe(r, runner.lab().tables());
+                check->observe(r, runner.simulator().tables());
+                if (check->kinds().contains(r.event.index())) choosy->observe(r, runner.simulator().tables());
             }
             const std::string id(check->status().id);
             QVERIFY2(check->status().evaluated == choosy->status().evaluated, id.c_str());

@@ -193,7 +193,7 @@ private slots:
         scenario::Runner runner(*s);
         runner.run();
         const trace::Batch batch = runner.takeBatch();
-        const QByteArray text = QByteArray::fromStdString(toJsonLines(batch, runner.lab().tables()));
+        const QByteArray text = QByteArray::fromStdString(toJsonLines(batch, runner.simulator().tables()));
         const auto lines = text.trimmed().split('\n');
         QCOMPARE(lines.size(), static_cast<qsizetype>(batch.records.size()));
         bool committed = false;

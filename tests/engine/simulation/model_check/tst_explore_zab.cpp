@@ -137,12 +137,12 @@ private slots:
     }
 
     /// The Lab plays each walk as a scenario. At the end every node must be in the state that the model gives it.
-    void theLabDoesTheSame_data() {
+    void simulatorMatchesModel_data() {
         QTest::addColumn<int>("voters");
         for (const int voters : {3, 4, 5})
             QTest::addRow("%d voters", voters) << voters;
     }
-    void theLabDoesTheSame() {
+    void simulatorMatchesModel() {
         QFETCH(int, voters);
         ZabModel model(exploredConfig(), voters);
         const ZabModel::State start = model.initial();
@@ -156,7 +156,7 @@ private slots:
             runner.run();
             const std::string seedText = "seed " + std::to_string(seed) + ": ";
             QVERIFY2(!runner.failure(), runner.failure() ? (seedText + runner.failure()->message()).c_str() : "");
-            QCOMPARE(QString::fromStdString(seedText + runner.lab().status()),
+            QCOMPARE(QString::fromStdString(seedText + runner.simulator().status()),
                      QString::fromStdString(seedText + model.status(end)));
             QCOMPARE(runner.report().violations, 0U);
             served += model.status(end).find("serving") != std::string::npos ? 1 : 0;

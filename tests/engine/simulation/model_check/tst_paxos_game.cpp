@@ -5,7 +5,7 @@
 
 #include "engine/base/rng.h"
 #include "engine/simulation/model_check/paxos_coach.h"
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 
 namespace tst_paxos_game {
 
@@ -18,14 +18,14 @@ namespace {
 class Table {
 public:
     explicit Table(ProtocolVariant variant, int acceptors = 3)
-        : m_lab(configOf(variant, acceptors)), coach(m_lab.config().paxos.rules) {
+        : m_simulator(configOf(variant, acceptors)), coach(m_simulator.config().paxos.rules) {
         follow();
     }
 
     bool order(const std::string& text) {
-        const bool isDone = m_lab.execute(command::parse(text).value(), trace::CommandSource::User).ok();
-        m_lab.runUntil(m_lab.now());
-        m_lab.settle();
+        const bool isDone = m_simulator.execute(command::parse(text).value(), trace::CommandSource::User).ok();
+        m_simulator.runUntil(m_simulator.now());
+        m_simulator.settle();
         follow();
         return isDone;
     }
@@ -33,7 +33,8 @@ public:
     void play(Rng& rng) {
         static constexpr const char* Values[] = {"tea", "coffee", "cocoa"};
         const std::string proposer = "P" + std::to_string(rng.between(1, 2));
-        const std::string acceptor = "A" + std::to_string(rng.between(1, m_lab.config().paxos.rules.acceptors.size()));
+        const std::string acceptor =
+            "A" + std::to_string(rng.between(1, m_simulator.config().paxos.rules.acceptors.size()));
         if (rng.chance(1, 12)) order("propose " + proposer + " " + Values[rng.below(3)]);
         if (rng.chance(1, 40))
             order((rng.chance(1, 2) ? "kill " : "restart ") + (rng.chance(1, 2) ? proposer : acceptor));
@@ -44,8 +45,8 @@ public:
     const std::set<std::string>& chosen() const { return m_chosen; }
 
 private:
-    static sim::LabConfig configOf(ProtocolVariant variant, int acceptors) {
-        sim::LabConfig out;
+    static sim::SimulatorConfig configOf(ProtocolVariant variant, int acceptors) {
+        sim::SimulatorConfig out;
         out.protocol = Protocol::Paxos;
         out.variant = variant;
         out.paxos.rules = PaxosRules::apart(2, acceptors + (variant == ProtocolVariant::Half ? 1 : 0), 1);
@@ -54,18 +55,18 @@ private:
         return out;
     }
     void follow() {
-        for (const trace::Record& r : m_lab.takeBatch().records) {
-            coach.follow(r, m_lab.tables());
+        for (const trace::Record& r : m_simulator.takeBatch().records) {
+            coach.follow(r, m_simulator.tables());
             if (const auto* chosen = trace::as<trace::ValueChosen>(r))
-                m_chosen.insert(m_lab.tables().text(chosen->value));
+                m_chosen.insert(m_simulator.tables().text(chosen->value));
             if (const auto* sent = trace::as<trace::MessageSent>(r))
-                m_underWay[r.seq] = m_lab.tables().nameOf(r.node) + "->" + m_lab.tables().nameOf(sent->to);
+                m_underWay[r.seq] = m_simulator.tables().nameOf(r.node) + "->" + m_simulator.tables().nameOf(sent->to);
             if (const auto* received = trace::as<trace::MessageReceived>(r)) m_underWay.erase(received->sent);
             if (const auto* dropped = trace::as<trace::MessageDropped>(r)) m_underWay.erase(dropped->sent);
         }
     }
 
-    sim::Lab m_lab;
+    sim::Simulator m_simulator;
     std::set<std::string> m_chosen;
     std::map<std::uint64_t, std::string> m_underWay;  ///< the link of each message, by its MessageSent record
 

@@ -34,8 +34,8 @@ Runner taught(const std::string& text, std::size_t page = 1) {
 /// Gives a command as the window does.
 void give(Runner& runner, const std::string& text) {
     const auto command = command::parse(text);
-    const command::Command meant = withNumbers(*command, runner.lab());
-    const auto answer = runner.lab().execute(*command, trace::CommandSource::User);
+    const command::Command meant = withNumbers(*command, runner.simulator());
+    const auto answer = runner.simulator().execute(*command, trace::CommandSource::User);
     if (!answer) qFatal("%s", answer.error().message().c_str());
     runner.collect();
     runner.noteDeed(meant);
@@ -93,19 +93,19 @@ private slots:
 
     void theLessonWaitsForItsPupil() {
         Runner r = taught(taskOf("  kill L\n"));
-        const VirtualTime asked = r.lab().now();
+        const VirtualTime asked = r.simulator().now();
         QVERIFY(r.place().stage == Stage::Asked);
         r.runUntil(asked + VirtualTime::ofMs(5000));
-        QVERIFY(r.lab().now() == asked);
+        QVERIFY(r.simulator().now() == asked);
         r.goOn();
         r.runUntil(asked + VirtualTime::ofMs(5000));
         QVERIFY(r.place().stage == Stage::Task);
         QVERIFY(r.place().task == std::vector<std::string>{"kill 3"});
         r.goOn();  // a second click on Next does nothing here
         QVERIFY(r.place().stage == Stage::Task);
-        QVERIFY(r.lab().now() == asked);
+        QVERIFY(r.simulator().now() == asked);
         r.doTask();
-        QVERIFY(!r.lab().alive(NodeId{3}));
+        QVERIFY(!r.simulator().alive(NodeId{3}));
         r.runUntil(asked + VirtualTime::ofMs(5000));
         QVERIFY(r.place().stage == Stage::Explained);
         r.goOn();
@@ -166,7 +166,7 @@ private slots:
     void theHolderOfTheLockIsKnownByItsName() {
         Runner r = taught("expect leader\nrecipe lock /l\nwait 2s\n" + Question +
                           "task \"T\"\n  kill holder\nexpect leader\nexplain \"E\"\n");
-        const std::string holder = r.lab().lockHolder();
+        const std::string holder = r.simulator().lockHolder();
         QVERIFY(!holder.empty());
         r.goOn();
         r.step();
@@ -185,7 +185,7 @@ private slots:
         QVERIFY(r.place().task == std::vector<std::string>{"kill 2"});
         r.doTask();
         QVERIFY(r.place().stage == Stage::Playing);
-        QVERIFY(!r.lab().alive(NodeId{2}));
+        QVERIFY(!r.simulator().alive(NodeId{2}));
     }
 
     /// Each in the stage that its name tells.
@@ -250,7 +250,7 @@ private slots:
         const std::string two = taskOf("  kill 1\n") + "restart 1\n" + Question + "expect leader\nexplain \"F\"\n";
         const Runner r = taught(two, 2);
         QVERIFY(r.place() == (LessonPlace{2, Stage::Asked}));
-        QVERIFY(r.lab().alive(NodeId{1}));
+        QVERIFY(r.simulator().alive(NodeId{1}));
     }
 };
 

@@ -76,7 +76,7 @@ private slots:
         Runner slices(read(Writes));
         for (std::int64_t t = 0; !slices.finished(); t += 7)
             slices.runUntil(VirtualTime::ofMs(t));
-        const VirtualTime end = slices.lab().now();
+        const VirtualTime end = slices.simulator().now();
         whole.runUntil(end);
         QCOMPARE(bytesOf(slices), bytesOf(whole));
         QCOMPARE(slices.transcript(), whole.transcript());
@@ -88,9 +88,9 @@ private slots:
         Runner events(read(Writes));
         while (!events.finished()) {
             const auto next = events.nextAt();
-            QVERIFY(next && *next >= events.lab().now());
+            QVERIFY(next && *next >= events.simulator().now());
             QVERIFY(events.step());
-            QVERIFY(events.lab().now() <= *next);
+            QVERIFY(events.simulator().now() <= *next);
         }
         QCOMPARE(bytesOf(events), bytesOf(whole));
         QCOMPARE(events.transcript(), whole.transcript());
@@ -111,9 +111,9 @@ private slots:
             while (!patient.finished() && patient.step())
                 continue;
             if (!patient.stands()) continue;
-            const VirtualTime stood = patient.lab().now();
+            const VirtualTime stood = patient.simulator().now();
             patient.runUntil(stood + VirtualTime::ofMs(5000));
-            QCOMPARE(patient.lab().now().us, stood.us);
+            QCOMPARE(patient.simulator().now().us, stood.us);
             QVERIFY(!patient.nextAt());
             texts << QString::fromStdString(patient.unread()->text);
             patient.read();
@@ -147,7 +147,7 @@ private slots:
         QCOMPARE(o.failure->message(), std::string("f.scenario:2: client ghost has not sent any requests"));
     }
 
-    void nothingPassesAClogWhenTheLabSettles() {
+    void settleDoesNotDeliverThroughClog() {
         Runner r(read("expect leader as A\nwait 2s\nclog all<->all 5s\non A sent PING\n  settle\n"));
         r.run();
         QVERIFY(!r.failure());
@@ -171,17 +171,17 @@ private slots:
         QVERIFY(commands[1].source == trace::CommandSource::Scenario);
     }
 
-    void theLabGoesOnWithoutItsScenario() {
+    void simulatorContinuesWithoutScenario() {
         Runner whole(read(Writes));
         whole.run();
-        const VirtualTime end = whole.lab().now() + VirtualTime::ofMs(5000);
+        const VirtualTime end = whole.simulator().now() + VirtualTime::ofMs(5000);
         Runner ended(read(Writes));
         ended.run();
         (void)ended.takeBatch();
-        auto [lab, suite] = std::move(ended).letGo();
-        lab.runUntil(end);
-        auto rest = lab.takeBatch();
-        suite.observe(rest, lab.tables());
+        auto [simulator, suite] = std::move(ended).letGo();
+        simulator.runUntil(end);
+        auto rest = simulator.takeBatch();
+        suite.observe(rest, simulator.tables());
         (void)whole.takeBatch();
         whole.runUntil(end);
         const auto expected = whole.takeBatch();
@@ -193,7 +193,7 @@ private slots:
         Runner r(read("expect leader\n"));
         r.runUntil(VirtualTime::ofMs(4000));
         QVERIFY(r.finished());
-        QCOMPARE(r.lab().now().ms(), 4000);
+        QCOMPARE(r.simulator().now().ms(), 4000);
         QVERIFY(r.takeBatch().records.back().at.ms() > 3000);
     }
 
@@ -201,9 +201,9 @@ private slots:
         Runner r(read("at 3s kill leader\nexpect no leader within 10ms\n"));
         r.runUntil(VirtualTime::ofMs(2999));
         QVERIFY(!r.finished());
-        QVERIFY(r.lab().leader());
+        QVERIFY(r.simulator().leader());
         r.runUntil(VirtualTime::ofMs(3000));
-        QVERIFY(!r.lab().leader());
+        QVERIFY(!r.simulator().leader());
     }
 
     void whatHappensAtAnInstantComesBeforeTheStepAnchoredToIt() {
@@ -380,7 +380,7 @@ private slots:
         const bool durable = std::any_of(records.begin(), killed, [&](const trace::Record& x) {
             const auto* p = trace::as<trace::Persisted>(x);
             return x.node == NodeId{1} && p && p->what == trace::DurableKind::Txn &&
-                   tree::pathOf(r.lab().tables().txn(p->txn)->body) == "/x";
+                   tree::pathOf(r.simulator().tables().txn(p->txn)->body) == "/x";
         });
         QVERIFY(!durable);
     }

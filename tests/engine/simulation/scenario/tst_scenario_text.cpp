@@ -82,7 +82,7 @@ class TestScenarioText : public QObject {
     Q_OBJECT
 private slots:
     void anEnsembleLineStandsForItself() {
-        sim::LabConfig config;
+        sim::SimulatorConfig config;
         config.voters = 5;
         config.finalizeWait = {};
         config.groups = {NodeSet{}, NodeSet{}};

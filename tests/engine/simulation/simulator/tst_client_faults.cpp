@@ -2,7 +2,7 @@
 // between two connections.
 #include <QTest>
 
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 
 namespace tst_client_faults {
@@ -14,7 +14,7 @@ namespace {
 
 /// A Lab with a leader, to whose node 1 the program `billing` is connected.
 struct Bench {
-    Lab lab{LabConfig{}};
+    Simulator simulator{SimulatorConfig{}};
     const ConnectionId connection{1};
 
     Bench() {
@@ -28,16 +28,16 @@ struct Bench {
         outside(command::NameClient{id, name});
         outside(command::ConnectionSend{id, codec::encodeConnectRequest(request)});
         pass(200);
-        lab.takeClientOutput();
+        simulator.takeClientOutput();
     }
     void outside(const command::Command& command) {
-        QVERIFY(lab.execute(command, trace::CommandSource::OutsideClient));
+        QVERIFY(simulator.execute(command, trace::CommandSource::OutsideClient));
     }
     void send(std::int32_t xid, const codec::Request& request) {
         outside(command::ConnectionSend{connection, codec::encodeRequest(xid, request)});
     }
     QString answer(const std::string& text) {
-        const auto said = lab.execute(command::parse(text).value(), trace::CommandSource::User);
+        const auto said = simulator.execute(command::parse(text).value(), trace::CommandSource::User);
         return QString::fromStdString(said ? "ok " + said->english : said.error().text.english);
     }
     void run(std::initializer_list<std::string> commands) {
@@ -46,11 +46,11 @@ struct Bench {
             QVERIFY2(said.startsWith("ok "), qPrintable(said));
         }
     }
-    void pass(std::int64_t ms) { lab.runUntil(lab.now() + VirtualTime::ofMs(ms)); }
+    void pass(std::int64_t ms) { simulator.runUntil(simulator.now() + VirtualTime::ofMs(ms)); }
     /// The numbers of the requests whose answers have reached the program, in order.
     QList<int> answered() {
         codec::FrameReader frames;
-        for (const ClientOutput& each : lab.takeClientOutput())
+        for (const ClientOutput& each : simulator.takeClientOutput())
             frames.feed(each.bytes);
         QList<int> out;
         while (const auto frame = frames.next())
@@ -60,7 +60,7 @@ struct Bench {
     /// For each answer to a simulated client, whether it says ok.
     QList<bool> successes() {
         QList<bool> out;
-        for (const client::NamedAnswer& each : lab.takeClientAnswers())
+        for (const client::NamedAnswer& each : simulator.takeClientAnswers())
             out << (each.error == tree::ErrorCode::Ok && !each.connectionLoss);
         return out;
     }
@@ -93,7 +93,7 @@ private slots:
         b.run({"heal client ada", "thaw 1"});
         b.pass(500);
         QCOMPARE(b.successes(), (QList{true, true, true}));
-        QVERIFY(!b.lab.activity().any());
+        QVERIFY(!b.simulator.activity().any());
     }
 
     void aCutAndAFrozenClientKeepTheOrderOfAnswers() {
@@ -132,7 +132,7 @@ private slots:
     void aProgramThatIsAwayIsStillAClient() {
         Bench b;
         b.run({"drop client billing"});
-        QVERIFY(!b.lab.hasClient("billing"));
+        QVERIFY(!b.simulator.hasClient("billing"));
         QCOMPARE(b.answer("drop client billing"), "client billing is not connected");
         QVERIFY(b.answer("kill client billing").startsWith("billing is an external client"));
         QVERIFY(b.answer("client billing: get /").startsWith("billing is an external client"));
@@ -149,9 +149,9 @@ private slots:
         b.connect(ConnectionId{3}, "billing");
         b.run({"expire client billing"});
         b.pass(200);
-        const auto heard = b.lab.takeClientOutput();
+        const auto heard = b.simulator.takeClientOutput();
         QVERIFY(heard.size() == 1 && heard[0].connection == ConnectionId{3} && heard[0].closed);
-        QVERIFY(!b.lab.useOf("billing").isHeld);
+        QVERIFY(!b.simulator.useOf("billing").isHeld);
     }
 
     void aConnectionThatHasEndedIsForgotten() {
@@ -166,9 +166,9 @@ private slots:
     void aConnectionThatItsClientHasLeftHoldsNoName() {
         Bench b;
         b.run({"freeze 2", "conn 3 open 2", "name conn 3 other"});
-        QVERIFY(b.lab.useOf("other").isHeld);
+        QVERIFY(b.simulator.useOf("other").isHeld);
         b.run({"conn 3 close"});
-        QVERIFY(!b.lab.useOf("other").isHeld);
+        QVERIFY(!b.simulator.useOf("other").isHeld);
     }
 };
 

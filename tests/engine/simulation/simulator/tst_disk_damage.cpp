@@ -2,7 +2,7 @@
 // connections that break between two messages.
 #include <QTest>
 
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 
 namespace tst_disk_damage {
 
@@ -13,38 +13,38 @@ namespace {
 
 constexpr auto ms = &VirtualTime::ofMs;
 
-Result<Text> attempt(Lab& lab, const std::string& text) {
-    return lab.execute(*command::parse(text), trace::CommandSource::Campaign);
+Result<Text> attempt(Simulator& simulator, const std::string& text) {
+    return simulator.execute(*command::parse(text), trace::CommandSource::Campaign);
 }
 
 /// Executes a command. Requires: it is possible at this point.
-void run(Lab& lab, const std::string& text) {
-    const auto answer = attempt(lab, text);
+void run(Simulator& simulator, const std::string& text) {
+    const auto answer = attempt(simulator, text);
     if (!answer) qFatal("refused: %s: %s", text.c_str(), answer.error().message().c_str());
 }
 
-void pass(Lab& lab, std::int64_t millis) {
-    lab.runUntil(lab.now() + ms(millis));
+void pass(Simulator& simulator, std::int64_t millis) {
+    simulator.runUntil(simulator.now() + ms(millis));
 }
 
 /// Returns a Lab with three replicas that hold ten znodes.
-Lab used(std::uint64_t seed, std::size_t snapCount = 1000) {
-    LabConfig c;
+Simulator used(std::uint64_t seed, std::size_t snapCount = 1000) {
+    SimulatorConfig c;
     c.seed = seed;
     c.snapCount = snapCount;
-    Lab lab(c);
-    pass(lab, 3000);
-    run(lab, "client x at all");
+    Simulator simulator(c);
+    pass(simulator, 3000);
+    run(simulator, "client x at all");
     for (int i = 0; i < 10; ++i)
-        run(lab, "client x: create -s /n- 0123456789");
-    pass(lab, 1000);
-    return lab;
+        run(simulator, "client x: create -s /n- 0123456789");
+    pass(simulator, 1000);
+    return simulator;
 }
 
 template <class E>
-int count(Lab& lab) {
+int count(Simulator& simulator) {
     int out = 0;
-    for (const trace::Record& r : lab.takeBatch().records)
+    for (const trace::Record& r : simulator.takeBatch().records)
         out += trace::as<E>(r) != nullptr;
     return out;
 }
@@ -69,150 +69,150 @@ private slots:
         QFETCH(bool, everRefused);
         int refused = 0;
         for (std::uint64_t seed = 1; seed <= 12; ++seed) {
-            Lab lab = used(seed);
-            QVERIFY(!attempt(lab, "disk 2 " + damage.toStdString()).ok());  // node 2 is alive
-            run(lab, "kill 2");
-            lab.takeBatch();
-            run(lab, "disk 2 " + damage.toStdString());
-            QCOMPARE(count<trace::DiskDamaged>(lab), 1);
-            const bool started = attempt(lab, "restart 2").ok();
-            QCOMPARE(started, lab.alive(NodeId{2}));
-            pass(lab, 8000);
-            if (!lab.alive(NodeId{2})) {
+            Simulator simulator = used(seed);
+            QVERIFY(!attempt(simulator, "disk 2 " + damage.toStdString()).ok());  // node 2 is alive
+            run(simulator, "kill 2");
+            simulator.takeBatch();
+            run(simulator, "disk 2 " + damage.toStdString());
+            QCOMPARE(count<trace::DiskDamaged>(simulator), 1);
+            const bool started = attempt(simulator, "restart 2").ok();
+            QCOMPARE(started, simulator.alive(NodeId{2}));
+            pass(simulator, 8000);
+            if (!simulator.alive(NodeId{2})) {
                 ++refused;
-                QVERIFY(!lab.canStart(NodeId{2}));
+                QVERIFY(!simulator.canStart(NodeId{2}));
                 continue;
             }
-            QVERIFY(lab.serving(NodeId{2}));
-            QVERIFY(lab.treeOf(NodeId{2})->digest() == lab.treeOf(lab.leader())->digest());
+            QVERIFY(simulator.serving(NodeId{2}));
+            QVERIFY(simulator.treeOf(NodeId{2})->digest() == simulator.treeOf(simulator.leader())->digest());
         }
         QCOMPARE(refused > 0, everRefused);
     }
 
     void aSpoiledTailIsADiskThatLost() {
-        Lab lab = used(1);
-        run(lab, "kill 2");
-        run(lab, "disk 2 tail");
-        lab.takeBatch();
-        run(lab, "restart 2");
-        QCOMPARE(count<trace::DiskLost>(lab), 1);
+        Simulator simulator = used(1);
+        run(simulator, "kill 2");
+        run(simulator, "disk 2 tail");
+        simulator.takeBatch();
+        run(simulator, "restart 2");
+        QCOMPARE(count<trace::DiskLost>(simulator), 1);
     }
 
     /// Of a group, only the disks are damaged for which it is possible.
     void aGroupIsDamagedWhereItCanBe() {
-        Lab lab = used(9);
-        run(lab, "kill 2");
-        run(lab, "client x: create /last");
-        pass(lab, 1000);
-        const std::string rot = "rot zxid=" + toString(lab.treeOf(lab.leader())->lastZxid());
-        const auto alive = attempt(lab, "disk all " + rot);
+        Simulator simulator = used(9);
+        run(simulator, "kill 2");
+        run(simulator, "client x: create /last");
+        pass(simulator, 1000);
+        const std::string rot = "rot zxid=" + toString(simulator.treeOf(simulator.leader())->lastZxid());
+        const auto alive = attempt(simulator, "disk all " + rot);
         QCOMPARE(alive.error().text.english,
                  std::string("no eligible node: each selected node is running or has no data to corrupt"));
-        run(lab, "kill all");
-        QVERIFY(!attempt(lab, "disk 2 " + rot).ok());
-        QVERIFY(!attempt(lab, "disk 2,3 " + rot).ok());
-        QCOMPARE(attempt(lab, "disk all " + rot)->english, std::string("corrupted the disk on 1,3"));
-        QCOMPARE(attempt(lab, "disk any all not 1 tail")->english, std::string("corrupted the disk on 2"));
+        run(simulator, "kill all");
+        QVERIFY(!attempt(simulator, "disk 2 " + rot).ok());
+        QVERIFY(!attempt(simulator, "disk 2,3 " + rot).ok());
+        QCOMPARE(attempt(simulator, "disk all " + rot)->english, std::string("corrupted the disk on 1,3"));
+        QCOMPARE(attempt(simulator, "disk any all not 1 tail")->english, std::string("corrupted the disk on 2"));
     }
 
     void swappedDisks() {
-        Lab lab = used(3);
-        run(lab, "kill 1,2");
-        QVERIFY(!attempt(lab, "disk 1 swap 3").ok());  // node 3 is alive
-        QVERIFY(!attempt(lab, "disk 1 swap 1").ok());
-        run(lab, "disk 1 swap 2");
-        run(lab, "restart 1,2");
-        pass(lab, 8000);
-        QVERIFY(lab.serving(NodeId{1}) && lab.serving(NodeId{2}));
+        Simulator simulator = used(3);
+        run(simulator, "kill 1,2");
+        QVERIFY(!attempt(simulator, "disk 1 swap 3").ok());  // node 3 is alive
+        QVERIFY(!attempt(simulator, "disk 1 swap 1").ok());
+        run(simulator, "disk 1 swap 2");
+        run(simulator, "restart 1,2");
+        pass(simulator, 8000);
+        QVERIFY(simulator.serving(NodeId{1}) && simulator.serving(NodeId{2}));
     }
 
     void withoutFilesTheNextLogCannotBegin() {
-        Lab lab = used(4, 5);
-        run(lab, "disk 2 nofiles");
+        Simulator simulator = used(4, 5);
+        run(simulator, "disk 2 nofiles");
         for (int i = 0; i < 20; ++i)
-            run(lab, "client x: create -s /n- 0123456789");
-        pass(lab, 2000);
-        QVERIFY(!lab.alive(NodeId{2}));
-        run(lab, "disk 2 ok");
-        run(lab, "restart 2");
-        pass(lab, 8000);
-        QVERIFY(lab.serving(NodeId{2}));
+            run(simulator, "client x: create -s /n- 0123456789");
+        pass(simulator, 2000);
+        QVERIFY(!simulator.alive(NodeId{2}));
+        run(simulator, "disk 2 ok");
+        run(simulator, "restart 2");
+        pass(simulator, 8000);
+        QVERIFY(simulator.serving(NodeId{2}));
     }
 
     void aShortWriteTakesTwoOperations() {
-        Lab lab = used(5);
-        run(lab, "disk 2 short");
-        run(lab, "disk 2 crash 3");  // the two of a write, and its sync
-        run(lab, "client x: create /a 0123456789");
-        pass(lab, 1000);
-        QVERIFY(lab.alive(NodeId{2}));
-        run(lab, "client x: create /b 0123456789");
-        pass(lab, 1000);
-        QVERIFY(!lab.alive(NodeId{2}));
+        Simulator simulator = used(5);
+        run(simulator, "disk 2 short");
+        run(simulator, "disk 2 crash 3");  // the two of a write, and its sync
+        run(simulator, "client x: create /a 0123456789");
+        pass(simulator, 1000);
+        QVERIFY(simulator.alive(NodeId{2}));
+        run(simulator, "client x: create /b 0123456789");
+        pass(simulator, 1000);
+        QVERIFY(!simulator.alive(NodeId{2}));
     }
 
     /// The disk writes in pieces. If the process dies between two of them, a torn record is left.
     void aShortWriteCanBeTheLast() {
         int torn = 0;
         for (int operations = 0; operations < 8; ++operations) {
-            Lab lab = used(5);
-            run(lab, "disk 2 short");
-            run(lab, "disk 2 crash " + std::to_string(operations));
+            Simulator simulator = used(5);
+            run(simulator, "disk 2 short");
+            run(simulator, "disk 2 crash " + std::to_string(operations));
             for (int i = 0; i < 5; ++i) {
-                run(lab, "client x: create -s /n- 0123456789");
-                pass(lab, 100);  // so that each znode is a write of its own
+                run(simulator, "client x: create -s /n- 0123456789");
+                pass(simulator, 100);  // so that each znode is a write of its own
             }
-            pass(lab, 1500);
-            QVERIFY(!lab.alive(NodeId{2}));
-            run(lab, "disk 2 ok");
-            lab.takeBatch();
-            run(lab, "restart 2");
-            for (const trace::Record& r : lab.takeBatch().records) {
+            pass(simulator, 1500);
+            QVERIFY(!simulator.alive(NodeId{2}));
+            run(simulator, "disk 2 ok");
+            simulator.takeBatch();
+            run(simulator, "restart 2");
+            for (const trace::Record& r : simulator.takeBatch().records) {
                 const auto* read = trace::as<trace::DiskRead>(r);
                 if (read && read->torn) ++torn;
             }
-            pass(lab, 8000);
-            QVERIFY(lab.serving(NodeId{2}));
+            pass(simulator, 8000);
+            QVERIFY(simulator.serving(NodeId{2}));
         }
         QVERIFY(torn > 0);
     }
 
     void aConnectionBreaksBetweenTwoMessages() {
         for (const int messages : {1, 2, 5}) {
-            Lab lab = used(6);
-            const std::string leader = toString(lab.leader());
-            const NodeId follower{static_cast<std::uint8_t>(lab.leader() == NodeId{1} ? 2 : 1)};
-            run(lab, "reset " + leader + "->" + toString(follower) + " after " + std::to_string(messages));
-            lab.takeBatch();
+            Simulator simulator = used(6);
+            const std::string leader = toString(simulator.leader());
+            const NodeId follower{static_cast<std::uint8_t>(simulator.leader() == NodeId{1} ? 2 : 1)};
+            run(simulator, "reset " + leader + "->" + toString(follower) + " after " + std::to_string(messages));
+            simulator.takeBatch();
             for (int i = 0; i < 10; ++i)
-                run(lab, "client x: create -s /n- 0123456789");
+                run(simulator, "client x: create -s /n- 0123456789");
             int arrived = 0;
             bool closed = false;
-            while (!closed && lab.step()) {
-                for (const trace::Record& r : lab.takeBatch().records) {
+            while (!closed && simulator.step()) {
+                for (const trace::Record& r : simulator.takeBatch().records) {
                     const auto* received = trace::as<trace::MessageReceived>(r);
-                    arrived += received && r.node == follower && received->from == lab.leader();
+                    arrived += received && r.node == follower && received->from == simulator.leader();
                     closed = closed || (trace::as<trace::ConnectionClosed>(r) && r.node == follower);
                 }
             }
             QCOMPARE(arrived, messages);
-            pass(lab, 8000);
-            QVERIFY(lab.serving(follower));
+            pass(simulator, 8000);
+            QVERIFY(simulator.serving(follower));
         }
     }
 
     /// Each direction counts for itself, and the first one to reach the number breaks the connection.
     void aConnectionBreaksAfterTheMessagesOfEitherDirection() {
         for (const char* link : {"2<->3", "3<->2"}) {
-            Lab lab = used(6);
-            run(lab, std::string("reset ") + link + " after 4");
-            lab.takeBatch();
+            Simulator simulator = used(6);
+            run(simulator, std::string("reset ") + link + " after 4");
+            simulator.takeBatch();
             for (int i = 0; i < 10; ++i)
-                run(lab, "client x: create -s /n- 0123456789");
+                run(simulator, "client x: create -s /n- 0123456789");
             std::map<NodeId, int> arrived;
             bool closed = false;
-            while (!closed && lab.step()) {
-                for (const trace::Record& r : lab.takeBatch().records) {
+            while (!closed && simulator.step()) {
+                for (const trace::Record& r : simulator.takeBatch().records) {
                     const auto* received = trace::as<trace::MessageReceived>(r);
                     if (received && r.node != NodeId{1} && received->from != NodeId{1}) ++arrived[r.node];
                     closed = closed || (trace::as<trace::ConnectionClosed>(r) && r.node != NodeId{1});
@@ -223,11 +223,11 @@ private slots:
     }
 
     void aClosedOutsideConnectionIsForgotten() {
-        Lab lab = used(7);
-        run(lab, "conn 7 open 1");
-        QVERIFY(!attempt(lab, "conn 7 open 1").ok());
-        run(lab, "conn 7 close");
-        run(lab, "conn 7 open 1");
+        Simulator simulator = used(7);
+        run(simulator, "conn 7 open 1");
+        QVERIFY(!attempt(simulator, "conn 7 open 1").ok());
+        run(simulator, "conn 7 close");
+        run(simulator, "conn 7 open 1");
     }
 
     /// A simulated client closes its connection when its session has ended, and when the replica is silent for too
@@ -235,14 +235,14 @@ private slots:
     void aConnectionClosedByItsClientIsForgotten() {
         for (const auto& [cause, then] : {std::pair{"client x: close", "kill 2"}, std::pair{"freeze all", "thaw all"},
                                           std::pair{"freeze all", "kill all"}}) {
-            Lab lab = used(8);
-            QVERIFY(!attempt(lab, "conn 2 open 3").ok());  // the connection of client x
-            run(lab, cause);
-            pass(lab, 10000);
-            run(lab, then);
-            pass(lab, 1000);
-            [[maybe_unused]] const auto answer = attempt(lab, "restart all");  // refused if none has died
-            QVERIFY2(attempt(lab, "conn 2 open 3").ok(), then);
+            Simulator simulator = used(8);
+            QVERIFY(!attempt(simulator, "conn 2 open 3").ok());  // the connection of client x
+            run(simulator, cause);
+            pass(simulator, 10000);
+            run(simulator, then);
+            pass(simulator, 1000);
+            [[maybe_unused]] const auto answer = attempt(simulator, "restart all");  // refused if none has died
+            QVERIFY2(attempt(simulator, "conn 2 open 3").ok(), then);
         }
     }
 };

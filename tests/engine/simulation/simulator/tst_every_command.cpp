@@ -3,7 +3,7 @@
 #include <QTest>
 #include <set>
 
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 
 namespace tst_every_command {
 
@@ -12,17 +12,17 @@ using namespace qs::sim;
 
 namespace {
 
-Result<Text> order(Lab& lab, const std::string& words) {
+Result<Text> order(Simulator& simulator, const std::string& words) {
     const auto command = command::parse(words);
     if (!command) qFatal("%s: %s", words.c_str(), command.error().message().c_str());
-    return lab.execute(*command, trace::CommandSource::User);
+    return simulator.execute(*command, trace::CommandSource::User);
 }
 
 /// All that happens in the Lab until `end`, but for the commands themselves.
-QStringList eventsOf(Lab& lab, VirtualTime end) {
-    lab.runUntil(end);
+QStringList eventsOf(Simulator& simulator, VirtualTime end) {
+    simulator.runUntil(end);
     QStringList out;
-    for (const trace::Record& r : lab.takeBatch().records) {
+    for (const trace::Record& r : simulator.takeBatch().records) {
         if (trace::as<trace::CommandIssued>(r)) continue;
         out << QStringLiteral("%1 %2 %3").arg(r.at.us).arg(r.node.value).arg(r.event.index());
     }
@@ -119,25 +119,25 @@ private slots:
     void everyCommandMakesADifference() {
         QFETCH(QString, before);
         QFETCH(QString, words);
-        LabConfig config;
+        SimulatorConfig config;
         config.observers = 1;
-        Lab lab(config);
-        lab.runUntil(VirtualTime::ofMs(2000));
-        QVERIFY(lab.leader() == NodeId{3} && order(lab, "client a at 2").ok());
-        lab.runUntil(VirtualTime::ofMs(3000));
+        Simulator simulator(config);
+        simulator.runUntil(VirtualTime::ofMs(2000));
+        QVERIFY(simulator.leader() == NodeId{3} && order(simulator, "client a at 2").ok());
+        simulator.runUntil(VirtualTime::ofMs(3000));
         for (const QString& line : before.split(u'\n', Qt::SkipEmptyParts)) {
-            const auto answer = order(lab, line.toStdString());
+            const auto answer = order(simulator, line.toStdString());
             QVERIFY2(answer.ok(), answer ? "" : answer.error().message().c_str());
-            lab.runUntil(lab.now() + VirtualTime::ofMs(100));
+            simulator.runUntil(simulator.now() + VirtualTime::ofMs(100));
         }
         // A write shows what becomes of messages and disks from here on.
-        Lab without(lab);
-        const auto answer = order(lab, words.toStdString());
+        Simulator without(simulator);
+        const auto answer = order(simulator, words.toStdString());
         QVERIFY2(answer.ok(), answer ? "" : answer.error().message().c_str());
-        for (Lab* each : {&lab, &without})
+        for (Simulator* each : {&simulator, &without})
             QVERIFY(order(*each, "client a: create /a").ok());
-        const VirtualTime end = lab.now() + VirtualTime::ofMs(5000);
-        QVERIFY(eventsOf(lab, end) != eventsOf(without, end));
+        const VirtualTime end = simulator.now() + VirtualTime::ofMs(5000);
+        QVERIFY(eventsOf(simulator, end) != eventsOf(without, end));
     }
 
     /// What cannot make a difference is refused.
@@ -172,41 +172,41 @@ private slots:
     }
     void aCommandThatDoesNothingIsRefused() {
         QFETCH(QString, words);
-        Lab lab{LabConfig{}};
-        lab.runUntil(VirtualTime::ofMs(2000));
-        QVERIFY(!order(lab, words.toStdString()).ok());
+        Simulator simulator{SimulatorConfig{}};
+        simulator.runUntil(VirtualTime::ofMs(2000));
+        QVERIFY(!order(simulator, words.toStdString()).ok());
     }
 
     /// A client that closes its session takes no more requests, even before the answer.
     void aClientThatClosesIsAskedNothing() {
-        Lab lab{LabConfig{}};
-        lab.runUntil(VirtualTime::ofMs(2000));
+        Simulator simulator{SimulatorConfig{}};
+        simulator.runUntil(VirtualTime::ofMs(2000));
         for (const char* words : {"client a at 2", "client a: create /a", "client a: close"})
-            QVERIFY(order(lab, words).ok());
-        QVERIFY(!order(lab, "client a at 2").ok());
-        QVERIFY(!order(lab, "client a: create /b").ok());
+            QVERIFY(order(simulator, words).ok());
+        QVERIFY(!order(simulator, "client a at 2").ok());
+        QVERIFY(!order(simulator, "client a: create /b").ok());
     }
 
     /// A disk keeps its faults when it gets another one.
     void aSlowDiskCanBeFull() {
         for (const char* second : {"disk 1 slow 5", "disk 1 short", "disk 1 lying"}) {
-            Lab lab{LabConfig{}};
-            lab.runUntil(VirtualTime::ofMs(2000));
+            Simulator simulator{SimulatorConfig{}};
+            simulator.runUntil(VirtualTime::ofMs(2000));
             for (const char* words : {"disk 1 full", second, "client a at 2", "client a: create /a"})
-                QVERIFY(order(lab, words).ok());
-            lab.runUntil(VirtualTime::ofMs(4000));
-            QVERIFY2(!lab.alive(NodeId{1}), second);
+                QVERIFY(order(simulator, words).ok());
+            simulator.runUntil(VirtualTime::ofMs(4000));
+            QVERIFY2(!simulator.alive(NodeId{1}), second);
         }
     }
 
     void aProposalMakesADifferenceToPaxos() {
-        LabConfig config;
+        SimulatorConfig config;
         config.protocol = Protocol::Paxos;
-        Lab lab(config);
-        Lab without(lab);
-        QVERIFY(order(lab, "propose P1 tea").ok());
+        Simulator simulator(config);
+        Simulator without(simulator);
+        QVERIFY(order(simulator, "propose P1 tea").ok());
         const VirtualTime end = VirtualTime::ofMs(1000);
-        QVERIFY(eventsOf(lab, end) != eventsOf(without, end));
+        QVERIFY(eventsOf(simulator, end) != eventsOf(without, end));
     }
 
     /// A name has no effect of its own: it stands in the command. Paxos has a test of its own.

@@ -19,7 +19,7 @@ struct Bench : test::RecipeBench {
 
     void listen() {
         for (const auto& each : events<trace::ClientLearned>())
-            learned[lab.tables().text(each.client)].push_back(lab.tables().text(each.what));
+            learned[simulator.tables().text(each.client)].push_back(simulator.tables().text(each.what));
     }
     /// What the client takes for true after that much time; "?": it has learned nothing so far.
     QString known(const std::string& client, int afterMs = 0) {
@@ -27,7 +27,7 @@ struct Bench : test::RecipeBench {
         listen();
         return learned[client].empty() ? u"?"_s : QString::fromStdString(learned[client].back());
     }
-    const tree::Znode& znode(const char* path) const { return *lab.treeOf(lab.leader())->find(path); }
+    const tree::Znode& znode(const char* path) const { return *simulator.treeOf(simulator.leader())->find(path); }
 };
 
 /// Lets faults of servers, connections and processes happen for about a minute, and then ends them.
@@ -141,12 +141,12 @@ private slots:
             QStringList out;
             for (const auto& each : b.events<trace::LockBelieved>())
                 if (each.recipe == command::Recipe::Election && each.token != Zxid{})
-                    out << QString::fromStdString(b.lab.tables().text(each.client));
+                    out << QString::fromStdString(b.simulator.tables().text(each.client));
             return out;
         };
         b.pass(2000);
         QCOMPARE(leaders(), QStringList("ada"));
-        QCOMPARE(b.lab.lockHolder(), std::string("dan"));
+        QCOMPARE(b.simulator.lockHolder(), std::string("dan"));
         QVERIFY(!b.tryTo("release client bob").ok());
         b.order("release client ada");
         b.pass(1000);

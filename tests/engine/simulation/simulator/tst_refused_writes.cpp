@@ -2,7 +2,7 @@
 // client that stays at one node of a minority.
 #include <QTest>
 
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 
 namespace tst_refused_writes {
 
@@ -11,30 +11,31 @@ using namespace qs::sim;
 
 namespace {
 
-void run(Lab& lab, const std::string& text) {
+void run(Simulator& simulator, const std::string& text) {
     const auto command = command::parse(text);
-    if (!command || !lab.execute(*command, trace::CommandSource::Campaign).ok()) qFatal("refused: %s", text.c_str());
+    if (!command || !simulator.execute(*command, trace::CommandSource::Campaign).ok())
+        qFatal("refused: %s", text.c_str());
 }
 
-void pass(Lab& lab, std::int64_t millis) {
-    lab.runUntil(lab.now() + VirtualTime::ofMs(millis));
+void pass(Simulator& simulator, std::int64_t millis) {
+    simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis));
 }
 
 /// The state of the node at which the client writes.
 enum class At { FollowerOfTheMinority, LeaderOfTheMinority, DeadNode, FrozenNode };
 
 struct Split {
-    Lab lab;
+    Simulator simulator;
     NodeId node;  ///< the node at which the client is
 
-    Split(std::uint64_t seed, At at) : lab(configOf(seed)) {
-        pass(lab, 3000);
-        const std::vector<NodeId> minority = lab.nodes(command::parseSelection("minority").value());
-        const bool leads = minority.front() == lab.leader();
-        node = at == At::LeaderOfTheMinority ? lab.leader() : minority.at(leads ? 1 : 0);
+    Split(std::uint64_t seed, At at) : simulator(configOf(seed)) {
+        pass(simulator, 3000);
+        const std::vector<NodeId> minority = simulator.nodes(command::parseSelection("minority").value());
+        const bool leads = minority.front() == simulator.leader();
+        node = at == At::LeaderOfTheMinority ? simulator.leader() : minority.at(leads ? 1 : 0);
     }
-    static LabConfig configOf(std::uint64_t seed) {
-        LabConfig out;
+    static SimulatorConfig configOf(std::uint64_t seed) {
+        SimulatorConfig out;
         out.voters = 5;
         out.seed = seed;
         return out;
@@ -42,7 +43,7 @@ struct Split {
     /// The outcome that the trace gives of the client's only request; none: an ordinary answer, or none so far.
     std::optional<trace::GivenUp> outcome() {
         std::optional<trace::GivenUp> out;
-        for (const trace::Record& r : lab.takeBatch().records) {
+        for (const trace::Record& r : simulator.takeBatch().records) {
             const auto* gaveUp = trace::as<trace::RequestGivenUp>(r);
             if (gaveUp && r.node == node) out = gaveUp->outcome;
         }
@@ -51,16 +52,16 @@ struct Split {
     /// Number of replicas that have the znode.
     int holders(const std::string& path) const {
         int out = 0;
-        for (const NodeId n : lab.membership().all().nodes())
-            out += lab.treeOf(n) && lab.treeOf(n)->find(path) ? 1 : 0;
+        for (const NodeId n : simulator.membership().all().nodes())
+            out += simulator.treeOf(n) && simulator.treeOf(n)->find(path) ? 1 : 0;
         return out;
     }
     /// Ends all faults, and lets everything settle.
     void heal(At at) {
-        run(lab, "heal all");
-        if (at == At::DeadNode) run(lab, "restart " + toString(node));
-        if (at == At::FrozenNode) run(lab, "thaw " + toString(node));
-        pass(lab, 15000);
+        run(simulator, "heal all");
+        if (at == At::DeadNode) run(simulator, "restart " + toString(node));
+        if (at == At::FrozenNode) run(simulator, "thaw " + toString(node));
+        pass(simulator, 15000);
     }
 };
 
@@ -94,17 +95,17 @@ private slots:
             Split s(seed, where);
             const std::string start = "client ada at " + toString(s.node) + " send-timeout 1s";
             const bool early = seed % 2 == 0;
-            if (early) run(s.lab, start);
-            pass(s.lab, 500);
-            run(s.lab, "cut minority<->majority");
-            if (where == At::DeadNode) run(s.lab, "kill " + toString(s.node));
-            if (where == At::FrozenNode) run(s.lab, "freeze " + toString(s.node));
-            pass(s.lab, static_cast<std::int64_t>(seed * 33));
-            if (!early) run(s.lab, start);
-            run(s.lab, "client ada: create /refused x");
+            if (early) run(s.simulator, start);
+            pass(s.simulator, 500);
+            run(s.simulator, "cut minority<->majority");
+            if (where == At::DeadNode) run(s.simulator, "kill " + toString(s.node));
+            if (where == At::FrozenNode) run(s.simulator, "freeze " + toString(s.node));
+            pass(s.simulator, static_cast<std::int64_t>(seed * 33));
+            if (!early) run(s.simulator, start);
+            run(s.simulator, "client ada: create /refused x");
             s.outcome();
             // Healing comes at any moment, also before the answer.
-            pass(s.lab, seed % 3 == 0 ? static_cast<std::int64_t>(900 + seed) : 6000);
+            pass(s.simulator, seed % 3 == 0 ? static_cast<std::int64_t>(900 + seed) : 6000);
             std::optional<trace::GivenUp> outcome = s.outcome();
             s.heal(where);
             if (!outcome) outcome = s.outcome();
@@ -120,8 +121,8 @@ private slots:
                 refused += static_cast<int>(*outcome) == refusal ? 1 : 0;
             }
             // The client is still at its node, and served again.
-            run(s.lab, "client ada: create /later x");
-            pass(s.lab, 2000);
+            run(s.simulator, "client ada: create /later x");
+            pass(s.simulator, 2000);
             QCOMPARE(s.holders("/later"), 5);
         }
         qInfo("%d refused, %d unknown, %d done", refused, unknown, done);

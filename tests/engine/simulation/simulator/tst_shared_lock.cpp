@@ -17,7 +17,7 @@ struct Bench : test::RecipeBench {
     /// The client that took the lock last in the events.
     std::string taker(const std::vector<trace::LockBelieved>& events) const {
         const auto last = std::find_if(events.rbegin(), events.rend(), [](const auto& e) { return e.token != Zxid{}; });
-        return last == events.rend() ? std::string() : lab.tables().text(last->client);
+        return last == events.rend() ? std::string() : simulator.tables().text(last->client);
     }
     /// The names of the znodes, by their numbers.
     QStringList queue() const {
@@ -87,7 +87,7 @@ private slots:
         b.order("thaw client ada");
         const auto written = b.events<trace::FileWritten>();
         QCOMPARE(written.size(), std::size_t{1});
-        QCOMPARE(b.lab.tables().text(written[0].client), std::string("ada"));
+        QCOMPARE(b.simulator.tables().text(written[0].client), std::string("ada"));
         QVERIFY(written[0].token < written[0].highest);
         QCOMPARE(written[0].refused, hasFence);
         b.pass(5000);
@@ -197,7 +197,7 @@ private slots:
                 state = state * 6364136223846793005ULL + 1442695040888963407ULL;
                 (void)b.tryTo(faults[(state >> 33U) % std::size(faults)]);
                 b.pass(static_cast<int>((state >> 40U) % 3000));
-                for (const trace::Record& r : b.lab.takeBatch().records) {
+                for (const trace::Record& r : b.simulator.takeBatch().records) {
                     const auto* written = trace::as<trace::FileWritten>(r);
                     if (written && written->token > written->highest) ++held;
                     QVERIFY2(!written || written->token >= written->highest,

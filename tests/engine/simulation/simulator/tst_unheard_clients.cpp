@@ -2,7 +2,7 @@
 // frozen.
 #include <QTest>
 
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 
 namespace tst_unheard_clients {
 
@@ -11,13 +11,13 @@ using namespace qs::sim;
 
 namespace {
 
-void order(Lab& lab, const char* words) {
-    const auto answer = lab.execute(command::parse(words).value(), trace::CommandSource::Scenario);
+void order(Simulator& simulator, const char* words) {
+    const auto answer = simulator.execute(command::parse(words).value(), trace::CommandSource::Scenario);
     if (!answer) qFatal("%s: %s", words, answer.error().message().c_str());
 }
 
-bool isClosed(Lab& lab) {
-    const auto outputs = lab.takeClientOutput();
+bool isClosed(Simulator& simulator) {
+    const auto outputs = simulator.takeClientOutput();
     return std::ranges::any_of(outputs, [](const ClientOutput& o) { return o.connection.value == 1 && o.closed; });
 }
 
@@ -27,41 +27,41 @@ class TestUnheardClients : public QObject {
     Q_OBJECT
 private slots:
     void aCrashResetsTheConnectionAtOnce() {
-        Lab lab{LabConfig{}};
-        lab.runUntil(VirtualTime::ofMs(2000));
-        order(lab, "freeze 1");
-        order(lab, "conn 1 open 1");
-        order(lab, "conn 1 send 72756f6b");
-        lab.runUntil(VirtualTime::ofMs(3000));
-        QVERIFY(!isClosed(lab));
-        order(lab, "kill 1");
-        order(lab, "restart 1");
-        QVERIFY(isClosed(lab));
+        Simulator simulator{SimulatorConfig{}};
+        simulator.runUntil(VirtualTime::ofMs(2000));
+        order(simulator, "freeze 1");
+        order(simulator, "conn 1 open 1");
+        order(simulator, "conn 1 send 72756f6b");
+        simulator.runUntil(VirtualTime::ofMs(3000));
+        QVERIFY(!isClosed(simulator));
+        order(simulator, "kill 1");
+        order(simulator, "restart 1");
+        QVERIFY(isClosed(simulator));
     }
 
     /// Nobody tells of a power failure. The computer that is on again refuses what belongs to no connection.
     void aPowerFailureShowsWithTheNextBytes() {
-        Lab lab{LabConfig{}};
-        lab.runUntil(VirtualTime::ofMs(2000));
-        order(lab, "freeze 1");
-        order(lab, "conn 1 open 1");
-        order(lab, "poweroff 1");
-        order(lab, "restart 1");
-        QVERIFY(!isClosed(lab));
-        order(lab, "conn 1 send 72756f6b");
-        QVERIFY(isClosed(lab));
+        Simulator simulator{SimulatorConfig{}};
+        simulator.runUntil(VirtualTime::ofMs(2000));
+        order(simulator, "freeze 1");
+        order(simulator, "conn 1 open 1");
+        order(simulator, "poweroff 1");
+        order(simulator, "restart 1");
+        QVERIFY(!isClosed(simulator));
+        order(simulator, "conn 1 send 72756f6b");
+        QVERIFY(isClosed(simulator));
     }
 
-    void aClientOfTheLabMovesOn() {
-        Lab lab{LabConfig{}};
-        lab.runUntil(VirtualTime::ofMs(2000));
-        order(lab, "freeze 1");
-        order(lab, "client a at 1,2");
-        lab.runUntil(VirtualTime::ofMs(2100));
-        order(lab, "kill 1");
-        order(lab, "client a: create /a");
-        lab.runUntil(VirtualTime::ofMs(2600));
-        QCOMPARE(lab.takeClientAnswers().size(), std::size_t{1});
+    void simulatedClientFailsOver() {
+        Simulator simulator{SimulatorConfig{}};
+        simulator.runUntil(VirtualTime::ofMs(2000));
+        order(simulator, "freeze 1");
+        order(simulator, "client a at 1,2");
+        simulator.runUntil(VirtualTime::ofMs(2100));
+        order(simulator, "kill 1");
+        order(simulator, "client a: create /a");
+        simulator.runUntil(VirtualTime::ofMs(2600));
+        QCOMPARE(simulator.takeClientAnswers().size(), std::size_t{1});
     }
 };
 

@@ -2,7 +2,7 @@
 #include <QTest>
 
 #include "app/views/history/timeline/holder_bars.h"
-#include "tests/support/run_lab.h"
+#include "tests/support/run_fixture.h"
 
 namespace tst_holder_bars {
 
@@ -15,7 +15,7 @@ class TstHolderBars : public QObject {
 
 private slots:
     void the_bar_of_a_holder_that_is_not_told_lies_beside_that_of_the_next() {
-        RunLab b;
+        RunFixture b;
         for (const std::string name : {"zoe", "yan"}) {
             b.order("client " + name + " at 1");
             b.order("client " + name + ": create -e -s /x-lock-");

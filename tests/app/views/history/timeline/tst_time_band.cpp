@@ -7,7 +7,7 @@
 
 #include "app/model/run/arrival.h"
 #include "app/views/history/timeline/time_band.h"
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 
 namespace tst_time_band {
 
@@ -17,8 +17,8 @@ using Kind = BandStop::Kind;
 
 namespace {
 
-sim::LabConfig five() {
-    sim::LabConfig out;
+sim::SimulatorConfig five() {
+    sim::SimulatorConfig out;
     out.voters = 5;
     return out;
 }
@@ -37,12 +37,12 @@ protected:
 };
 
 struct Bench {
-    sim::Lab lab;
-    TraceIndex index{lab.setting()};
+    sim::Simulator simulator;
+    TraceIndex index{simulator.setting()};
     ViewState state;
     CountedBand band{index, state};
 
-    explicit Bench(const sim::LabConfig& config = five()) : lab(config) {
+    explicit Bench(const sim::SimulatorConfig& config = five()) : simulator(config) {
         band.resize(1100, 83);
         band.show();
         if (!QTest::qWaitForWindowExposed(&band)) qFatal("no window");
@@ -54,11 +54,11 @@ struct Bench {
         });
     }
     void pass(int millis) {
-        lab.runUntil(lab.now() + VirtualTime::ofMs(millis));
-        index.append(lab.takeBatch());
+        simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis));
+        index.append(simulator.takeBatch());
     }
     void order(const std::string& text) {
-        const auto answer = lab.execute(command::parse(text).value(), trace::CommandSource::User);
+        const auto answer = simulator.execute(command::parse(text).value(), trace::CommandSource::User);
         if (!answer) qFatal("%s", text.c_str());
         pass(300);
     }
@@ -74,7 +74,7 @@ class TestTimeBand : public QObject {
 private slots:
     /// The end of the words may be cut off, so they begin with the one that matters.
     void aChosenValueIsToldByItsFirstWord() {
-        sim::LabConfig paxos;
+        sim::SimulatorConfig paxos;
         paxos.protocol = Protocol::Paxos;
         paxos.paxos.rules = PaxosRules::apart(2, 3, 1);
         Bench b(paxos);
@@ -89,7 +89,7 @@ private slots:
 
     /// An AP store lacks no leader: it has none by design.
     void anApStoreMissesNoLeader() {
-        sim::LabConfig store;
+        sim::SimulatorConfig store;
         store.protocol = Protocol::Eventual;
         Bench b(store);
         const QPoint bar(static_cast<int>(b.band.pixelOf(VirtualTime::ofMs(1000))), b.band.height() * 6 / 10);
@@ -100,7 +100,7 @@ private slots:
 
     /// By hand no time passes between the two choices that break the protocol.
     void twoChosenValuesHaveAMarkEach() {
-        sim::LabConfig paxos;
+        sim::SimulatorConfig paxos;
         paxos.protocol = Protocol::Paxos;
         paxos.variant = paxos.paxos.rules.variant = ProtocolVariant::Notes;
         Bench b(paxos);
@@ -119,10 +119,10 @@ private slots:
             const command::Command next =
                 found == flights.end() ? command::parse(move).value()
                                        : arrivalOf(found->second.from, found->second.message, found->second.sent);
-            QVERIFY(b.lab.execute(next, trace::CommandSource::User).ok());
-            b.lab.runUntil(b.lab.now());
-            b.lab.settle();
-            b.index.append(b.lab.takeBatch());
+            QVERIFY(b.simulator.execute(next, trace::CommandSource::User).ok());
+            b.simulator.runUntil(b.simulator.now());
+            b.simulator.settle();
+            b.index.append(b.simulator.takeBatch());
         }
         QCOMPARE(b.count(Kind::Decided), 2);
         const auto first = std::ranges::find(b.stops(), Kind::Decided, &BandStop::kind);
@@ -134,13 +134,13 @@ private slots:
     /// Ballots of two proposers overlap, so each has a bar in a line of its own. By hand no time passes, and the steps
     /// of the user stand apart all the same.
     void ballotsThatOverlapStandBelowEachOther() {
-        sim::LabConfig paxos;
+        sim::SimulatorConfig paxos;
         paxos.protocol = Protocol::Paxos;
         Bench b(paxos);
         for (const char* text : {"hold all->all", "propose P1 tea", "propose P2 coffee"}) {
-            QVERIFY(b.lab.execute(command::parse(text).value(), trace::CommandSource::User).ok());
-            b.lab.settle();
-            b.index.append(b.lab.takeBatch());
+            QVERIFY(b.simulator.execute(command::parse(text).value(), trace::CommandSource::User).ok());
+            b.simulator.settle();
+            b.index.append(b.simulator.takeBatch());
         }
         const auto& reigns = b.band.band().reigns();
         QCOMPARE(reigns.size(), std::size_t{3});
@@ -155,7 +155,7 @@ private slots:
 
     void tellsWhoLedAndWhatWasDecided() {
         Bench b;
-        const NodeId first = b.lab.leader();
+        const NodeId first = b.simulator.leader();
         QVERIFY(b.band.band().reigns().back().leader == first);
         b.order("client x at all");
         QCOMPARE(b.count(Kind::Decided), 0);  // a session is no change of znodes
@@ -165,7 +165,7 @@ private slots:
         b.order("kill leader");
         b.pass(5000);
         const auto& reigns = b.band.band().reigns();
-        QVERIFY(reigns.back().leader == b.lab.leader());
+        QVERIFY(reigns.back().leader == b.simulator.leader());
         QVERIFY(reigns.back().epoch > Epoch{1});
         QVERIFY(!reigns[reigns.size() - 2].leader);
         QVERIFY(reigns[reigns.size() - 3].leader == first);
@@ -187,7 +187,7 @@ private slots:
     void faultsOfDifferentKindsAreMarksOfTheirOwn() {
         Bench b;
         for (const char* order : {"kill 4", "cut 1,2<->3,4,5"})
-            QVERIFY(b.lab.execute(command::parse(order).value(), trace::CommandSource::User).ok());
+            QVERIFY(b.simulator.execute(command::parse(order).value(), trace::CommandSource::User).ok());
         b.pass(10);
         QCOMPARE(b.count(Kind::Fault), 2);
         const BandStop& cut = b.stops().back();
@@ -201,7 +201,7 @@ private slots:
     void messagesThatAFilmHoldsAreNoFault() {
         Bench b;
         for (const char* order : {"hold PROPOSAL leader->followers", "release all"}) {
-            QVERIFY(b.lab.execute(command::parse(order).value(), trace::CommandSource::Scenario).ok());
+            QVERIFY(b.simulator.execute(command::parse(order).value(), trace::CommandSource::Scenario).ok());
             b.pass(300);
         }
         QCOMPARE(b.count(Kind::Fault) + b.count(Kind::Mended), 0);
@@ -231,7 +231,7 @@ private slots:
     /// A lock that is gone with its session has a mark.
     void anExpiredSessionIsMarked() {
         Bench b;
-        const std::string node = toString(b.lab.leader() == NodeId{1} ? NodeId{2} : NodeId{1});
+        const std::string node = toString(b.simulator.leader() == NodeId{1} ? NodeId{2} : NodeId{1});
         b.order("client x at " + node);
         b.order("client x: create -e /lock");
         b.order("client x: close");
@@ -263,8 +263,8 @@ private slots:
         b.order("client x at all");
         b.order("client x: create /hello a");
         b.pass(2000);
-        const double present = b.band.pixelOf(b.lab.now());
-        const VirtualTime between = b.lab.now() - VirtualTime::ofMs(900);  // after the last mark
+        const double present = b.band.pixelOf(b.simulator.now());
+        const VirtualTime between = b.simulator.now() - VirtualTime::ofMs(900);  // after the last mark
         b.state.setCursor(Cursor{between, 0});
         const double place = b.band.pixelOf(between);
         const VirtualTime written = b.stops()[b.stops().size() - 2].at;
@@ -297,7 +297,7 @@ private slots:
         b.order("client x at leader");
         b.order("client x: create /a");
         for (int i = 0; i < 50; ++i)
-            QVERIFY(b.lab.execute(command::parse("client x: set /a b").value(), trace::CommandSource::User).ok());
+            QVERIFY(b.simulator.execute(command::parse("client x: set /a b").value(), trace::CommandSource::User).ok());
         b.pass(2000);
         QVERIFY2(b.count(Kind::Decided) <= 6, qPrintable(QString::number(b.count(Kind::Decided))));
         int all = 0;
@@ -314,7 +314,7 @@ private slots:
         b.order("client x: set /hello b");
         b.pass(2000);
         const BandIndex& band = b.band.band();
-        const VirtualTime end = b.lab.now();
+        const VirtualTime end = b.simulator.now();
         double before = -1;
         for (std::int64_t us = 0; us <= end.us; us += 100'000) {
             const double place = band.placeOf(VirtualTime{us}, end);

@@ -20,7 +20,7 @@ private slots:
             "scenario \"x\"\nensemble paxos backoff=none\nhold P1->A3\npropose P1 tea\nexpect chosen tea\nkill P1\n"
             "hold ACCEPT P2->all\npropose P2 coffee\nwait 100ms\n";
         scenario::Runner runner(scenario::futures(scenario::parse(steps, "test").value()).front());
-        TraceIndex index(runner.lab().setting());
+        TraceIndex index(runner.simulator().setting());
         BallotTable table(index);
         QAbstractItemModelTester tester(&table);
         QCOMPARE(table.columnCount(), 0);

@@ -20,7 +20,7 @@
 #include "app/views/znodes/browser/znode_panel.h"
 #include "app/views/znodes/editor/znode_editor.h"
 #include "engine/base/rng.h"
-#include "tests/support/run_lab.h"
+#include "tests/support/run_fixture.h"
 #include "tests/support/sliced_work.h"
 
 namespace tst_nothing_is_lost {
@@ -32,9 +32,9 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// An ensemble that refuses what is impossible at the moment, as it does behind a window.
-struct Ensemble : RunLab {
+struct Ensemble : RunFixture {
     void submit(const command::Command& command) override {
-        const auto answer = lab.execute(command, trace::CommandSource::User);
+        const auto answer = simulator.execute(command, trace::CommandSource::User);
         const QString text = QString::fromStdString(command::recordText(command));
         live.answer(text, answer.ok(), QString::fromStdString(answer ? answer->english : answer.error().text.english));
     }

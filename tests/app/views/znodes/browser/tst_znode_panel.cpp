@@ -23,7 +23,7 @@
 #include "app/views/znodes/browser/znode_panel.h"
 #include "app/views/znodes/browser/znode_tree_model.h"
 #include "tests/support/own_settings.h"
-#include "tests/support/run_lab.h"
+#include "tests/support/run_fixture.h"
 #include "tests/support/small_ensemble.h"
 
 namespace tst_znode_panel {
@@ -431,17 +431,17 @@ private slots:
     }
 
     void the_first_tree_does_not_take_the_text_from_under_the_hands() {
-        RunLab lab;
-        lab.submit(*command::parse("client ada at all"));
-        lab.submit(*command::parse("client ada: create /a \"old\""));
-        lab.pass(3000);
-        ZnodePanel before(lab.run.index, lab.run.state, lab.run.clients, lab);
+        RunFixture simulator;
+        simulator.submit(*command::parse("client ada at all"));
+        simulator.submit(*command::parse("client ada: create /a \"old\""));
+        simulator.pass(3000);
+        ZnodePanel before(simulator.run.index, simulator.run.state, simulator.run.clients, simulator);
         before.refreshNow();
         before.expandTo("/a");
         QTest::keyClicks(before.findChild<QWidget*>(u"znodeData"_s), u"my "_s);
-        lab.submit(*command::parse("kill all"));
-        lab.pass(100);
-        ZnodePanel next(lab.run.index, lab.run.state, lab.run.clients, lab);
+        simulator.submit(*command::parse("kill all"));
+        simulator.pass(100);
+        ZnodePanel next(simulator.run.index, simulator.run.state, simulator.run.clients, simulator);
         next.takeTextsOf(before);
         next.refreshNow();
         QCOMPARE(next.findChild<QLabel*>(u"znodePosition"_s)->text(), QString());
@@ -450,8 +450,8 @@ private slots:
         QTest::keyClick(path, Qt::Key_Return);
         const auto* text = next.findChild<QPlainTextEdit*>(u"znodeData"_s);
         QCOMPARE(text->toPlainText(), u"my old"_s);
-        lab.submit(*command::parse("restart all"));
-        lab.pass(5000);
+        simulator.submit(*command::parse("restart all"));
+        simulator.pass(5000);
         next.refreshNow();
         QCOMPARE(text->toPlainText(), u"my old"_s);
         QVERIFY(next.findChild<QPushButton*>(u"znodeSave"_s)->isEnabled());

@@ -1,4 +1,4 @@
-#include "app/backend/simulator/lab_ensemble.h"
+#include "app/backend/simulator/simulator_backend.h"
 
 #include <algorithm>
 #include <chrono>
@@ -27,19 +27,20 @@ QDeadlineTimer timeSlice() {
 
 }  // namespace
 
-trace::Setting settingOf(const LabEnsembleOptions& options) {
-    return sim::Lab(configOf(options)).setting();
+trace::Setting settingOf(const SimulatorBackendOptions& options) {
+    return sim::Simulator(configOf(options)).setting();
 }
-const sim::LabConfig& configOf(const LabEnsembleOptions& options) {
-    return options.scenario ? options.scenario->config : options.lab;
+const sim::SimulatorConfig& configOf(const SimulatorBackendOptions& options) {
+    return options.scenario ? options.scenario->config : options.simulator;
 }
 
-LabEnsemble::LabEnsemble(const LabEnsembleOptions& options) : m_options(options), m_clock(configOf(options)) {
+SimulatorBackend::SimulatorBackend(const SimulatorBackendOptions& options)
+    : m_options(options), m_clock(configOf(options)) {
     m_clock.setPace(options.pace);
 }
 
 template <class Work>
-void LabEnsemble::guarded(Work&& work) {
+void SimulatorBackend::guarded(Work&& work) {
     if (!m_run || m_ended) return;
     try {
         work();
@@ -48,7 +49,7 @@ void LabEnsemble::guarded(Work&& work) {
     }
 }
 
-void LabEnsemble::start() {
+void SimulatorBackend::start() {
     if (m_run || m_ended) return;
     setCheckHook([this](const std::string& message) -> std::string {
         const QString file =
@@ -66,7 +67,7 @@ void LabEnsemble::start() {
         }
         m_timer = std::make_unique<QTimer>();
         m_timer->setTimerType(Qt::PreciseTimer);
-        connect(m_timer.get(), &QTimer::timeout, this, &LabEnsemble::tick);
+        connect(m_timer.get(), &QTimer::timeout, this, &SimulatorBackend::tick);
         m_timer->start(m_clock.pace().paused ? PausedTickMs : TickMs);
         m_wall.start();
         m_reporter->reportPace(m_clock.report(0));
@@ -77,7 +78,7 @@ void LabEnsemble::start() {
     }
 }
 
-void LabEnsemble::createRun() {
+void SimulatorBackend::createRun() {
     if (m_options.scenario) {
         m_run.emplace(*m_options.scenario);
         if (m_options.repeat) {
@@ -87,22 +88,22 @@ void LabEnsemble::createRun() {
         }
         if (m_options.page > 0) m_run->teach(m_options.page);
     } else {
-        m_run.emplace(m_options.lab);
+        m_run.emplace(m_options.simulator);
     }
     const QString file = m_options.scenario ? QString::fromStdString(m_options.scenario->file) : QString();
     m_reporter.emplace(*this, *m_run, file, [this](trace::BatchPtr batch) { sendUp(std::move(batch)); });
 }
 
-bool LabEnsemble::openPorts() {
-    const int nodes = lab().membership().all().size();
+bool SimulatorBackend::openPorts() {
+    const int nodes = simulator().membership().all().size();
     m_gateway = std::make_unique<Gateway>(nodes, m_options.listen);
     m_bridge.emplace(*m_gateway, *m_run);
     connect(m_gateway.get(), &Gateway::endpointsChanged, this, &Backend::endpointsChanged);
     connect(m_gateway.get(), &Gateway::clientsChanged, this, &Backend::clientsChanged);
     connect(m_gateway.get(), &Gateway::logged, this, &Backend::logged);
-    connect(m_gateway.get(), &Gateway::commandsWaiting, this, &LabEnsemble::onRequestsPending);
+    connect(m_gateway.get(), &Gateway::commandsWaiting, this, &SimulatorBackend::onRequestsPending);
     if (m_options.scenario) m_gateway->reserve(lastOutsideConnection(*m_options.scenario));
-    if (m_options.clientPort == 0 || lab().config().protocol == Protocol::Paxos) return true;
+    if (m_options.clientPort == 0 || simulator().config().protocol == Protocol::Paxos) return true;
     Text problem = roomProblem(m_options.clientPort, nodes);
     if (problem.empty()) {
         const PortBlock block = m_gateway->listen(m_options.clientPort, m_options.whenBusy);
@@ -120,7 +121,7 @@ bool LabEnsemble::openPorts() {
     return !m_ended;
 }
 
-void LabEnsemble::stop() {
+void SimulatorBackend::stop() {
     if (m_timer) m_timer->stop();
     if (!std::exchange(m_ended, true) && m_run) flush();
     m_bridge.reset();
@@ -129,7 +130,7 @@ void LabEnsemble::stop() {
     setCheckHook(nullptr);
 }
 
-void LabEnsemble::endWith(const Text& why) {
+void SimulatorBackend::endWith(const Text& why) {
     m_ended = true;
     m_pumping = false;
     if (m_timer) m_timer->stop();
@@ -137,7 +138,7 @@ void LabEnsemble::endWith(const Text& why) {
     emit failed(why);
 }
 
-void LabEnsemble::execute(const command::Command& command, trace::CommandSource source) {
+void SimulatorBackend::execute(const command::Command& command, trace::CommandSource source) {
     Result<Text> result = Error{{}, qs::say<Phrase::EnsembleDoesNotRun>()};
     if (const auto intercepted = m_bridge ? m_bridge->intercept(command, source) : std::nullopt) {
         result = *intercepted;
@@ -153,21 +154,21 @@ void LabEnsemble::execute(const command::Command& command, trace::CommandSource 
                          result.ok() ? result.value() : result.error().text);
 }
 
-void LabEnsemble::reportStatus() {
+void SimulatorBackend::reportStatus() {
     QString text = QStringLiteral("the cluster is not running");
-    guarded([&] { text = QString::fromStdString(lab().status()); });
+    guarded([&] { text = QString::fromStdString(simulator().status()); });
     emit statusReported(text);
 }
 
-void LabEnsemble::goOnInLesson() {
+void SimulatorBackend::goOnInLesson() {
     intervene([this] { m_run->goOnInLesson(); });
 }
 
-void LabEnsemble::doTask() {
+void SimulatorBackend::doTask() {
     intervene([this] { m_run->doTask(); });
 }
 
-void LabEnsemble::intervene(const std::function<void()>& action) {
+void SimulatorBackend::intervene(const std::function<void()>& action) {
     guarded([&] {
         pump();
         action();
@@ -176,18 +177,18 @@ void LabEnsemble::intervene(const std::function<void()>& action) {
     });
 }
 
-void LabEnsemble::reportRun(const BilingualText& name) {
+void SimulatorBackend::reportRun(const BilingualText& name) {
     guarded([&] {
         pump();
         emit runReported(QString::fromStdString(m_run->log().text(name, m_run->end())));
     });
 }
 
-void LabEnsemble::setRecording(bool on) {
+void SimulatorBackend::setRecording(bool on) {
     guarded([&] { m_run->log().setRecording(on); });
 }
 
-void LabEnsemble::say(const QString& sentence) {
+void SimulatorBackend::say(const QString& sentence) {
     if (replaying() || sentence.isEmpty()) return;
     guarded([&] {
         pump();
@@ -198,7 +199,7 @@ void LabEnsemble::say(const QString& sentence) {
     });
 }
 
-void LabEnsemble::setPace(const Pace& pace) {
+void SimulatorBackend::setPace(const Pace& pace) {
     guarded([&] {
         if (!replaying()) m_goal.reset();
         pump();
@@ -213,36 +214,36 @@ void LabEnsemble::setPace(const Pace& pace) {
     });
 }
 
-void LabEnsemble::goOnAfter(quint64 record) {
+void SimulatorBackend::goOnAfter(quint64 record) {
     if (m_unread == 0 || record < m_unread) return;
     m_unread = 0;
     guarded([this] { pump(); });
 }
 
-void LabEnsemble::stepEvent() {
+void SimulatorBackend::stepEvent() {
     stepWhilePaused([this] {
         if (!m_run->step()) emit logged(qs::say<Phrase::NothingPending>());
         propagate();
     });
 }
 
-void LabEnsemble::stepMessage() {
+void SimulatorBackend::stepMessage() {
     stepWhilePaused([this] {
         const QDeadlineTimer deadline = timeSlice();
-        const std::uint64_t before = lab().activity().delivered;
-        const auto delivered = [&] { return lab().activity().delivered > before; };
-        const VirtualTime latest = lab().now() + VirtualTime::ofMs(1000);
+        const std::uint64_t before = simulator().activity().delivered;
+        const auto delivered = [&] { return simulator().activity().delivered > before; };
+        const VirtualTime latest = simulator().now() + VirtualTime::ofMs(1000);
         const bool arrives = m_run->deliversBy(latest);
         while (arrives && !delivered() && m_run->nextAt().value_or(VirtualTime::never()) <= latest && m_run->step()) {
             propagate();
-            if (m_gateway->nextPing() <= lab().now()) m_gateway->tick(lab().now());
+            if (m_gateway->nextPing() <= simulator().now()) m_gateway->tick(simulator().now());
             serveRequests(deadline);
         }
         if (!delivered()) emit logged(qs::say<Phrase::NoMessageUnderWay>());
     });
 }
 
-void LabEnsemble::stepWhilePaused(const std::function<void()>& step) {
+void SimulatorBackend::stepWhilePaused(const std::function<void()>& step) {
     if (!m_clock.pace().paused) return;
     guarded([&] {
         collect();
@@ -254,12 +255,12 @@ void LabEnsemble::stepWhilePaused(const std::function<void()>& step) {
     });
 }
 
-void LabEnsemble::runUntil(const RunGoal& goal) {
+void SimulatorBackend::runUntil(const RunGoal& goal) {
     if (replaying()) return;
     guarded([&] {
         m_goal.reset();
         pump();
-        if (goal.what == RunGoal::What::Moment && goal.moment <= lab().now()) {
+        if (goal.what == RunGoal::What::Moment && goal.moment <= simulator().now()) {
             emit logged(qs::say<Phrase::MomentIsOver>());
             return stopAtGoal(0);
         }
@@ -273,17 +274,17 @@ void LabEnsemble::runUntil(const RunGoal& goal) {
     });
 }
 
-void LabEnsemble::tick() {
+void SimulatorBackend::tick() {
     guarded([this] {
         pump();
-        if (!replaying()) m_gateway->tick(lab().now());
+        if (!replaying()) m_gateway->tick(simulator().now());
         const qint64 now = wallUs();
         if (consumerBehind()) return;
         collect();
         const trace::Batch& pending = m_reporter->pending();
         const Pace& pace = m_clock.pace();
         const bool animated = m_clock.speed() != 0 && m_clock.speed() < 1;
-        const bool quiet = !lab().activity().any() && !animated && pending.sayings.empty() &&
+        const bool quiet = !simulator().activity().any() && !animated && pending.sayings.empty() &&
                            std::ranges::all_of(pending.records, slow_motion::isRoutine);
         const int interval = quiet && !m_goal ? QuietTickMs : TickMs;
         if (!pace.paused && m_timer->interval() != interval) m_timer->setInterval(interval);
@@ -297,7 +298,7 @@ void LabEnsemble::tick() {
     });
 }
 
-void LabEnsemble::onRequestsPending() {
+void SimulatorBackend::onRequestsPending() {
     if (m_pumping) return;
     if (!m_clock.pace().paused) return guarded([this] { pump(); });
     if (m_clock.pace().byHand) {
@@ -313,7 +314,7 @@ void LabEnsemble::onRequestsPending() {
     emit logged(waiting == 1 ? qs::say<Phrase::OneConnectionWaits>() : qs::say<Phrase::ConnectionsWait>(waiting));
 }
 
-void LabEnsemble::pump() {
+void SimulatorBackend::pump() {
     const qint64 now = wallUs();
     const qint64 passed = now - std::exchange(m_lastPumpUs, now);
     const Pace& pace = m_clock.pace();
@@ -337,15 +338,15 @@ void LabEnsemble::pump() {
     m_pumping = false;
 }
 
-bool LabEnsemble::advanceOnce(const QDeadlineTimer& deadline) {
+bool SimulatorBackend::advanceOnce(const QDeadlineTimer& deadline) {
     constexpr VirtualTime Stride = VirtualTime::ofMs(20);  // maximum virtual time between two checks of the deadline
     if (waitsForReader()) {
         m_clock.drop();
         return false;
     }
     const Pace& pace = m_clock.pace();
-    const VirtualTime now = lab().now();
-    m_clock.follow(lab().activity(), now);
+    const VirtualTime now = simulator().now();
+    m_clock.follow(simulator().activity(), now);
     const bool fullSpeed = m_goal && m_goal->flatOut;
     VirtualTime until = fullSpeed ? now + Stride : m_clock.reach(now);
     if (until == now) return false;
@@ -362,18 +363,18 @@ bool LabEnsemble::advanceOnce(const QDeadlineTimer& deadline) {
     } else {
         workUntil(until, deadline);
     }
-    m_clock.spend(lab().now() - now);
+    m_clock.spend(simulator().now() - now);
     propagate();
-    if (slowMotion && lab().activity().any()) collect();  // The clock must see a commit immediately.
-    if (!pace.paused && !replaying() && m_gateway->nextPing() <= lab().now()) {
-        m_gateway->tick(lab().now());
+    if (slowMotion && simulator().activity().any()) collect();  // The clock must see a commit immediately.
+    if (!pace.paused && !replaying() && m_gateway->nextPing() <= simulator().now()) {
+        m_gateway->tick(simulator().now());
         serveRequests(deadline);
         propagate();
     }
     return !pace.paused && m_unread == 0;
 }
 
-void LabEnsemble::workUntil(VirtualTime until, const QDeadlineTimer& deadline) {
+void SimulatorBackend::workUntil(VirtualTime until, const QDeadlineTimer& deadline) {
     while (m_run->nextAt().value_or(VirtualTime::never()) <= until) {
         m_run->step();
         if (deadline.hasExpired()) return;
@@ -381,16 +382,16 @@ void LabEnsemble::workUntil(VirtualTime until, const QDeadlineTimer& deadline) {
     m_run->runUntil(until);
 }
 
-void LabEnsemble::serveRequests(const QDeadlineTimer& deadline) {
-    if (m_bridge->executeRequests()) workUntil(lab().now(), deadline);
+void SimulatorBackend::serveRequests(const QDeadlineTimer& deadline) {
+    if (m_bridge->executeRequests()) workUntil(simulator().now(), deadline);
 }
 
-bool LabEnsemble::waitsForReader() {
+bool SimulatorBackend::waitsForReader() {
     const BilingualText* caption = m_run->unread();
     if (!caption) {
         m_captionReadUs = 0;
     } else if (m_captionReadUs == 0) {
-        m_captionReadUs = m_lastPumpUs + LabClock::readingUs(*caption);
+        m_captionReadUs = m_lastPumpUs + SimulatorClock::readingUs(*caption);
     } else if (m_lastPumpUs >= m_captionReadUs) {
         m_run->read();
         m_captionReadUs = 0;
@@ -399,15 +400,15 @@ bool LabEnsemble::waitsForReader() {
     return m_run->stands();
 }
 
-void LabEnsemble::settle() {
+void SimulatorBackend::settle() {
     if (!m_clock.pace().byHand || replaying()) return;
-    workUntil(lab().now(), timeSlice());
+    workUntil(simulator().now(), timeSlice());
     propagate();
     if (m_run->settle()) propagate();
     flush();
 }
 
-void LabEnsemble::propagate() {
+void SimulatorBackend::propagate() {
     m_bridge->updateGateway();
     m_reporter->reportChanges();
     if (m_goal) return checkGoal();
@@ -419,11 +420,11 @@ void LabEnsemble::propagate() {
     m_reporter->publish();
 }
 
-void LabEnsemble::checkGoal() {
+void SimulatorBackend::checkGoal() {
     const auto [records, findings] = collect();
     switch (m_goal->what) {
         case RunGoal::What::Moment:
-            if (lab().now() >= m_goal->moment) stopAtGoal(0);
+            if (simulator().now() >= m_goal->moment) stopAtGoal(0);
             return;
         case RunGoal::What::ScenarioEnd:
             if (!m_run->playing()) stopAtGoal(0);
@@ -440,7 +441,7 @@ void LabEnsemble::checkGoal() {
     if (met != records.end()) stopAtGoal(met->seq);
 }
 
-void LabEnsemble::stopAtGoal(quint64 record) {
+void SimulatorBackend::stopAtGoal(quint64 record) {
     Pace pace = m_clock.pace();
     pace.paused = true;
     pace.byHand = replaying() && m_options.pace.byHand;
@@ -452,17 +453,17 @@ void LabEnsemble::stopAtGoal(quint64 record) {
     emit goalReached(record);
 }
 
-LabReporter::Collected LabEnsemble::collect() {
-    const LabReporter::Collected added = m_reporter->collect();
+SimulatorReporter::Collected SimulatorBackend::collect() {
+    const SimulatorReporter::Collected added = m_reporter->collect();
     m_clock.see(added.records);
     return added;
 }
 
-void LabEnsemble::flush() {
+void SimulatorBackend::flush() {
     collect();
     m_reporter->publish();
 }
 
 }  // namespace qs::app
 
-#include "moc_lab_ensemble.cpp"
+#include "moc_simulator_backend.cpp"

@@ -1,5 +1,5 @@
-// Tests LabEnsemble on its own thread: batches, pause and steps, back-pressure, answers, outside clients, and a failed
-// internal check, which ends its own ensemble and no other.
+// Tests SimulatorBackend on its own thread: batches, pause and steps, back-pressure, answers, outside clients, and a
+// failed internal check, which ends its own ensemble and no other.
 #include <QFile>
 #include <QRegularExpression>
 #include <QTcpServer>
@@ -9,10 +9,10 @@
 #include <algorithm>
 
 #include "app/backend/api/backend_handle.h"
-#include "app/backend/simulator/lab_ensemble.h"
+#include "app/backend/simulator/simulator_backend.h"
 #include "engine/trace/stream/stream_hash.h"
 
-namespace tst_lab_ensemble {
+namespace tst_simulator_backend {
 
 using namespace qs;
 using namespace qs::app;
@@ -21,15 +21,15 @@ namespace {
 
 constexpr int PatienceMs = 20'000;
 
-LabEnsembleOptions quick() {
-    LabEnsembleOptions options;
+SimulatorBackendOptions quick() {
+    SimulatorBackendOptions options;
     options.clientPort = 0;
     options.pace = app::Pace{false, false, 20.0};
     return options;
 }
 
-LabEnsembleOptions paused() {
-    LabEnsembleOptions options = quick();
+SimulatorBackendOptions paused() {
+    SimulatorBackendOptions options = quick();
     options.pace = app::Pace{true, true, 1.0};
     return options;
 }
@@ -41,7 +41,7 @@ QString english(const Text& text) {
 /// Runs an ensemble and keeps everything that it emits. Receives the signals on the thread of the test.
 class Consumer : public QObject {
 public:
-    explicit Consumer(const LabEnsembleOptions& options) : handle(std::make_unique<LabEnsemble>(options)) {
+    explicit Consumer(const SimulatorBackendOptions& options) : handle(std::make_unique<SimulatorBackend>(options)) {
         Backend* ensemble = &handle.backend();
         connect(ensemble, &Backend::batchReady, this, [this](const trace::BatchPtr& batch) {
             batches.push_back(batch);
@@ -77,7 +77,7 @@ public:
     }
     const trace::Record& last() const { return batches.back()->records.back(); }
     /// Hash of the whole trace so far.
-    std::uint64_t hash(const LabEnsembleOptions& options) const {
+    std::uint64_t hash(const SimulatorBackendOptions& options) const {
         trace::Batch all;
         for (const auto& batch : batches)
             append(all, *batch);
@@ -137,7 +137,7 @@ public:
 
 }  // namespace
 
-class LabEnsembleTest : public QObject {
+class SimulatorBackendTest : public QObject {
     Q_OBJECT
 private slots:
     void electsALeaderAndSendsEveryRecordOnce() {
@@ -218,7 +218,7 @@ private slots:
     }
 
     void automaticPaceSaysWhy() {
-        LabEnsembleOptions options = quick();
+        SimulatorBackendOptions options = quick();
         options.pace = app::Pace{};
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.paces.contains(QStringLiteral("slow motion: messages in flight")),
@@ -278,7 +278,7 @@ private slots:
     }
     void aStepNeverJumps() {
         QFETCH(QByteArray, scenario);
-        LabEnsembleOptions options = paused();
+        SimulatorBackendOptions options = paused();
         const std::string text = "ensemble zab replicas=5 seed=3\n" + scenario.toStdString();
         const auto parsed = scenario::parse(text, "s");
         QVERIFY2(parsed.ok(), parsed.ok() ? "" : parsed.error().message().c_str());
@@ -303,7 +303,7 @@ private slots:
 
     /// By hand a write goes from message to message, and no time passes. Nobody misses a heartbeat afterwards.
     void byHandTimeStandsAndMessagesArriveOneByOne() {
-        LabEnsembleOptions options = paused();
+        SimulatorBackendOptions options = paused();
         Consumer consumer(options);
         RunGoal settled;
         settled.moment = VirtualTime::ofMs(10'000);
@@ -334,7 +334,7 @@ private slots:
 
     /// A client of the wall clock waits for the calm pace, and is told to the user.
     void aSlowPaceTellsThatAnOutsideClientWaits() {
-        LabEnsembleOptions options = quick();
+        SimulatorBackendOptions options = quick();
         options.clientPort = 24440;
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
@@ -393,7 +393,7 @@ private slots:
     }
 
     void connectionMadeWhilePausedWaits() {
-        LabEnsembleOptions options = paused();
+        SimulatorBackendOptions options = paused();
         options.clientPort = 24410;
         Consumer consumer(options);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.endpoints.size(), 3, PatienceMs);
@@ -410,7 +410,7 @@ private slots:
     }
 
     void theConnectionOfAProgramIsBroken() {
-        LabEnsembleOptions options = quick();
+        SimulatorBackendOptions options = quick();
         options.clientPort = 24415;
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
@@ -428,7 +428,7 @@ private slots:
     }
 
     void killedNodeClosesItsPort() {
-        LabEnsembleOptions options = quick();
+        SimulatorBackendOptions options = quick();
         options.clientPort = 24420;
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
@@ -443,7 +443,7 @@ private slots:
     void busyPortEndsOrMovesOn() {
         QTcpServer other;
         QVERIFY(other.listen(QHostAddress(QHostAddress::LocalHost)));
-        LabEnsembleOptions options = quick();
+        SimulatorBackendOptions options = quick();
         options.clientPort = other.serverPort();
         Consumer window(options);
         QTRY_VERIFY_WITH_TIMEOUT(window.leader, PatienceMs);
@@ -457,9 +457,9 @@ private slots:
     }
 
     void failedCheckEndsThisEnsembleAndNamesAReport() {
-        LabEnsembleOptions impossible = quick();
-        impossible.lab.voters = 12;  // the engine takes at most 9
-        impossible.lab.seed = 4711;
+        SimulatorBackendOptions impossible = quick();
+        impossible.simulator.voters = 12;  // the engine takes at most 9
+        impossible.simulator.seed = 4711;
         Consumer healthy(quick());
         Consumer consumer(impossible);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.failures.size(), 1, PatienceMs);
@@ -540,7 +540,7 @@ private slots:
 
     /// Requests of outside clients, whose records come after the last event of a turn, meet a goal, too.
     void aRequestFromOutsideMeetsTheGoal() {
-        LabEnsembleOptions options = quick();
+        SimulatorBackendOptions options = quick();
         options.clientPort = 24430;
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
@@ -589,7 +589,7 @@ private slots:
     /// Time stands while the lesson waits. The task is done by a command of the user.
     void aLessonWaitsForItsPupil() {
         using Stage = LessonPlace::Stage;
-        LabEnsembleOptions options = quick();
+        SimulatorBackendOptions options = quick();
         options.scenario = *scenario::parse(
             "expect leader\nask \"Q\"\n  right \"R\"\n  wrong \"W\" because \"B\"\ntask \"T\"\n  kill leader\n"
             "expect leader not 3\nexplain \"E\"\n",
@@ -614,7 +614,7 @@ private slots:
         std::string text = "client x at 1\n";
         for (int i = 0; i < 100; ++i)
             text += "repeat 10000 client x: get /\n";
-        LabEnsembleOptions options = quick();
+        SimulatorBackendOptions options = quick();
         options.scenario = scenario::parse(text +
                                                "ask \"Q\"\n  right \"R\"\n  wrong \"W\" because \"B\"\n"
                                                "expect leader\nexplain \"E\"\n",
@@ -632,8 +632,8 @@ private slots:
     /// The saved text of a live run gives the same trace again, in a scenario::Runner and in an ensemble that repeats
     /// the run.
     void aSavedRunIsTheSameRun() {
-        LabEnsembleOptions options = quick();
-        options.lab.seed = 5;
+        SimulatorBackendOptions options = quick();
+        options.simulator.seed = 5;
         Consumer live(options);
         QTRY_VERIFY_WITH_TIMEOUT(live.leader, PatienceMs);
         live.user("kill leader");
@@ -662,12 +662,12 @@ private slots:
         scenario::Runner runner(*saved);
         runner.run();
         QVERIFY(!runner.failure());
-        trace::StreamHash played(runner.lab().setting());
+        trace::StreamHash played(runner.simulator().setting());
         played.add(runner.takeBatch());
         QCOMPARE(played.value(), live.hash(options));
-        QCOMPARE(runner.lab().now().us, live.upTo().us);
+        QCOMPARE(runner.simulator().now().us, live.upTo().us);
 
-        LabEnsembleOptions again = quick();
+        SimulatorBackendOptions again = quick();
         again.scenario = *saved;
         again.repeat = true;
         Consumer repeated(again);
@@ -681,8 +681,8 @@ private slots:
 
     /// Nodes of Paxos serve no clients, so they take no ports.
     void paxosOpensNoPorts() {
-        LabEnsembleOptions options = quick();
-        options.lab.protocol = Protocol::Paxos;
+        SimulatorBackendOptions options = quick();
+        options.simulator.protocol = Protocol::Paxos;
         options.clientPort = 21'390;
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime{}, PatienceMs);
@@ -691,7 +691,7 @@ private slots:
     }
 
     void playsAScenarioAlongItsOwnTimeline() {
-        LabEnsembleOptions options = quick();
+        SimulatorBackendOptions options = quick();
         const auto scenario = scenario::parse(
             "scenario \"s\"\nensemble zab replicas=5 seed=3\nexpect leader as A\nsay \"There is one.\"\n"
             "at 4s kill A\nsay \"It is dead.\"\n",
@@ -706,7 +706,7 @@ private slots:
 
     /// At the calm pace an election takes some ten seconds.
     void theFirstElectionIsShownOnlyIfTheScenarioSpeaksOfIt() {
-        LabEnsembleOptions options;
+        SimulatorBackendOptions options;
         options.clientPort = 0;
         options.scenario = *scenario::parse("expect leader\nwait 1s\nsay \"There is one.\"\n", "s");
         Consumer late(options);
@@ -721,7 +721,7 @@ private slots:
 
     /// The story keeps its last sentence: a failure is told beside it.
     void aStepThatFailsIsNoSentenceOfTheStory() {
-        LabEnsembleOptions options = quick();
+        SimulatorBackendOptions options = quick();
         options.scenario = *scenario::parse("say \"Three nodes.\"\nkill 1\nexpect role 1 leading within 1s\n", "s");
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(!consumer.log.filter(QStringLiteral("s:3")).isEmpty(), PatienceMs);
@@ -740,7 +740,7 @@ private slots:
     void aScenarioEndsWhenTheUserTakesOver() {
         QFETCH(QString, command);
         QFETCH(QString, scenario);
-        LabEnsembleOptions options = quick();
+        SimulatorBackendOptions options = quick();
         options.scenario = *scenario::parse(scenario.toStdString(), "s");
         Consumer consumer(options);
         int ends = 0;
@@ -754,7 +754,7 @@ private slots:
     /// At the calm pace, each sentence stands until it can be read. Who gives a command, pauses and continues, or makes
     /// a step, need not wait.
     void aSentenceStandsUntilItCanBeRead() {
-        LabEnsembleOptions options = quick();
+        SimulatorBackendOptions options = quick();
         options.pace = app::Pace{};
         std::string text;
         for (const char* const words : {"A", "B", "C", "D", "E", "F", "G"})
@@ -763,7 +763,7 @@ private slots:
         // The timer starts before the first sentence can appear, so a busy machine can only lengthen what it measures.
         QElapsedTimer since;
         since.start();
-        const qint64 readingMs = LabClock::readingUs({"A", {}}) / 1000;
+        const qint64 readingMs = SimulatorClock::readingUs({"A", {}}) / 1000;
         Consumer consumer(options);
         const auto reaches = [&](int number) {
             const auto said = [&] { return consumer.sayings.size() >= number; };
@@ -787,7 +787,7 @@ private slots:
     }
 
     void aScenarioWaitsAtItsStartWhenPaused() {
-        LabEnsembleOptions options = paused();
+        SimulatorBackendOptions options = paused();
         options.scenario = *scenario::parse("kill 1\n", "s");
         Consumer consumer(options);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.batches.size(), std::size_t{1}, PatienceMs);
@@ -802,8 +802,8 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(LabEnsembleTest)
+QTEST_GUILESS_MAIN(SimulatorBackendTest)
 
-}  // namespace tst_lab_ensemble
+}  // namespace tst_simulator_backend
 
-#include "tst_lab_ensemble.moc"
+#include "tst_simulator_backend.moc"

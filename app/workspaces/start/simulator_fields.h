@@ -6,11 +6,11 @@
 
 namespace qs::app {
 
-class LabFields {
-    Q_DECLARE_TR_FUNCTIONS(LabFields)
+class SimulatorFields {
+    Q_DECLARE_TR_FUNCTIONS(SimulatorFields)
 public:
     /// Adds the fields to the page, below the rows that it has. Their object names begin with `prefix`.
-    LabFields(FormPage& page, const QString& prefix);
+    SimulatorFields(FormPage& page, const QString& prefix);
 
     void setValue(const NewEnsemble& value);
     void readInto(FilledForm& out) const;

@@ -5,33 +5,33 @@
 #include <QTest>
 
 #include "app/model/run/context.h"
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 
 namespace qs::app {
 
-struct RunLab : CommandSink {
-    sim::Lab lab;
-    Run run{lab.setting()};
+struct RunFixture : CommandSink {
+    sim::Simulator simulator;
+    Run run{simulator.setting()};
     LiveFacts live;
     Context context{run, *this, live};
     QStringList lines;  ///< texts of the commands submitted so far
 
-    explicit RunLab(int voters = 3) : lab(configOf(voters)) { pass(3000); }
-    static sim::LabConfig configOf(int voters) {
-        sim::LabConfig out;
+    explicit RunFixture(int voters = 3) : simulator(configOf(voters)) { pass(3000); }
+    static sim::SimulatorConfig configOf(int voters) {
+        sim::SimulatorConfig out;
         out.voters = voters;
         return out;
     }
     void order(const std::string& text) {
-        QVERIFY(lab.execute(command::parse(text).value(), trace::CommandSource::User).ok());
+        QVERIFY(simulator.execute(command::parse(text).value(), trace::CommandSource::User).ok());
     }
     void submit(const command::Command& command) override {
         lines.append(QString::fromStdString(command::format(command)));
-        QVERIFY(lab.execute(command, trace::CommandSource::User).ok());
+        QVERIFY(simulator.execute(command, trace::CommandSource::User).ok());
     }
     void pass(int millis) {
-        lab.runUntil(lab.now() + VirtualTime::ofMs(millis));
-        run.append(lab.takeBatch());
+        simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis));
+        run.append(simulator.takeBatch());
     }
 };
 

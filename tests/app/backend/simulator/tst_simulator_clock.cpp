@@ -1,13 +1,13 @@
-// Tests how LabClock turns wall time into virtual time: fixed speeds, the limit on unspent wall time, and the calm
-// pace, at which a write and an election of a real Lab last long enough to be explained.
+// Tests how SimulatorClock turns wall time into virtual time: fixed speeds, the limit on unspent wall time, and the
+// calm pace, at which a write and an election of a real Lab last long enough to be explained.
 #include <QTest>
 #include <algorithm>
 
-#include "app/backend/simulator/lab_clock.h"
+#include "app/backend/simulator/simulator_clock.h"
 #include "app/common/calm.h"
 #include "tests/support/calm_play.h"
 
-namespace tst_lab_clock {
+namespace tst_simulator_clock {
 
 using namespace qs;
 using namespace qs::app;
@@ -18,38 +18,38 @@ constexpr sim::Activity Nothing{};
 constexpr sim::Activity Write{sim::Activity::Kind::Writing, 1};
 constexpr sim::Activity Election{sim::Activity::Kind::Electing, 2};
 
-LabClock calm() {
-    LabClock clock;
+SimulatorClock calm() {
+    SimulatorClock clock;
     clock.setPace(app::Pace{});
     return clock;
 }
 
-sim::Lab settled(int voters) {
-    sim::LabConfig config;
+sim::Simulator settled(int voters) {
+    sim::SimulatorConfig config;
     config.voters = voters;
-    sim::Lab lab(config);
-    lab.runUntil(VirtualTime::ofMs(5000));
-    return lab;
+    sim::Simulator simulator(config);
+    simulator.runUntil(VirtualTime::ofMs(5000));
+    return simulator;
 }
 
-void order(sim::Lab& lab, const char* text) {
-    const auto answer = lab.execute(command::parse(text).value(), trace::CommandSource::User);
+void order(sim::Simulator& simulator, const char* text) {
+    const auto answer = simulator.execute(command::parse(text).value(), trace::CommandSource::User);
     QVERIFY2(answer.ok(), text);
 }
 
 /// Plays the Lab at the calm pace. Returns the wall time in seconds until `done`.
 template <class Done>
-double secondsUntil(sim::Lab& lab, Done done) {
-    return test::CalmPlay{lab}.secondsUntil(done, [](const trace::Batch&) {});
+double secondsUntil(sim::Simulator& simulator, Done done) {
+    return test::CalmPlay{simulator}.secondsUntil(done, [](const trace::Batch&) {});
 }
 
 }  // namespace
 
-class LabClockTest : public QObject {
+class SimulatorClockTest : public QObject {
     Q_OBJECT
 private slots:
     void fixedSpeed() {
-        LabClock clock;
+        SimulatorClock clock;
         clock.setPace(app::Pace{false, false, 2.5});
         clock.grant(4000);
         for (const sim::Activity& activity : {Nothing, Write, Election}) {
@@ -59,7 +59,7 @@ private slots:
     }
 
     void calmGoesByMessages() {
-        LabClock clock = calm();
+        SimulatorClock clock = calm();
         clock.grant(4000);
         clock.follow(Nothing, {});
         QCOMPARE(clock.reach({}).us, std::int64_t{4000});
@@ -77,45 +77,45 @@ private slots:
     }
     void aWriteTakesFiveSeconds() {
         QFETCH(int, voters);
-        sim::Lab lab = settled(voters);
-        order(lab, "client you at all");  // its session opens within the first write
+        sim::Simulator simulator = settled(voters);
+        order(simulator, "client you at all");  // its session opens within the first write
         for (int i = 0; i < 5; ++i) {
-            order(lab, i == 0 ? "client you: create /hello a" : "client you: set /hello b");
-            const double seconds = secondsUntil(lab, [&] { return lab.pendingClientRequests() == 0; });
+            order(simulator, i == 0 ? "client you: create /hello a" : "client you: set /hello b");
+            const double seconds = secondsUntil(simulator, [&] { return simulator.pendingClientRequests() == 0; });
             QVERIFY2(seconds >= 4 && seconds <= 6, qPrintable(QString::number(seconds)));
-            lab.runUntil(lab.now() + VirtualTime::ofMs(300));
+            simulator.runUntil(simulator.now() + VirtualTime::ofMs(300));
         }
     }
 
     void anElectionTakesFifteenSeconds_data() { aWriteTakesFiveSeconds_data(); }
     void anElectionTakesFifteenSeconds() {
         QFETCH(int, voters);
-        sim::Lab lab = settled(voters);
-        order(lab, "kill leader");
-        const double seconds = secondsUntil(lab, [&] { return bool(lab.leader()); });
+        sim::Simulator simulator = settled(voters);
+        order(simulator, "kill leader");
+        const double seconds = secondsUntil(simulator, [&] { return bool(simulator.leader()); });
         QVERIFY2(seconds >= 10 && seconds <= 18, qPrintable(QString::number(seconds)));
     }
 
     /// A minority that goes on looking sends its votes again and again. That slows nothing down.
     void votesOfALonelyMinorityDoNotSlowTime() {
-        sim::Lab lab = settled(5);
-        order(lab, "cut 1,2<->3,4,5");
-        lab.runUntil(lab.now() + VirtualTime::ofMs(10'000));
-        QVERIFY(lab.leader());
-        const VirtualTime until = lab.now() + VirtualTime::ofMs(10'000);
-        const double seconds = secondsUntil(lab, [&] { return lab.now() >= until; });
+        sim::Simulator simulator = settled(5);
+        order(simulator, "cut 1,2<->3,4,5");
+        simulator.runUntil(simulator.now() + VirtualTime::ofMs(10'000));
+        QVERIFY(simulator.leader());
+        const VirtualTime until = simulator.now() + VirtualTime::ofMs(10'000);
+        const double seconds = secondsUntil(simulator, [&] { return simulator.now() >= until; });
         QVERIFY2(seconds < 10.5, qPrintable(QString::number(seconds)));
     }
 
     /// A link that is 50 times as slow takes a few seconds more, not 40; and its message never jumps.
     void aLateMessageIsHurriedSmoothly() {
-        sim::Lab lab = settled(3);
-        order(lab, "delay leader->all 500ms");
-        order(lab, "client x at leader");
-        order(lab, "client x: create /a");
-        const double seconds = secondsUntil(lab, [&] { return lab.pendingClientRequests() == 0; });
+        sim::Simulator simulator = settled(3);
+        order(simulator, "delay leader->all 500ms");
+        order(simulator, "client x at leader");
+        order(simulator, "client x: create /a");
+        const double seconds = secondsUntil(simulator, [&] { return simulator.pendingClientRequests() == 0; });
         QVERIFY2(seconds < 40, qPrintable(QString::number(seconds)));
-        LabClock clock = calm();
+        SimulatorClock clock = calm();
         clock.follow(Write, {});
         double before = clock.speed();
         for (int ms = 1; ms < 500; ++ms) {
@@ -136,14 +136,14 @@ private slots:
     void aLineCanBeRead() {
         QFETCH(QString, english);
         QFETCH(QString, chinese);
-        const qint64 us = LabClock::readingUs({english.toStdString(), chinese.toStdString()});
+        const qint64 us = SimulatorClock::readingUs({english.toStdString(), chinese.toStdString()});
         QVERIFY2(us >= 3'500'000 && us <= 6'000'000, qPrintable(QString::number(us)));
     }
 
     /// A busy ensemble would hardly get on if time stood at each of its commits. At other paces it never stands.
     void timeStandsAtACommitNowAndThen() {
         const trace::Record commit{1, {}, 0, NodeId{3}, trace::Committed{{}, {}, 0b1010}};
-        LabClock clock = calm();
+        SimulatorClock clock = calm();
         clock.follow(Write, {});
         clock.see({&commit, 1});
         clock.grant(slow_motion::CommitUs);
@@ -152,7 +152,7 @@ private slots:
         QCOMPARE(clock.reach({}).us, std::int64_t{100});
         clock.see({&commit, 1});
         QCOMPARE(clock.reach({}).us, std::int64_t{100});
-        clock.grant(LabClock::CommitApartUs);
+        clock.grant(SimulatorClock::CommitApartUs);
         clock.see({&commit, 1});
         clock.grant(8000);
         QCOMPARE(clock.reach({}).us, std::int64_t{0});
@@ -168,7 +168,7 @@ private slots:
         const trace::Record own{1, {}, 0, NodeId{2}, proposed};
         proposed.reporter = NodeId{4};
         const trace::Record takenOver{2, {}, 0, NodeId{2}, proposed};
-        LabClock clock = calm();
+        SimulatorClock clock = calm();
         clock.see({&own, 1});
         clock.grant(4000);
         QCOMPARE(clock.reach({}).us, std::int64_t{4000});
@@ -180,7 +180,7 @@ private slots:
     }
 
     void spendingAtTwoSpeeds() {
-        LabClock clock = calm();
+        SimulatorClock clock = calm();
         clock.grant(4000);
         clock.follow(Write, {});
         clock.spend(VirtualTime{25});  // costs 2000 us of wall time
@@ -189,7 +189,7 @@ private slots:
     }
 
     void remaindersAreKept() {
-        LabClock clock = calm();
+        SimulatorClock clock = calm();
         std::int64_t now = 0;
         for (int i = 0; i < 1000; ++i) {  // 7 us of wall time are 0.0875 us of virtual time
             clock.grant(7);
@@ -202,30 +202,30 @@ private slots:
     }
 
     void debtIsBounded() {
-        LabClock clock = calm();
+        SimulatorClock clock = calm();
         clock.grant(60'000'000);
-        QCOMPARE(clock.reach({}).us, std::int64_t{LabClock::MaxDebtUs});
+        QCOMPARE(clock.reach({}).us, std::int64_t{SimulatorClock::MaxDebtUs});
         clock.drop();
         QCOMPARE(clock.reach({}).us, std::int64_t{0});
     }
 
     void reports() {
-        LabClock clock = calm();
+        SimulatorClock clock = calm();
         QCOMPARE(clock.report(16'000).why.english, std::string("1x"));
         clock.follow(Write, {});
         QCOMPARE(clock.report(16'000).why.english, std::string("slow motion: messages in flight"));
         QCOMPARE(clock.report(0).speed, 1.0 / 80);
         clock.follow(Nothing, {});
         QCOMPARE(clock.report(16'000).why.english, std::string("slow motion: messages in flight"));
-        QCOMPARE(clock.report(LabClock::CalmUs).why.english, std::string("1x"));
+        QCOMPARE(clock.report(SimulatorClock::CalmUs).why.english, std::string("1x"));
         clock.setPace(app::Pace{true, true, 1.0});
         QCOMPARE(clock.report(0).why.english, std::string("paused"));
         QCOMPARE(clock.report(0).speed, 0.0);
     }
 };
 
-QTEST_APPLESS_MAIN(LabClockTest)
+QTEST_APPLESS_MAIN(SimulatorClockTest)
 
-}  // namespace tst_lab_clock
+}  // namespace tst_simulator_clock
 
-#include "tst_lab_clock.moc"
+#include "tst_simulator_clock.moc"

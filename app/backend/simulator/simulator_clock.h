@@ -19,7 +19,7 @@
 
 namespace qs::app {
 
-class LabClock {
+class SimulatorClock {
 public:
     /// Wall time that a request of a client or its answer, or a sync of a disk, takes at the calm pace, while no
     /// message is under way. The times of messages are in calm.h.
@@ -33,8 +33,10 @@ public:
     /// does not flicker.
     static constexpr qint64 CalmUs = 150'000;
 
-    explicit LabClock(const sim::LabConfig& lab = {})
-        : m_latency(lab.latency), m_fsync(lab.fsync), m_voters(lab.protocol == Protocol::Zab ? lab.voters : 0) {}
+    explicit SimulatorClock(const sim::SimulatorConfig& simulator = {})
+        : m_latency(simulator.latency),
+          m_fsync(simulator.fsync),
+          m_voters(simulator.protocol == Protocol::Zab ? simulator.voters : 0) {}
 
     void setPace(const Pace& pace);
     const Pace& pace() const { return m_pace; }

@@ -43,7 +43,7 @@ struct EventualSettings {
     bool operator==(const EventualSettings&) const = default;
 };
 
-struct LabConfig {
+struct SimulatorConfig {
     Protocol protocol = Protocol::Zab;
     ProtocolVariant variant = ProtocolVariant::None;
     /// Only for Protocol::Paxos, which takes seed, latency and fsync besides. Invariant: paxos.rules.variant ==
@@ -101,16 +101,16 @@ struct Activity {
 
 struct Simulation;
 
-class Lab {
+class Simulator {
 public:
-    explicit Lab(const LabConfig& config);
-    Lab(const Lab& other);
-    Lab& operator=(const Lab& other);
-    Lab(Lab&&) noexcept;
-    Lab& operator=(Lab&&) noexcept;
-    ~Lab();
+    explicit Simulator(const SimulatorConfig& config);
+    Simulator(const Simulator& other);
+    Simulator& operator=(const Simulator& other);
+    Simulator(Simulator&&) noexcept;
+    Simulator& operator=(Simulator&&) noexcept;
+    ~Simulator();
 
-    const LabConfig& config() const;
+    const SimulatorConfig& config() const;
     const Membership& membership() const;
     /// Time limits of elections and synchronization in this ensemble, for the checks.
     TimeLimits timeLimits() const;

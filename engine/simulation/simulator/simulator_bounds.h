@@ -35,7 +35,7 @@ inline constexpr Bounds<VirtualTime> Period{VirtualTime::ofMs(1), Duration.most}
 inline constexpr Bounds<VirtualTime> Tick{VirtualTime::ofMs(1), VirtualTime::ofMs(24LL * 3600 * 1000)};
 /// Longest virtual time of a run. Far below the range of VirtualTime, so that no sum of times within a run overflows.
 inline constexpr VirtualTime LongestRun = VirtualTime::ofMs(10'000LL * 24 * 3600 * 1000);
-/// The limit for Lab::messagesInFlight(). Held and delayed messages can accumulate without end.
+/// The limit for Simulator::messagesInFlight(). Held and delayed messages can accumulate without end.
 inline constexpr std::size_t MaxMessagesInFlight = 1'000'000;
 inline constexpr std::uint32_t MostWeight = 1000;  ///< greatest weight of a voter
 

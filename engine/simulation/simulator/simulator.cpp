@@ -1,4 +1,4 @@
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 
 #include <algorithm>
 
@@ -7,7 +7,7 @@
 
 namespace qs::sim {
 
-Membership LabConfig::membership() const {
+Membership SimulatorConfig::membership() const {
     if (protocol == Protocol::Paxos)
         return {paxos.rules.acceptors, paxos.rules.all().without(paxos.rules.acceptors), {}, {}};
     Membership out = Membership::ofSize(voters, observers);
@@ -16,56 +16,56 @@ Membership LabConfig::membership() const {
     return out;
 }
 
-Lab::Lab(const LabConfig& config) : m_simulation(std::make_unique<Simulation>(config)) {
+Simulator::Simulator(const SimulatorConfig& config) : m_simulation(std::make_unique<Simulation>(config)) {
     QS_CHECK(config.voters >= 1 && config.voters <= 9 && config.observers >= 0 && config.observers <= 9);
     QS_CHECK(config.membership().problem().empty());
     QS_CHECK(config.protocol != Protocol::Paxos || config.paxos.rules.variant == config.variant);
     for (const NodeId id : m_simulation->nodes.membership().all().nodes())
         m_simulation->nodes.start(id);
 }
-Lab::Lab(const Lab& other) : m_simulation(std::make_unique<Simulation>(*other.m_simulation)) {}
-Lab& Lab::operator=(const Lab& other) {
+Simulator::Simulator(const Simulator& other) : m_simulation(std::make_unique<Simulation>(*other.m_simulation)) {}
+Simulator& Simulator::operator=(const Simulator& other) {
     if (this != &other) m_simulation = std::make_unique<Simulation>(*other.m_simulation);
     return *this;
 }
-Lab::Lab(Lab&&) noexcept = default;
-Lab& Lab::operator=(Lab&&) noexcept = default;
-Lab::~Lab() = default;
+Simulator::Simulator(Simulator&&) noexcept = default;
+Simulator& Simulator::operator=(Simulator&&) noexcept = default;
+Simulator::~Simulator() = default;
 
-const LabConfig& Lab::config() const {
+const SimulatorConfig& Simulator::config() const {
     return m_simulation->nodes.config();
 }
-const Membership& Lab::membership() const {
+const Membership& Simulator::membership() const {
     return m_simulation->nodes.membership();
 }
-TimeLimits Lab::timeLimits() const {
+TimeLimits Simulator::timeLimits() const {
     return timeLimitsOf(config());
 }
-trace::Setting Lab::setting() const {
+trace::Setting Simulator::setting() const {
     trace::Setting out{membership(),           timeLimits(),      config().startCounter,
                        config().firstSequence, config().protocol, config().variant};
     if (out.protocol == Protocol::Paxos) out.paxos = config().paxos.rules;
     if (out.protocol == Protocol::Eventual) out.store = config().eventual.rules;
     return out;
 }
-VirtualTime Lab::now() const {
+VirtualTime Simulator::now() const {
     return m_simulation->journal.now();
 }
-const trace::Tables& Lab::tables() const {
+const trace::Tables& Simulator::tables() const {
     return m_simulation->journal.tables();
 }
-trace::Batch Lab::takeBatch() {
+trace::Batch Simulator::takeBatch() {
     m_simulation->journal.forget();
     return m_simulation->journal.take();
 }
-std::vector<ClientOutput> Lab::takeClientOutput() {
+std::vector<ClientOutput> Simulator::takeClientOutput() {
     return m_simulation->clientNetwork.takeOutput();
 }
-std::vector<client::NamedAnswer> Lab::takeClientAnswers() {
+std::vector<client::NamedAnswer> Simulator::takeClientAnswers() {
     return m_simulation->clients.takeAnswers();
 }
 
-int Lab::pendingClientRequests() const {
+int Simulator::pendingClientRequests() const {
     int out = 0;
     for (const auto& [name, c] : m_simulation->clients.all())
         if (c.state != trace::ClientState::Dead) out += c.machine.pending();
@@ -74,27 +74,27 @@ int Lab::pendingClientRequests() const {
 
 // --- Time ----------------------------------------------------------------------------------------------------------
 
-std::optional<VirtualTime> Lab::nextEventAt() const {
+std::optional<VirtualTime> Simulator::nextEventAt() const {
     return m_simulation->scheduler.nextAt();
 }
 
-std::uint64_t Lab::eventsHandled() const {
+std::uint64_t Simulator::eventsHandled() const {
     return m_simulation->scheduler.handled();
 }
 
-std::size_t Lab::messagesInFlight() const {
+std::size_t Simulator::messagesInFlight() const {
     return m_simulation->network.inFlight();
 }
 
-bool Lab::step() {
+bool Simulator::step() {
     return m_simulation->scheduler.step();
 }
 
-bool Lab::settle() {
+bool Simulator::settle() {
     return m_simulation->scheduler.settle();
 }
 
-void Lab::runUntil(VirtualTime until) {
+void Simulator::runUntil(VirtualTime until) {
     QS_CHECK(until >= now());
     while (nextEventAt() && *nextEventAt() <= until)
         step();
@@ -103,24 +103,24 @@ void Lab::runUntil(VirtualTime until) {
 
 // --- Questions -----------------------------------------------------------------------------------------------------
 
-bool Lab::alive(NodeId node) const {
+bool Simulator::alive(NodeId node) const {
     return m_simulation->nodes[node].process.has_value();
 }
-trace::Role Lab::role(NodeId node) const {
+trace::Role Simulator::role(NodeId node) const {
     const Computer& computer = m_simulation->nodes[node];
     return computer.process ? computer.process->status().role : trace::Role::Down;
 }
-bool Lab::frozen(NodeId node) const {
+bool Simulator::frozen(NodeId node) const {
     return m_simulation->nodes[node].frozen;
 }
-bool Lab::poweredOff(NodeId node) const {
+bool Simulator::poweredOff(NodeId node) const {
     return m_simulation->nodes[node].poweredOff;
 }
-bool Lab::canStart(NodeId node) const {
+bool Simulator::canStart(NodeId node) const {
     const Computer& computer = m_simulation->nodes[node];
     return computer.process || computer.disk.problem().empty();
 }
-bool Lab::converged() const {
+bool Simulator::converged() const {
     if (config().protocol != Protocol::Eventual && !leader()) return false;
     std::optional<Held> held;
     for (const auto& [id, computer] : m_simulation->nodes.all()) {
@@ -131,13 +131,13 @@ bool Lab::converged() const {
     }
     return held.has_value();
 }
-bool Lab::linkCut(NodeId from, NodeId to) const {
+bool Simulator::linkCut(NodeId from, NodeId to) const {
     return m_simulation->network.isCut(from, to);
 }
-bool Lab::isCutOff(ConnectionId connection) const {
+bool Simulator::isCutOff(ConnectionId connection) const {
     return m_simulation->clientNetwork.isCutOff(connection);
 }
-Activity Lab::activity() const {
+Activity Simulator::activity() const {
     using enum Activity::Kind;
     const Traffic& traffic = m_simulation->network.traffic();
     const auto isStoring = [](const auto& n) {
@@ -152,33 +152,33 @@ Activity Lab::activity() const {
     return {kind(), traffic.changes, m_simulation->peers.delivered()};
 }
 
-bool Lab::serving(NodeId node) const {
+bool Simulator::serving(NodeId node) const {
     const Computer& computer = m_simulation->nodes[node];
     return computer.isRunning() && computer.process->serving();
 }
 
-NodeId Lab::leader() const {
+NodeId Simulator::leader() const {
     return m_simulation->nodes.leader();
 }
 
-const tree::Tree* Lab::treeOf(NodeId node) const {
+const tree::Tree* Simulator::treeOf(NodeId node) const {
     const Computer& computer = m_simulation->nodes[node];
     return computer.process ? computer.process->tree() : nullptr;
 }
 
-std::vector<NodeId> Lab::nodes(const command::Selection& selection) const {
+std::vector<NodeId> Simulator::nodes(const command::Selection& selection) const {
     const auto found = command::select(m_simulation->nodes.standing(), selection);
     return found ? *found : std::vector<NodeId>();
 }
 
-bool Lab::hasClient(const std::string& name) const {
+bool Simulator::hasClient(const std::string& name) const {
     if (const ConnectionId outside = m_simulation->clientNetwork.externalConnection(name))
         return static_cast<bool>(m_simulation->clientNetwork.find(outside)->session);
     const SimClient* builtIn = m_simulation->clients.find(name);
     return builtIn && builtIn->connection && builtIn->machine.session();
 }
 
-std::vector<std::string> Lab::clients() const {
+std::vector<std::string> Simulator::clients() const {
     std::vector<std::string> out;
     for (const auto& [name, client] : m_simulation->clients.all())
         if (hasClient(name)) out.push_back(name);
@@ -187,20 +187,20 @@ std::vector<std::string> Lab::clients() const {
     return out;
 }
 
-command::NameUse Lab::useOf(const std::string& name) const {
+command::NameUse Simulator::useOf(const std::string& name) const {
     const ClientNetwork& network = m_simulation->clientNetwork;
     return {m_simulation->clients.find(name) != nullptr, network.isExternal(name), network.faultOf(name)};
 }
 
-bool Lab::namesSession(SessionId session) const {
+bool Simulator::namesSession(SessionId session) const {
     return !m_simulation->clientNetwork.nameOf(session).empty();
 }
 
-std::string Lab::lockHolder() const {
+std::string Simulator::lockHolder() const {
     return m_simulation->clients.recipes().lockHolder();
 }
 
-std::string Lab::status() const {
+std::string Simulator::status() const {
     std::string out;
     for (const auto& [id, computer] : m_simulation->nodes.all()) {
         if (!out.empty()) out += "; ";
@@ -209,7 +209,7 @@ std::string Lab::status() const {
     return out;
 }
 
-Result<Text> Lab::execute(const command::Command& command, trace::CommandSource source) {
+Result<Text> Simulator::execute(const command::Command& command, trace::CommandSource source) {
     return executeCommand(*m_simulation, command, source);
 }
 

@@ -4,114 +4,115 @@
 
 #include <regex>
 
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 
-namespace tst_lab_words {
+namespace tst_simulator_four_letter_words {
 
 using namespace qs;
 using namespace qs::sim;
 
 namespace {
 
-void pass(Lab& lab, std::int64_t millis) {
-    lab.runUntil(lab.now() + VirtualTime::ofMs(millis));
+void pass(Simulator& simulator, std::int64_t millis) {
+    simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis));
 }
 
-void run(Lab& lab, const std::string& text) {
+void run(Simulator& simulator, const std::string& text) {
     const auto command = command::parse(text);
-    if (!command || !lab.execute(*command, trace::CommandSource::Campaign).ok()) qFatal("refused: %s", text.c_str());
+    if (!command || !simulator.execute(*command, trace::CommandSource::Campaign).ok())
+        qFatal("refused: %s", text.c_str());
 }
 
 /// Sends a four-letter word to replica 1, and returns the answer.
-std::string word(Lab& lab, const std::string& text) {
+std::string word(Simulator& simulator, const std::string& text) {
     static const std::string Hex = "0123456789abcdef";
     std::string bytes;
     for (const char c : text) {
         bytes += Hex[static_cast<unsigned char>(c) >> 4U];
         bytes += Hex[static_cast<unsigned char>(c) & 15U];
     }
-    run(lab, "conn 900 open 1");
-    run(lab, "conn 900 send " + bytes);
-    pass(lab, 100);
-    run(lab, "conn 900 close");
+    run(simulator, "conn 900 open 1");
+    run(simulator, "conn 900 send " + bytes);
+    pass(simulator, 100);
+    run(simulator, "conn 900 close");
     std::string out;
     bool closed = false;
-    for (const ClientOutput& each : lab.takeClientOutput()) {
+    for (const ClientOutput& each : simulator.takeClientOutput()) {
         out += each.bytes;
         closed = closed || each.closed;
     }
     return closed ? out : "still open";
 }
 
-Lab withAnEphemeral() {
-    Lab lab(LabConfig{});
-    pass(lab, 3000);
-    run(lab, "client x at 1");
-    run(lab, "client x: create -e /e 1");
-    pass(lab, 500);
-    return lab;
+Simulator withAnEphemeral() {
+    Simulator simulator(SimulatorConfig{});
+    pass(simulator, 3000);
+    run(simulator, "client x at 1");
+    run(simulator, "client x: create -e /e 1");
+    pass(simulator, 500);
+    return simulator;
 }
 
 }  // namespace
 
-class TestLabWords : public QObject {
+class TestSimulatorFourLetterWords : public QObject {
     Q_OBJECT
 
 private slots:
     void aboutTheProcess() {
-        Lab lab = withAnEphemeral();
-        const std::string conf = word(lab, "conf");
+        Simulator simulator = withAnEphemeral();
+        const std::string conf = word(simulator, "conf");
         const std::regex shape(
             "secureClientPort=-1\ndataDirSize=\\d+\ndataLogSize=\\d+\ntickTime=500\nminSessionTimeout=1000\n"
             "maxSessionTimeout=10000\nclientPortListenBacklog=-1\nserverId=1\ninitLimit=10\nsyncLimit=4\nelectionAlg="
             "3\n"
             "peerType=0\nmembership: \nserver.1=participant\nserver.2=participant\nserver.3=participant\nversion=0");
         QVERIFY2(std::regex_match(conf, shape), conf.c_str());
-        const std::string envi = word(lab, "envi");
+        const std::string envi = word(simulator, "envi");
         QVERIFY2(std::regex_match(envi, std::regex("Environment:\nzookeeper\\.version=3\\.8\\.6-quorumscope-.*\n")),
                  envi.c_str());
     }
 
     void theDiskIsTheSimulatedOne() {
-        Lab lab = withAnEphemeral();
+        Simulator simulator = withAnEphemeral();
         const std::regex shape("datadir_size: (\\d+)\nlogdir_size: (\\d+)\n");
         const auto size = [&] {
-            const std::string dirs = word(lab, "dirs");
+            const std::string dirs = word(simulator, "dirs");
             std::smatch found;
             return std::regex_match(dirs, found, shape) && found[1] == found[2] ? std::stoi(found[1].str()) : -1;
         };
         const int before = size();
         QVERIFY(before > 0);
-        run(lab, "client x: create /more 0123456789");
-        pass(lab, 500);
+        run(simulator, "client x: create /more 0123456789");
+        pass(simulator, 500);
         QVERIFY(size() > before + 10);
     }
 
     void ofMonitoringOnlyWhatThereIs() {
-        Lab lab = withAnEphemeral();
-        const std::string mntr = word(lab, "mntr");
+        Simulator simulator = withAnEphemeral();
+        const std::string mntr = word(simulator, "mntr");
         QVERIFY(mntr.find("zk_ephemerals_count\t1\n") != std::string::npos);
         QVERIFY(mntr.find("descriptor") == std::string::npos);
     }
 
     void theSameInEachRun() {
-        Lab one = withAnEphemeral();
-        Lab other = withAnEphemeral();
+        Simulator one = withAnEphemeral();
+        Simulator other = withAnEphemeral();
         for (const char* each : {"conf", "dirs", "envi", "dump", "cons", "mntr", "crst", "cons", "srst", "mntr"})
             QCOMPARE(word(one, each), word(other, each));
     }
 
     void aResetIsInTheCheckpoint() {
-        Lab lab = withAnEphemeral();
-        Lab copy = lab;
-        QCOMPARE(word(lab, "crst"), std::string("Connection stats reset.\n"));
-        QVERIFY(word(lab, "cons").find("lop=NA") != std::string::npos);
+        Simulator simulator = withAnEphemeral();
+        Simulator copy = simulator;
+        QCOMPARE(word(simulator, "crst"), std::string("Connection stats reset.\n"));
+        QVERIFY(word(simulator, "cons").find("lop=NA") != std::string::npos);
         QVERIFY(word(copy, "cons").find("lop=NA") == std::string::npos);
     }
 };
 
-QTEST_APPLESS_MAIN(TestLabWords)
+QTEST_APPLESS_MAIN(TestSimulatorFourLetterWords)
 
-}  // namespace tst_lab_words
+}  // namespace tst_simulator_four_letter_words
 
-#include "tst_lab_words.moc"
+#include "tst_simulator_four_letter_words.moc"

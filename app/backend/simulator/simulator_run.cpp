@@ -1,4 +1,4 @@
-#include "app/backend/simulator/lab_run.h"
+#include "app/backend/simulator/simulator_run.h"
 
 #include <QThread>
 #include <algorithm>
@@ -32,21 +32,22 @@ ConnectionId lastOutsideConnection(const scenario::Scenario& scenario) {
     return last;
 }
 
-LabRun::LabRun(const sim::LabConfig& config) : m_lab(config), m_suite(m_lab->setting()), m_log(config) {}
+SimulatorRun::SimulatorRun(const sim::SimulatorConfig& config)
+    : m_simulator(config), m_suite(m_simulator->setting()), m_log(config) {}
 
-LabRun::LabRun(const scenario::Scenario& scenario)
+SimulatorRun::SimulatorRun(const scenario::Scenario& scenario)
     : m_runner(std::in_place, scenario, scenario::Runner::Keeps::Sayings), m_log(scenario.config, scenario.question) {
     m_runner->cancelWhen([] { return QThread::currentThread()->isInterruptionRequested(); });
 }
 
-void LabRun::limitReplay() {
+void SimulatorRun::limitReplay() {
     // A run with many commands may have a long trace. A small file must not have one.
     constexpr std::uint64_t MaxIdleRecords = 10'000'000;
     constexpr std::uint64_t MaxRecordsPerStep = 100;
     m_runner->limitTrace(MaxIdleRecords + MaxRecordsPerStep * m_runner->scenario().steps.size(), "for this saved run");
 }
 
-void LabRun::takeCommands() {
+void SimulatorRun::takeCommands() {
     if (!m_runner) return;
     for (const scenario::ExecutedCommand& each : m_runner->takeCommands()) {
         m_log.add(each);
@@ -54,23 +55,23 @@ void LabRun::takeCommands() {
     }
 }
 
-void LabRun::noteRenaming(const command::Command& command, trace::CommandSource source) {
+void SimulatorRun::noteRenaming(const command::Command& command, trace::CommandSource source) {
     const auto* named = std::get_if<command::NameClient>(&command);
     if (named && source != trace::CommandSource::OutsideClient) m_renamings.push_back(*named);
 }
 
-std::vector<command::NameClient> LabRun::takeRenamings() {
+std::vector<command::NameClient> SimulatorRun::takeRenamings() {
     takeCommands();
     return std::exchange(m_renamings, {});
 }
 
-CommandLog& LabRun::log() {
+CommandLog& SimulatorRun::log() {
     takeCommands();
     return m_log;
 }
 
 /// Takes over the commands and answers of the scenario and, once it has ended, its Lab and checks.
-void LabRun::follow() {
+void SimulatorRun::follow() {
     if (!m_runner) return;
     takeCommands();
     auto answers = m_runner->takeAnswers();
@@ -78,58 +79,58 @@ void LabRun::follow() {
     if (m_runner->finished()) letGo();
 }
 
-void LabRun::letGo() {
+void SimulatorRun::letGo() {
     append(m_batch, m_runner->takeBatch());
     m_failure = m_runner->failure();
     m_report = m_runner->report();
     m_isTakenOver = m_hasGuest && !m_isTaught && (m_failure || !m_runner->finished());
     m_place = m_runner->place();
-    auto [lab, suite] = std::move(*m_runner).letGo();
-    m_lab.emplace(std::move(lab));
+    auto [simulator, suite] = std::move(*m_runner).letGo();
+    m_simulator.emplace(std::move(simulator));
     m_suite.emplace(std::move(suite));
     m_runner.reset();
 }
 
-void LabRun::waitForReaders(bool on) {
+void SimulatorRun::waitForReaders(bool on) {
     if (m_runner) m_runner->waitForReaders(on);
 }
 
-void LabRun::read() {
+void SimulatorRun::read() {
     if (m_runner) m_runner->read();
 }
 
-void LabRun::passFirstElection() {
+void SimulatorRun::passFirstElection() {
     constexpr VirtualTime Longest = VirtualTime::ofMs(30'000);
     constexpr std::uint64_t MaxEvents = 50'000;
-    if (lab().config().protocol != Protocol::Zab) return;
+    if (simulator().config().protocol != Protocol::Zab) return;
     waitForReaders(true);
-    while (playing() && !unread() && !lab().leader() && nextAt().value_or(VirtualTime::never()) <= Longest &&
-           lab().eventsHandled() < MaxEvents)
+    while (playing() && !unread() && !simulator().leader() && nextAt().value_or(VirtualTime::never()) <= Longest &&
+           simulator().eventsHandled() < MaxEvents)
         step();
 }
 
-void LabRun::teach(std::size_t page) {
+void SimulatorRun::teach(std::size_t page) {
     m_isTaught = true;
     m_runner->teach(page);
     follow();
 }
 
-void LabRun::goOnInLesson() {
+void SimulatorRun::goOnInLesson() {
     if (!m_runner) return;
     m_runner->goOn();
     follow();
 }
 
-void LabRun::doTask() {
+void SimulatorRun::doTask() {
     if (!m_runner) return;
     m_runner->doTask();
     follow();
 }
 
-bool LabRun::deliversBy(VirtualTime latest) const {
+bool SimulatorRun::deliversBy(VirtualTime latest) const {
     std::optional<scenario::Runner> runner = m_runner;
-    std::optional<sim::Lab> alone = m_lab;
-    const sim::Lab& ahead = runner ? runner->lab() : *alone;
+    std::optional<sim::Simulator> alone = m_simulator;
+    const sim::Simulator& ahead = runner ? runner->simulator() : *alone;
     const std::uint64_t before = ahead.activity().delivered;
     while ((runner ? runner->nextAt() : ahead.nextEventAt()).value_or(VirtualTime::never()) <= latest) {
         if (!(runner ? runner->step() : alone->step())) return false;
@@ -138,20 +139,20 @@ bool LabRun::deliversBy(VirtualTime latest) const {
     return false;
 }
 
-std::optional<VirtualTime> LabRun::nextAt() const {
-    return m_runner ? m_runner->nextAt() : m_lab->nextEventAt();
+std::optional<VirtualTime> SimulatorRun::nextAt() const {
+    return m_runner ? m_runner->nextAt() : m_simulator->nextEventAt();
 }
 
-void LabRun::runUntil(VirtualTime until) {
+void SimulatorRun::runUntil(VirtualTime until) {
     if (m_runner) {
         m_runner->runUntil(until);
         follow();
     }
-    if (m_lab) m_lab->runUntil(until);
+    if (m_simulator) m_simulator->runUntil(until);
 }
 
-bool LabRun::step() {
-    if (!m_runner) return m_lab->step();
+bool SimulatorRun::step() {
+    if (!m_runner) return m_simulator->step();
     const bool moved = m_runner->step();
     follow();
     return moved;
@@ -168,12 +169,12 @@ bool isOfClient(const command::Command& command) {
 
 }  // namespace
 
-Result<Text> LabRun::execute(const command::Command& command, trace::CommandSource source, bool keepAlive) {
+Result<Text> SimulatorRun::execute(const command::Command& command, trace::CommandSource source, bool keepAlive) {
     takeCommands();
     // The command is logged before it runs: if it breaks the engine, the report must end with it.
-    m_log.add(scenario::placed(lab(), command, source), keepAlive);
-    const command::Command meant = m_runner ? scenario::withNumbers(command, lab()) : command::Command();
-    auto answer = lab().execute(command, source);
+    m_log.add(scenario::placed(simulator(), command, source), keepAlive);
+    const command::Command meant = m_runner ? scenario::withNumbers(command, simulator()) : command::Command();
+    auto answer = simulator().execute(command, source);
     if (!answer) m_log.dropLast();
     if (answer) noteRenaming(command, source);
     if (!m_runner) return answer;
@@ -188,40 +189,40 @@ Result<Text> LabRun::execute(const command::Command& command, trace::CommandSour
     return answer;
 }
 
-void LabRun::logSaying(const std::string& sentence) {
+void SimulatorRun::logSaying(const std::string& sentence) {
     takeCommands();
     scenario::ExecutedCommand saying = end();
     saying.saying = {sentence};
     m_log.add(saying);
 }
 
-bool LabRun::settle() {
+bool SimulatorRun::settle() {
     takeCommands();
     scenario::ExecutedCommand settling = end();
-    if (!lab().settle()) return false;
+    if (!simulator().settle()) return false;
     settling.settles = true;
     m_log.add(settling);
     if (m_runner) m_runner->collect();
     return true;
 }
 
-trace::Batch LabRun::takeBatch() {
+trace::Batch SimulatorRun::takeBatch() {
     trace::Batch out = std::exchange(m_batch, {});
     if (m_runner) {
         append(out, m_runner->takeBatch());
         return out;
     }
-    trace::Batch fresh = m_lab->takeBatch();
-    m_suite->observe(fresh, m_lab->tables());
+    trace::Batch fresh = m_simulator->takeBatch();
+    m_suite->observe(fresh, m_simulator->tables());
     append(out, std::move(fresh));
     return out;
 }
 
-std::vector<client::NamedAnswer> LabRun::takeAnswers() {
+std::vector<client::NamedAnswer> SimulatorRun::takeAnswers() {
     follow();
     auto out = std::exchange(m_answers, {});
-    if (!m_lab) return out;
-    auto more = m_lab->takeClientAnswers();
+    if (!m_simulator) return out;
+    auto more = m_simulator->takeClientAnswers();
     out.insert(out.end(), std::make_move_iterator(more.begin()), std::make_move_iterator(more.end()));
     return out;
 }

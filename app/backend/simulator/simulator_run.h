@@ -10,16 +10,16 @@
 
 namespace qs::app {
 
-class LabRun {
+class SimulatorRun {
 public:
-    explicit LabRun(const sim::LabConfig& config);
+    explicit SimulatorRun(const sim::SimulatorConfig& config);
     /// Requires: the scenario has no branches (scenario::futures). QThread::requestInterruption() on the calling
     /// thread cancels the scenario.
-    explicit LabRun(const scenario::Scenario& scenario);
-    LabRun(LabRun&&) = default;
+    explicit SimulatorRun(const scenario::Scenario& scenario);
+    SimulatorRun(SimulatorRun&&) = default;
 
-    sim::Lab& lab() { return m_runner ? m_runner->lab() : *m_lab; }
-    const sim::Lab& lab() const { return m_runner ? std::as_const(*m_runner).lab() : *m_lab; }
+    sim::Simulator& simulator() { return m_runner ? m_runner->simulator() : *m_simulator; }
+    const sim::Simulator& simulator() const { return m_runner ? std::as_const(*m_runner).simulator() : *m_simulator; }
     /// True: the scenario has steps left, and none has failed.
     bool playing() const { return m_runner.has_value(); }
 
@@ -51,7 +51,7 @@ public:
 
     /// Virtual time of the Lab's next event or of the scenario's next step; none: nothing is pending.
     std::optional<VirtualTime> nextAt() const;
-    /// Handles everything up to and including `until`. Requires: until >= lab().now().
+    /// Handles everything up to and including `until`. Requires: until >= simulator().now().
     void runUntil(VirtualTime until);
     /// Handles one event; while a scenario plays, does what scenario::Runner::step() does. False: nothing is pending.
     bool step();
@@ -75,7 +75,7 @@ public:
     /// All commands executed so far, including those of the scenario.
     CommandLog& log();
     /// The present place in the run, to be passed to CommandLog::text() as `end`.
-    scenario::ExecutedCommand end() const { return scenario::placed(lab(), command::HealAll{}, {}); }
+    scenario::ExecutedCommand end() const { return scenario::placed(simulator(), command::HealAll{}, {}); }
 
 private:
     void takeCommands();
@@ -83,10 +83,10 @@ private:
     void follow();
     void letGo();
 
-    /// Plays the scenario. Set until the scenario has ended; after that, or without a scenario, m_lab and m_suite are
-    /// set instead.
+    /// Plays the scenario. Set until the scenario has ended; after that, or without a scenario, m_simulator and m_suite
+    /// are set instead.
     std::optional<scenario::Runner> m_runner;
-    std::optional<sim::Lab> m_lab;
+    std::optional<sim::Simulator> m_simulator;
     std::optional<check::Suite> m_suite;
     CommandLog m_log;
     LessonPlace m_place;   ///< place of the lesson at its end

@@ -1,5 +1,6 @@
-// The simulator backend. It drives a LabRun from a real-time timer at the pace that LabClock sets. GatewayBridge serves
-// external clients, and LabReporter emits the trace. A failed internal check (QS_CHECK) ends only this backend.
+// The simulator backend. It drives a SimulatorRun from a real-time timer at the pace that SimulatorClock sets.
+// GatewayBridge serves external clients, and SimulatorReporter emits the trace. A failed internal check (QS_CHECK) ends
+// only this backend.
 #pragma once
 
 #include <QDeadlineTimer>
@@ -11,14 +12,14 @@
 
 #include "app/backend/api/backend.h"
 #include "app/backend/simulator/gateway_bridge.h"
-#include "app/backend/simulator/lab_clock.h"
-#include "app/backend/simulator/lab_reporter.h"
+#include "app/backend/simulator/simulator_clock.h"
+#include "app/backend/simulator/simulator_reporter.h"
 #include "app/common/challenge.h"
 
 namespace qs::app {
 
-struct LabEnsembleOptions {
-    sim::LabConfig lab;  ///< configuration of the Lab; ignored if there is a scenario, which has its own
+struct SimulatorBackendOptions {
+    sim::SimulatorConfig simulator;  ///< configuration of the Lab; ignored if there is a scenario, which has its own
     std::optional<scenario::Scenario> scenario = {};  ///< scenario to play, without branches; none: plays none
     std::size_t futures = 1;                          ///< futures that the file of the scenario has
     /// The scenario is a saved run. The Lab repeats it at full speed, refuses other commands until its end, and pauses
@@ -34,17 +35,17 @@ struct LabEnsembleOptions {
     Challenge challenge = {};  ///< game that the user plays with the ensemble, of which the Lab knows nothing
 };
 
-const sim::LabConfig& configOf(const LabEnsembleOptions& options);
+const sim::SimulatorConfig& configOf(const SimulatorBackendOptions& options);
 /// The members and time limits of an ensemble with these options. Checks and views need them to read its trace.
-trace::Setting settingOf(const LabEnsembleOptions& options);
-inline Capabilities capabilitiesOf(const LabEnsembleOptions&) {
+trace::Setting settingOf(const SimulatorBackendOptions& options);
+inline Capabilities capabilitiesOf(const SimulatorBackendOptions&) {
     return SimulatorCapabilities;
 }
 
-class LabEnsemble : public Backend, public TimeControl, public LessonControl, public RunRecorder {
+class SimulatorBackend : public Backend, public TimeControl, public LessonControl, public RunRecorder {
     Q_OBJECT
 public:
-    explicit LabEnsemble(const LabEnsembleOptions& options);
+    explicit SimulatorBackend(const SimulatorBackendOptions& options);
 
     void start() override;
     void stop() override;
@@ -96,19 +97,19 @@ private:
     void propagate();
     void checkGoal();
     void stopAtGoal(quint64 record);
-    LabReporter::Collected collect();
+    SimulatorReporter::Collected collect();
     void flush();
 
     bool replaying() const { return m_goal && m_goal->what == RunGoal::What::ScenarioEnd; }
     qint64 wallUs() const { return m_wall.nsecsElapsed() / 1000; }
-    sim::Lab& lab() { return m_run->lab(); }
+    sim::Simulator& simulator() { return m_run->simulator(); }
 
-    const LabEnsembleOptions m_options;
-    LabClock m_clock;
+    const SimulatorBackendOptions m_options;
+    SimulatorClock m_clock;
     std::optional<RunGoal> m_goal;
     // start() creates these five on the backend's thread.
-    std::optional<LabRun> m_run;
-    std::optional<LabReporter> m_reporter;
+    std::optional<SimulatorRun> m_run;
+    std::optional<SimulatorReporter> m_reporter;
     std::unique_ptr<Gateway> m_gateway;
     std::optional<GatewayBridge> m_bridge;
     std::unique_ptr<QTimer> m_timer;

@@ -7,17 +7,17 @@
 #include <span>
 
 #include "app/backend/api/backend.h"
-#include "app/backend/simulator/lab_clock.h"
-#include "app/backend/simulator/lab_run.h"
+#include "app/backend/simulator/simulator_clock.h"
+#include "app/backend/simulator/simulator_run.h"
 
 namespace qs::app {
 
-class LabReporter {
+class SimulatorReporter {
 public:
     using SendBatch = std::function<void(trace::BatchPtr)>;
 
     /// `backend` and `run` must outlive the reporter. `scenarioFile` is empty if the run plays no file.
-    LabReporter(Backend& backend, LabRun& run, QString scenarioFile, SendBatch send)
+    SimulatorReporter(Backend& backend, SimulatorRun& run, QString scenarioFile, SendBatch send)
         : m_backend(backend), m_run(run), m_scenarioFile(std::move(scenarioFile)), m_send(std::move(send)) {}
 
     /// The part of pending() that one call of collect() added. Valid until the next collect() or publish().
@@ -36,7 +36,7 @@ public:
     /// Reports responses to simulated clients, the progress of the lesson and a change of leader.
     void reportChanges();
     void reportLesson();
-    void reportPace(const LabClock::Report& pace);
+    void reportPace(const SimulatorClock::Report& pace);
     void reportRate(qint64 nowUs);
     /// Reports whether slow motion is delaying an external client. `longestWaitMs` is the age of the oldest request.
     void reportClientWait(bool slowMotion, qint64 longestWaitMs, qint64 nowUs);
@@ -45,7 +45,7 @@ private:
     void reportEarlyEnd();
 
     Backend& m_backend;
-    LabRun& m_run;
+    SimulatorRun& m_run;
     const QString m_scenarioFile;
     const SendBatch m_send;
     trace::Batch m_pending;
@@ -55,7 +55,7 @@ private:
     bool m_resultReported = false;
     LessonPlace m_lesson;
     NodeId m_leader;
-    std::optional<LabClock::Report> m_pace;
+    std::optional<SimulatorClock::Report> m_pace;
     bool m_clientWaits = false;
     qint64 m_lastLongWaitUs = 0;  ///< when a request was last overdue, or 0
     // The current measurement of the rate: its start in real and virtual time, and the records since.

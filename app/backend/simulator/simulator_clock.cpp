@@ -1,4 +1,4 @@
-#include "app/backend/simulator/lab_clock.h"
+#include "app/backend/simulator/simulator_clock.h"
 
 #include <algorithm>
 #include <cmath>
@@ -9,7 +9,7 @@
 
 namespace qs::app {
 
-void LabClock::setPace(const Pace& pace) {
+void SimulatorClock::setPace(const Pace& pace) {
     m_pace = pace;
     m_debtUs = 0;
     m_standsUs = m_apartUs = 0;
@@ -17,7 +17,7 @@ void LabClock::setPace(const Pace& pace) {
     follow(m_activity, m_changedAt);
 }
 
-double LabClock::calmSpeed() const {
+double SimulatorClock::calmSpeed() const {
     static constexpr double Least = 1e-5;  // in a Lab without latency, time must not stand
     const auto within = [](VirtualTime latency, double wallUs) {
         return std::clamp(static_cast<double>(latency.us) / wallUs, Least, 1.0);
@@ -37,7 +37,7 @@ double LabClock::calmSpeed() const {
     return 1;
 }
 
-void LabClock::follow(const sim::Activity& activity, VirtualTime now) {
+void SimulatorClock::follow(const sim::Activity& activity, VirtualTime now) {
     if (activity.changes != m_activity.changes || activity.kind != m_activity.kind) m_changedAt = now;
     m_activity = activity;
     if (m_pace.paused) {
@@ -52,7 +52,7 @@ void LabClock::follow(const sim::Activity& activity, VirtualTime now) {
     }
 }
 
-void LabClock::see(std::span<const trace::Record> news) {
+void SimulatorClock::see(std::span<const trace::Record> news) {
     if (m_pace.paused || !m_pace.automatic || m_apartUs > 0) return;
     // The opening of a session is no activity, so that time does not stand at its commit.
     const bool isWriting = m_activity.kind == sim::Activity::Kind::Writing;
@@ -66,7 +66,7 @@ void LabClock::see(std::span<const trace::Record> news) {
     m_debtUs = 0;
 }
 
-void LabClock::grant(qint64 wallUs) {
+void SimulatorClock::grant(qint64 wallUs) {
     const qint64 passed = std::max<qint64>(wallUs, 0);
     const qint64 stood = std::min(passed, m_standsUs);
     m_standsUs -= stood;
@@ -74,15 +74,15 @@ void LabClock::grant(qint64 wallUs) {
     m_debtUs = std::min(m_debtUs + static_cast<double>(passed - stood), static_cast<double>(MaxDebtUs));
 }
 
-VirtualTime LabClock::reach(VirtualTime now) const {
+VirtualTime SimulatorClock::reach(VirtualTime now) const {
     return now + VirtualTime{static_cast<std::int64_t>(std::floor(m_debtUs * m_speed))};
 }
 
-void LabClock::spend(VirtualTime span) {
+void SimulatorClock::spend(VirtualTime span) {
     m_debtUs = std::max(0.0, m_debtUs - static_cast<double>(span.us) / m_speed);
 }
 
-qint64 LabClock::readingUs(const BilingualText& text) {
+qint64 SimulatorClock::readingUs(const BilingualText& text) {
     constexpr qint64 LookUs = 2'000'000;
     constexpr qint64 LetterUs = 32'000;
     constexpr qint64 HanziUs = 80'000;
@@ -90,7 +90,7 @@ qint64 LabClock::readingUs(const BilingualText& text) {
     return LookUs + std::max(english, QString::fromStdString(text.chinese).size() * HanziUs);
 }
 
-LabClock::Report LabClock::report(qint64 wallUs) {
+SimulatorClock::Report SimulatorClock::report(qint64 wallUs) {
     if (m_pace.paused) return {0, say<Phrase::Paused>()};
     if (m_stands) return {0, say<Phrase::WaitsForReading>()};
     if (!m_pace.automatic) return {m_pace.speed, QString::number(m_pace.speed).toStdString() + "x"};

@@ -1,4 +1,4 @@
-#include "app/backend/simulator/lab_reporter.h"
+#include "app/backend/simulator/simulator_reporter.h"
 
 #include <QFileInfo>
 #include <QThread>
@@ -8,7 +8,7 @@
 
 namespace qs::app {
 
-LabReporter::Collected LabReporter::collect() {
+SimulatorReporter::Collected SimulatorReporter::collect() {
     const std::size_t records = m_pending.records.size();
     const std::size_t findings = m_pending.findings.size();
     append(m_pending, m_run.takeBatch());
@@ -23,7 +23,7 @@ LabReporter::Collected LabReporter::collect() {
 
 /// Logs why the scenario ended early, and removes that message from the captions. A lesson shows its failure next to
 /// the question, so only the author of a lesson that is not built in needs the log line.
-void LabReporter::reportEarlyEnd() {
+void SimulatorReporter::reportEarlyEnd() {
     const std::string message = m_run.failure().value_or(Error()).message();
     std::erase_if(m_pending.sayings, [&](const trace::Saying& saying) { return saying.words.text == message; });
     if (m_run.isTakenOver()) return emit m_backend.takenOver();
@@ -33,47 +33,47 @@ void LabReporter::reportEarlyEnd() {
     if (stage != LessonPlace::Stage::Failed || !builtIn) emit m_backend.logged(message);
 }
 
-void LabReporter::addCaption(const std::string& caption) {
-    m_pending.sayings.push_back({m_run.lab().now(), m_lastSeq, {caption}});
+void SimulatorReporter::addCaption(const std::string& caption) {
+    m_pending.sayings.push_back({m_run.simulator().now(), m_lastSeq, {caption}});
 }
 
-void LabReporter::publish() {
+void SimulatorReporter::publish() {
     if (m_pending.records.empty() && m_pending.sayings.empty() && m_publishedUpTo == m_pending.upTo) return;
     m_publishedUpTo = m_pending.upTo;
     m_send(std::make_shared<const trace::Batch>(std::exchange(m_pending, {})));
 }
 
-void LabReporter::reportChanges() {
+void SimulatorReporter::reportChanges() {
     for (const client::NamedAnswer& answer : m_run.takeAnswers())
         emit m_backend.logged(client::line(answer));
     reportLesson();
-    const NodeId leader = m_run.lab().leader();
+    const NodeId leader = m_run.simulator().leader();
     if (std::exchange(m_leader, leader) != leader) emit m_backend.leaderChanged(leader);
 }
 
-void LabReporter::reportLesson() {
+void SimulatorReporter::reportLesson() {
     if (m_run.place() == m_lesson) return;
     m_lesson = m_run.place();
     emit m_backend.lessonMoved(m_lesson);
 }
 
-void LabReporter::reportPace(const LabClock::Report& pace) {
+void SimulatorReporter::reportPace(const SimulatorClock::Report& pace) {
     if (m_pace == pace) return;
     m_pace = pace;
     emit m_backend.paceChanged(pace.speed, pace.why);
 }
 
-void LabReporter::reportRate(qint64 nowUs) {
+void SimulatorReporter::reportRate(qint64 nowUs) {
     constexpr qint64 IntervalUs = 500'000;
     if (nowUs - m_rateSinceUs < IntervalUs) return;
     const double seconds = static_cast<double>(nowUs - std::exchange(m_rateSinceUs, nowUs)) / 1e6;
-    const VirtualTime now = m_run.lab().now();
+    const VirtualTime now = m_run.simulator().now();
     const VirtualTime passed = now - std::exchange(m_rateSince, now);
     emit m_backend.rateMeasured(static_cast<double>(std::exchange(m_rateRecords, 0)) / seconds,
                                 static_cast<double>(passed.us) / 1e6 / seconds);
 }
 
-void LabReporter::reportClientWait(bool slowMotion, qint64 longestWaitMs, qint64 nowUs) {
+void SimulatorReporter::reportClientWait(bool slowMotion, qint64 longestWaitMs, qint64 nowUs) {
     constexpr qint64 OverdueMs = 1'000;
     constexpr qint64 HoldUs = 5'000'000;  // The report stays on for this long after the last overdue request.
     if (longestWaitMs > OverdueMs) m_lastLongWaitUs = nowUs;

@@ -7,18 +7,20 @@
 #include "app/model/history/trace_index.h"
 #include "app/model/store/command_sink.h"
 #include "app/model/store/view_state.h"
-#include "engine/simulation/simulator/lab.h"
+#include "engine/simulation/simulator/simulator.h"
 
 namespace qs::app {
 
-class LabBench : public CommandSink {
+class SimulatorFixture : public CommandSink {
 public:
-    explicit LabBench(int voters = 3, int observers = 0) : LabBench(configOf(voters, observers)) {}
-    explicit LabBench(const sim::LabConfig& config) : lab(config), index(lab.setting()) { pass(3000); }
+    explicit SimulatorFixture(int voters = 3, int observers = 0) : SimulatorFixture(configOf(voters, observers)) {}
+    explicit SimulatorFixture(const sim::SimulatorConfig& config) : simulator(config), index(simulator.setting()) {
+        pass(3000);
+    }
 
     void submit(const command::Command& command) override {
         lines.append(QString::fromStdString(command::format(command)));
-        const auto answer = lab.execute(command, trace::CommandSource::User);
+        const auto answer = simulator.execute(command, trace::CommandSource::User);
         if (!answer) refusals.append(QString::fromStdString(answer.error().message()));
         observe();
     }
@@ -28,24 +30,24 @@ public:
     }
     /// Gives the order as a scenario does.
     void stage(const char* text) {
-        if (!lab.execute(command::parse(text).value(), trace::CommandSource::Scenario)) qFatal("%s", text);
+        if (!simulator.execute(command::parse(text).value(), trace::CommandSource::Scenario)) qFatal("%s", text);
         observe();
     }
     void pass(int millis) {
-        lab.runUntil(lab.now() + VirtualTime::ofMs(millis));
+        simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis));
         observe();
     }
-    void observe() { index.append(lab.takeBatch()); }
+    void observe() { index.append(simulator.takeBatch()); }
 
-    sim::Lab lab;
+    sim::Simulator simulator;
     TraceIndex index;
     ViewState view;
     QStringList lines;     ///< texts of the commands submitted since the last order()
     QStringList refusals;  ///< error messages of the commands that the Lab refused
 
 private:
-    static sim::LabConfig configOf(int voters, int observers) {
-        sim::LabConfig out;
+    static sim::SimulatorConfig configOf(int voters, int observers) {
+        sim::SimulatorConfig out;
         out.voters = voters;
         out.observers = observers;
         return out;

@@ -1,4 +1,4 @@
-#include "app/workspaces/start/lab_fields.h"
+#include "app/workspaces/start/simulator_fields.h"
 
 #include <QCheckBox>
 #include <QLineEdit>
@@ -16,7 +16,7 @@ constexpr quint32 DiceSides = 1'000'000;  ///< limit of random seeds; they stay 
 
 }  // namespace
 
-LabFields::LabFields(FormPage& page, const QString& prefix) {
+SimulatorFields::SimulatorFields(FormPage& page, const QString& prefix) {
     using enum FormPage::Column;
     auto* dice = new QToolButton(&page);
     dice->setObjectName(prefix + u"SeedDice"_s);
@@ -45,18 +45,18 @@ LabFields::LabFields(FormPage& page, const QString& prefix) {
         sim::bounds::Duration);
 }
 
-void LabFields::setValue(const NewEnsemble& value) {
-    m_seed->setText(QString::number(value.lab.seed));
+void SimulatorFields::setValue(const NewEnsemble& value) {
+    m_seed->setText(QString::number(value.simulator.seed));
     m_paused->setChecked(value.paused);
-    m_latency->setValue(value.lab.latency);
-    m_fsync->setValue(value.lab.fsync);
+    m_latency->setValue(value.simulator.latency);
+    m_fsync->setValue(value.simulator.fsync);
 }
 
-void LabFields::readInto(FilledForm& out) const {
-    out.readNumber(*m_seed, {0, std::numeric_limits<std::uint64_t>::max()}, out.value.lab.seed);
+void SimulatorFields::readInto(FilledForm& out) const {
+    out.readNumber(*m_seed, {0, std::numeric_limits<std::uint64_t>::max()}, out.value.simulator.seed);
     out.value.paused = m_paused->isChecked();
-    out.readDuration(*m_latency, out.value.lab.latency);
-    out.readDuration(*m_fsync, out.value.lab.fsync);
+    out.readDuration(*m_latency, out.value.simulator.latency);
+    out.readDuration(*m_fsync, out.value.simulator.fsync);
 }
 
 }  // namespace qs::app

@@ -1,0 +1,50 @@
+// The work of a checkpoint, which is a copy of a Lab: it does not grow with the run. Every run makes the same number of
+// allocations, so these have a limit.
+#include <QTest>
+
+#include "engine/simulation/simulator/simulator.h"
+#include "tests/support/allocations.h"
+
+using namespace qs;
+
+namespace {
+
+/// Creates znodes with these numbers, one after the other.
+void create(sim::Simulator& simulator, int from, int to) {
+    for (int i = from; i < to; ++i) {
+        const auto command = command::parse("client c: create /n" + std::to_string(i) + " data").value();
+        if (!simulator.execute(command, trace::CommandSource::Campaign).ok()) qFatal("command rejected");
+        simulator.runUntil(simulator.now() + VirtualTime::ofMs(100));
+        simulator.takeBatch();
+        simulator.takeClientAnswers();
+    }
+}
+
+std::uint64_t blocksOfCopy(const sim::Simulator& simulator) {
+    const auto before = test::allocated;
+    const sim::Simulator copy(simulator);
+    return (test::allocated - before).blocks;
+}
+
+}  // namespace
+
+class BenchCheckpoint : public QObject {
+    Q_OBJECT
+private slots:
+    void aCheckpointOfALongRunIsAsCheap() {
+        sim::Simulator simulator(sim::SimulatorConfig{});
+        simulator.runUntil(VirtualTime::ofMs(3000));
+        if (!simulator.execute(command::parse("client c at all").value(), trace::CommandSource::Campaign).ok())
+            qFatal("command rejected");
+        create(simulator, 0, 100);
+        const std::uint64_t early = blocksOfCopy(simulator);
+        create(simulator, 100, 2000);
+        const std::uint64_t late = blocksOfCopy(simulator);
+        qInfo("blocks allocated for a copy: %d after 100 writes, %d after 2,000", int(early), int(late));
+        QVERIFY(late < early + 100);
+    }
+};
+
+QTEST_APPLESS_MAIN(BenchCheckpoint)
+
+#include "bench_checkpoint.moc"
