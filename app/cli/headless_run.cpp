@@ -105,7 +105,7 @@ void HeadlessRun::playWith(const World& world) {
 
 void HeadlessRun::endPlay(const scenario::Report& report) {
     if (m_finished) return;
-    print(QString::fromStdString(scenario::inWords(*m_play, report)).trimmed());
+    print(QString::fromStdString(scenario::toText(*m_play, report)).trimmed());
     m_report = report;
     finish(report.exitCode());
 }

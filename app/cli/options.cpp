@@ -207,16 +207,16 @@ CLI::Option* ArgumentParser::addFlag(const char* name, const char* help, bool& o
 }
 
 ParsedArguments ArgumentParser::parse(const QStringList& arguments) {
-    std::vector<std::string> words;
+    std::vector<std::string> tokens;
     for (const QString& argument : arguments.mid(1)) {
         // CLI11 would take the next argument as the value of "--trace=", and that may be the input file.
         const bool hasEmptyValue = argument.startsWith(u"--") && argument.indexOf(u'=') == argument.size() - 1;
-        words.push_back(argument.chopped(hasEmptyValue ? 1 : 0).toStdString());
-        if (hasEmptyValue) words.emplace_back();
+        tokens.push_back(argument.chopped(hasEmptyValue ? 1 : 0).toStdString());
+        if (hasEmptyValue) tokens.emplace_back();
     }
-    std::ranges::reverse(words);  // CLI11 reads from the back.
+    std::ranges::reverse(tokens);  // CLI11 reads from the back.
     try {
-        m_app.parse(words);
+        m_app.parse(tokens);
         checkBackend();
         checkFiles();
         checkConnect();

@@ -71,7 +71,7 @@ public:
         std::string out;
         for (const auto& [id, node] : m_play.m_picture.nodes())
             out += (out.empty() ? "" : "; ") +
-                   trace::standingWords(id, role(id), node.zab.epoch, node.logged, node.serving, node.frozen);
+                   trace::formatNodeStatus(id, role(id), node.zab.epoch, node.logged, node.serving, node.frozen);
         return out;
     }
 

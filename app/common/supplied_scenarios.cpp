@@ -17,7 +17,7 @@ QString suppliedScenarios() {
     return at.filePath(inSources);
 }
 
-QHash<QString, QString> searchWords() {
+QHash<QString, QString> searchKeywords() {
     const QDir folder(suppliedScenarios());
     QFile file(folder.filePath(QStringLiteral("search.txt")));
     QHash<QString, QString> out;

@@ -12,6 +12,6 @@ QString suppliedScenarios();
 
 /// Further words by which a search finds each of these scenarios, by the path of its file. They come from search.txt in
 /// the same folder.
-QHash<QString, QString> searchWords();
+QHash<QString, QString> searchKeywords();
 
 }  // namespace qs::app

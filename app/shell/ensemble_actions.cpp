@@ -43,18 +43,18 @@ void EnsembleActions::setCanMoveBack(bool can) {
 void EnsembleActions::followHistory() {
     connect(m_undo, &QAction::triggered, this, [this] {
         stepHistory(&FaultHistory::undo, m_history.undoKills(),
-                    tr("Undoing %1 will kill at least one server process.").arg(deedInWords(m_history.undoText())));
+                    tr("Undoing %1 will kill at least one server process.").arg(commandLabel(m_history.undoText())));
     });
     connect(m_redo, &QAction::triggered, this, [this] {
         stepHistory(&FaultHistory::redo, m_history.redoKills(),
-                    tr("Redoing %1 will kill at least one server process.").arg(deedInWords(m_history.redoText())));
+                    tr("Redoing %1 will kill at least one server process.").arg(commandLabel(m_history.redoText())));
     });
     const auto refresh = [this] {
         const bool live = m_context.run.index.isLive();
         m_undo->setEnabled(live && m_history.canUndo());
         m_redo->setEnabled(live && m_history.canRedo());
-        m_undo->setText(m_history.canUndo() ? tr("&Undo: %1").arg(deedInWords(m_history.undoText())) : tr("&Undo"));
-        m_redo->setText(m_history.canRedo() ? tr("&Redo: %1").arg(deedInWords(m_history.redoText())) : tr("&Redo"));
+        m_undo->setText(m_history.canUndo() ? tr("&Undo: %1").arg(commandLabel(m_history.undoText())) : tr("&Undo"));
+        m_redo->setText(m_history.canRedo() ? tr("&Redo: %1").arg(commandLabel(m_history.redoText())) : tr("&Redo"));
     };
     connect(&m_history, &FaultHistory::changed, this, refresh);
     connect(&m_context.run.index, &TraceIndex::momentChanged, this, refresh);

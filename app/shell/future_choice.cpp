@@ -13,7 +13,7 @@ namespace qs::app {
 
 namespace {
 
-struct Words {
+struct BranchDialogText {
     Q_DECLARE_TR_FUNCTIONS(FutureChoice)
 };
 
@@ -27,10 +27,11 @@ void chooseFuture(const scenario::Scenario& scenario, QWidget& window,
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(inWindowLanguage(scenario.name));
     auto* column = new QVBoxLayout(dialog);
-    auto* words = new WrappedLabel(dialog);
-    words->setText(Words::tr("This scenario has %n branches with the same beginning. Which one do you want to play?",
+    auto* prompt = new WrappedLabel(dialog);
+    prompt->setText(
+        BranchDialogText::tr("This scenario has %n branches with the same beginning. Which one do you want to play?",
                              nullptr, static_cast<int>(scenario.branches.size())));
-    column->addWidget(words);
+    column->addWidget(prompt);
     const std::vector<scenario::Scenario> futures = scenario::futures(scenario);
     for (std::size_t i = 0; i < futures.size(); ++i) {
         auto* button = new PageButton(inWindowLanguage(scenario.branches[i]), dialog);

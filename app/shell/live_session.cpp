@@ -36,9 +36,9 @@ BegunWith begunWith(const World& world) {
 QString EnsembleSink::whyNot(const command::Command& command) const {
     const Text why = m_handle.backend().unsupportedReason(command);
     if (why.empty()) return {};
-    QString words = inWindowLanguage(why);
-    words[0] = words[0].toUpper();  // the reason stands alone, as a sentence
-    return words;
+    QString sentence = inWindowLanguage(why);
+    sentence[0] = sentence[0].toUpper();  // the reason stands alone, as a sentence
+    return sentence;
 }
 
 LiveSession::LiveSession(const World& world, ProgramWindow& screen, ThemeChoice& theme, LanguageChoice& language,
@@ -193,16 +193,16 @@ void LiveSession::connectUp() {
                                "button for real time."));
     });
     connect(&backend, &Backend::commandAnswered, this, [this](const QString& command, bool ok, const Text& text) {
-        const QString words = inWindowLanguage(text);
-        m_live.answer(command, ok, words);
+        const QString message = inWindowLanguage(text);
+        m_live.answer(command, ok, message);
         if (ok) m_run.noteCommand(command.toStdString());
-        if (!ok) emit m_live.noticed(MainWindow::tr("Failed: %1").arg(words));
+        if (!ok) emit m_live.noticed(MainWindow::tr("Failed: %1").arg(message));
     });
     connect(&backend, &Backend::logged, this, [this](const Text& line) {
-        const QString words = inWindowLanguage(line);
-        m_live.tell(words);
+        const QString message = inWindowLanguage(line);
+        m_live.tell(message);
         if (line.phrase != Phrase::ClientAnswer)  // the trace tells of those answers, too
-            emit m_live.noticed(words);
+            emit m_live.noticed(message);
     });
     connect(&backend, &Backend::takenOver, this,
             [this] { emit m_live.noticed(MainWindow::tr("The scenario has ended. You are in control now.")); });

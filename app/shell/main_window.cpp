@@ -140,8 +140,8 @@ WindowFrame* MainWindow::makeFrame() {
     auto* bar = new SentenceBar({m_narrator->back(), m_narrator->forward(), m_narrator->why(), m_narrator->present(),
                                  m_transport->stopsAction()});
     const auto say = [this, bar] {
-        const Narrator::Words& words = m_narrator->words();
-        bar->say({words.title, words.what, words.why});
+        const Narrator::Text& text = m_narrator->captionText();
+        bar->say({text.title, text.what, text.why});
         // A lesson has questions of its own.
         const bool tells = !m_facts.lesson && !m_run.index.captions().isUsersTurn(m_run.index.shown().seq());
         bar->setTopic(tells ? inWindowLanguage(m_facts.question) : QString());
@@ -235,7 +235,7 @@ void MainWindow::showSettings() {
 void MainWindow::feed(const trace::Batch& batch) {
     m_run.append(batch);
     for (const trace::Saying& saying : batch.sayings)
-        m_live.tell(inWindowLanguage(saying.words));
+        m_live.tell(inWindowLanguage(saying.message));
 }
 
 /// Shows the moment that the user chose in some view.

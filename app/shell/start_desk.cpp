@@ -21,12 +21,12 @@ class StartDesk {
 public:
     static StartContent content(const QList<RecentFile>& recent) {
         StartContent out;
-        const QHash<QString, QString> topics = searchWords();
+        const QHash<QString, QString> topics = searchKeywords();
         for (const SuppliedScenario& each : listSuppliedScenarios()) {
             const int pages = static_cast<int>(each.pages);
             const int done = pages > 0 ? pagesDone(each.file) : 0;
             out.questions.append({inWindowLanguage(each.question), inWindowLanguage(each.name), each.file,
-                                  topics.value(each.file), pages, progressInWords(done, pages),
+                                  topics.value(each.file), pages, progressText(done, pages),
                                   done > 0 && done >= pages});
         }
         QStringList paths;

@@ -4,7 +4,7 @@
 #include <QMenu>
 #include <QToolTip>
 
-#include "app/model/text/paxos_words.h"
+#include "app/model/text/paxos_text.h"
 #include "app/shell/run_files.h"
 
 namespace qs::app {

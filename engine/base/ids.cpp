@@ -26,28 +26,28 @@ int NodeSet::size() const {
 
 NodeSet NodeSet::intersect(const NodeSet& other) const {
     NodeSet out = *this;
-    for (std::size_t i = 0; i < Words; ++i)
+    for (std::size_t i = 0; i < WordCount; ++i)
         out.m_words[i] &= other.m_words[i];
     return out;
 }
 
 NodeSet NodeSet::unite(const NodeSet& other) const {
     NodeSet out = *this;
-    for (std::size_t i = 0; i < Words; ++i)
+    for (std::size_t i = 0; i < WordCount; ++i)
         out.m_words[i] |= other.m_words[i];
     return out;
 }
 
 NodeSet NodeSet::without(const NodeSet& other) const {
     NodeSet out = *this;
-    for (std::size_t i = 0; i < Words; ++i)
+    for (std::size_t i = 0; i < WordCount; ++i)
         out.m_words[i] &= ~other.m_words[i];
     return out;
 }
 
 std::vector<NodeId> NodeSet::nodes() const {
     std::vector<NodeId> out;
-    for (std::size_t i = 0; i < Words; ++i) {
+    for (std::size_t i = 0; i < WordCount; ++i) {
         for (std::uint64_t left = m_words[i]; left != 0; left &= left - 1)
             out.push_back(NodeId{static_cast<std::uint8_t>(i * 64 + static_cast<std::size_t>(std::countr_zero(left)))});
     }

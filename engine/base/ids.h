@@ -93,13 +93,13 @@ public:
     bool operator==(const NodeSet&) const = default;
 
 private:
-    static constexpr std::size_t Words = NodeId::Max / 64 + 1;
+    static constexpr std::size_t WordCount = NodeId::Max / 64 + 1;
     static std::size_t indexOf(NodeId n) { return n.value / 64U; }
     static std::uint64_t bitOf(NodeId n) {
         QS_CHECK(n);
         return std::uint64_t{1} << (n.value % 64U);
     }
-    std::array<std::uint64_t, Words> m_words{};
+    std::array<std::uint64_t, WordCount> m_words{};
 };
 
 std::string toString(NodeId n);     ///< "3"; "-" for no node

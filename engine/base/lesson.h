@@ -12,7 +12,7 @@ namespace qs {
 
 /// An answer that a question offers.
 struct Choice {
-    BilingualText words;
+    BilingualText label;
     BilingualText because = {};  ///< reason for which it is wrong; empty: it is right
     bool isRight() const { return because.text.empty(); }
     bool operator==(const Choice&) const = default;

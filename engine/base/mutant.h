@@ -10,8 +10,8 @@ namespace qs {
 
 struct Mutant {
     std::string_view name;
-    std::string_view words;     ///< the defect in one phrase
-    std::string_view killedBy;  ///< id of the check that must detect it (verification.md 2)
+    std::string_view description;  ///< the defect in one phrase
+    std::string_view killedBy;     ///< id of the check that must detect it (verification.md 2)
     /// Rows of the tables in verification.md 4, separated by commas: "Z3" is a mutant of the ZAB specification, "R1" a
     /// bug that ZooKeeper had. May be empty.
     std::string_view museum = {};

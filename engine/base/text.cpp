@@ -29,17 +29,17 @@ static_assert(areInOrder());
 
 Text::Text(Phrase ofPhrase, std::vector<Text> ofParts) : phrase(ofPhrase), parts(std::move(ofParts)) {
     QS_CHECK(parts.size() == placesOf(phrase));
-    std::string_view words = englishOf(phrase);
+    std::string_view remaining = englishOf(phrase);
     for (const Text& part : parts) {
-        const std::size_t place = words.find('%');
-        english.append(words.substr(0, place)).append(part.english);
-        words.remove_prefix(place + 2);
+        const std::size_t place = remaining.find('%');
+        english.append(remaining.substr(0, place)).append(part.english);
+        remaining.remove_prefix(place + 2);
     }
-    english.append(words);
+    english.append(remaining);
 }
 
-Text::Text(std::string_view words) : english(words) {}
-Text::Text(const char* words) : english(words) {}
+Text::Text(std::string_view literal) : english(literal) {}
+Text::Text(const char* literal) : english(literal) {}
 Text::Text(const Text& other) = default;
 Text& Text::operator=(const Text& other) = default;
 Text& Text::operator=(Text&& other) noexcept = default;

@@ -19,9 +19,9 @@ struct Text {
     std::vector<Text> parts;  ///< one for each place of the phrase, in the order of their numbers
 
     Text() = default;
-    Text(std::string words) : english(std::move(words)) {}
-    Text(std::string_view words);
-    Text(const char* words);
+    Text(std::string literal) : english(std::move(literal)) {}
+    Text(std::string_view literal);
+    Text(const char* literal);
     /// Composes the English words. phrases.h has a shorter form, say(). Requires: a part for each place of the phrase.
     Text(Phrase ofPhrase, std::vector<Text> ofParts);
 

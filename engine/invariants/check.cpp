@@ -30,8 +30,8 @@ Shared Shared::copy() const {
     return out;
 }
 
-Check::Check(std::string_view id, std::string_view name, std::string_view words, const trace::Kinds& kinds)
-    : m_status{id, name, words}, m_kinds(kinds) {}
+Check::Check(std::string_view id, std::string_view name, std::string_view description, const trace::Kinds& kinds)
+    : m_status{id, name, description}, m_kinds(kinds) {}
 
 void Check::evaluated(bool premise) {
     ++m_status.evaluated;

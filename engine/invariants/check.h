@@ -52,7 +52,7 @@ public:
 protected:
     /// Requires: the texts are literals in the call, because CheckStatus keeps only views of them, and
     /// tests/tidy/translations.py reads them there.
-    Check(std::string_view id, std::string_view name, std::string_view words,
+    Check(std::string_view id, std::string_view name, std::string_view description,
           const trace::Kinds& kinds = trace::Kinds::all());
     void evaluated(bool premise);
     void violated(const trace::Record& record, Text text);

@@ -12,8 +12,8 @@ public:
 
 protected:
     /// `kinds`: the event types that the check reads in addition to those of the durable logs.
-    LogCheck(std::string_view id, std::string_view name, std::string_view words, const trace::Kinds& kinds)
-        : Check(id, name, words, kinds | DurableLogs::kinds()) {}
+    LogCheck(std::string_view id, std::string_view name, std::string_view description, const trace::Kinds& kinds)
+        : Check(id, name, description, kinds | DurableLogs::kinds()) {}
 
     std::shared_ptr<DurableLogs> m_disks = std::make_shared<DurableLogs>();
 };

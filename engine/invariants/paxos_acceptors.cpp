@@ -9,8 +9,8 @@ namespace {
 /// Base class of the checks that compare the messages of an acceptor with its votes.
 class AcceptorCheck : public Check {
 protected:
-    AcceptorCheck(std::string_view id, std::string_view name, std::string_view words, const PaxosRules& rules)
-        : Check(id, name, words, PaxosVotes::kinds() | trace::Kinds::of<trace::MessageSent>()), m_rules(rules) {}
+    AcceptorCheck(std::string_view id, std::string_view name, std::string_view description, const PaxosRules& rules)
+        : Check(id, name, description, PaxosVotes::kinds() | trace::Kinds::of<trace::MessageSent>()), m_rules(rules) {}
 
     PaxosRules m_rules;
     PaxosVotes m_votes;

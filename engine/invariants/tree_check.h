@@ -13,9 +13,9 @@ public:
 
 protected:
     /// `kinds`: the event types that the check reads in addition to those of the committed tree.
-    TreeCheck(std::string_view id, std::string_view name, std::string_view words, SharedTree tree,
+    TreeCheck(std::string_view id, std::string_view name, std::string_view description, SharedTree tree,
               const trace::Kinds& kinds)
-        : Check(id, name, words, kinds | CommittedTree::kinds()), m_tree(std::move(tree)) {}
+        : Check(id, name, description, kinds | CommittedTree::kinds()), m_tree(std::move(tree)) {}
 
     /// Calls f(step) for each transaction committed by `record` or earlier that this check has not visited yet.
     template <class F>

@@ -185,8 +185,8 @@ public:
     }
 
 protected:
-    WatchCheck(std::string_view id, std::string_view name, std::string_view words)
-        : Check(id, name, words, WatchLedger::kinds()) {}
+    WatchCheck(std::string_view id, std::string_view name, std::string_view description)
+        : Check(id, name, description, WatchLedger::kinds()) {}
     virtual void judge(const trace::Record& r, Judgement j, const std::string& path) = 0;
 
 private:

@@ -330,12 +330,12 @@ private slots:
         list("3,000 children are replaced", namesWithOthers(100), [] {});
         QVERIFY(chosen.isValid() && chosen == view->currentIndex());
         auto* search = znodes.findChild<ZnodeSearch*>();
-        auto* words = znodes.findChild<ZnodeBrowser*>()->findChild<QLineEdit*>();
+        auto* query = znodes.findChild<ZnodeBrowser*>()->findChild<QLineEdit*>();
         znodes.findChild<ZnodeBrowser*>()->setSearchRoot("/folder", u"/folder"_s);
         znodes.findChild<ZnodeBrowser*>()->openSearch();
-        words->setText(u"订单"_s);
+        query->setText(u"订单"_s);
         typist.act(
-            "searching", [words] { send(words, Key_Return); }, [search] { return !search->running(); });
+            "searching", [query] { send(query, Key_Return); }, [search] { return !search->running(); });
         QCOMPARE(search->rowCount(), ZnodeSearch::MostMatches);
         list("all but two are deleted", {"a", "订单"}, [] {});
         QVERIFY2(typist.takeMostBlocks() <= 40'000, "step cost must not grow with the number of children");

@@ -90,9 +90,9 @@ private slots:
     void sessionsShowWhatTheyOwnAndASilentServerItsLine() {
         showSessions();
         QTRY_VERIFY_WITH_TIMEOUT(columnOf("attachSessions", SessionTable::Owns).contains(u"1"_s), PatienceMs);
-        const QString words = part<QLabel>("sessionSilent")->text();
-        QVERIFY2(words.contains(u"4lw.commands.whitelist="_s), qPrintable(words));
-        QVERIFY2(words.contains(qEnvironmentVariable("QS_SERVERS").section(u',', 2)), qPrintable(words));
+        const QString hint = part<QLabel>("sessionSilent")->text();
+        QVERIFY2(hint.contains(u"4lw.commands.whitelist="_s), qPrintable(hint));
+        QVERIFY2(hint.contains(qEnvironmentVariable("QS_SERVERS").section(u',', 2)), qPrintable(hint));
     }
 
 private:

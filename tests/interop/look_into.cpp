@@ -15,23 +15,23 @@ using namespace qs::app;
 
 int main(int argc, char** argv) {
     QCoreApplication program(argc, argv);
-    const QStringList words = QCoreApplication::arguments();
+    const QStringList arguments = QCoreApplication::arguments();
     QTextStream out(stdout);
     std::optional<Tls> tls;
-    if (words.size() > 3) {
-        const LoadedTls loaded = loadTls({true, words.value(3), words.value(4), words.value(5)}, {});
+    if (arguments.size() > 3) {
+        const LoadedTls loaded = loadTls({true, arguments.value(3), arguments.value(4), arguments.value(5)}, {});
         if (!loaded.problem.isEmpty()) {
             out << loaded.problem << '\n';
             return 2;
         }
         tls = loaded.tls;
     }
-    RemoteClient client(client::parseConnectString(words.value(1).toStdString()).value(), tls);
+    RemoteClient client(client::parseConnectString(arguments.value(1).toStdString()).value(), tls);
     QObject::connect(&client, &RemoteClient::stateChanged, &client, [&] {
         out << client.state() << '\n' << Qt::flush;
     });
     client::Request request;
-    request.path = words.value(2).toStdString();
+    request.path = arguments.value(2).toStdString();
     client.ask(request, &client, [&](const client::Answer& answer) {
         const QString problem = problemOf(answer);
         out << (problem.isEmpty() ? QString::fromStdString(answer.data) : problem) << '\n';

@@ -25,17 +25,17 @@ MainWindow& mainWindow() {
     qFatal("no window is open");
 }
 
-QAbstractButton* offered(const QString& words) {
+QAbstractButton* offered(const QString& label) {
     for (auto* each : mainWindow().findChild<QWidget*>(u"debugPage"_s)->findChildren<QAbstractButton*>())
-        if (each->isEnabled() && each->text() == words) return each;
+        if (each->isEnabled() && each->text() == label) return each;
     return nullptr;
 }
 
-void press(const QString& words) {
+void press(const QString& label) {
     mainWindow().frame().open(u"debug"_s);
-    if (!QTest::qWaitFor([&] { return offered(words) != nullptr; }, PatienceMs))
-        qFatal("no enabled button is labeled: %s", qPrintable(words));
-    QTest::mouseClick(offered(words), Qt::LeftButton);
+    if (!QTest::qWaitFor([&] { return offered(label) != nullptr; }, PatienceMs))
+        qFatal("no enabled button is labeled: %s", qPrintable(label));
+    QTest::mouseClick(offered(label), Qt::LeftButton);
 }
 
 }  // namespace
@@ -48,9 +48,9 @@ int main(int argc, char** argv) {
     QSocketNotifier typed(0, QSocketNotifier::Read);
     QObject::connect(&typed, &QSocketNotifier::activated, &typed, [&] {
         typed.setEnabled(false);
-        const QString words = QString::fromUtf8(input.readLine()).trimmed();
-        if (words.isEmpty()) return QCoreApplication::exit();
-        press(words);
+        const QString label = QString::fromUtf8(input.readLine()).trimmed();
+        if (label.isEmpty()) return QCoreApplication::exit();
+        press(label);
         typed.setEnabled(true);
     });
     return runWindow(std::get<Options>(parseArguments(QCoreApplication::arguments())));

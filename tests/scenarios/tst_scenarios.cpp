@@ -186,14 +186,14 @@ private slots:
         for (const scenario::Step& step : s.steps) {
             const auto* say = std::get_if<scenario::Say>(&step.action);
             if (!say) continue;
-            texts.push_back(say->words);
+            texts.push_back(say->text);
             ++said;
         }
         for (const LessonPage& page : scenario::lessonPages(s)) {
             texts.insert(texts.end(), {page.question, page.explanation});
             if (!page.task.text.empty()) texts.push_back(page.task);
             for (const Choice& each : page.choices) {
-                texts.push_back(each.words);
+                texts.push_back(each.label);
                 if (!each.isRight()) texts.push_back(each.because);
             }
             said += 2;  // question and explanation

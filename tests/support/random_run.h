@@ -78,7 +78,7 @@ private:
     std::string millis() { return std::to_string(1 + m_rng.below(3000)) + "ms"; }
 
     /// A command in which {n}, {l} and {t} stand for nodes, a link and a time.
-    std::string words() {
+    std::string randomCommand() {
         static constexpr const char* Patterns[] = {"kill {n}",
                                                    "restart {n}",
                                                    "restart all",
@@ -142,7 +142,7 @@ private:
     void act() {
         const std::uint64_t kind = m_rng.below(10);
         if (kind < 4) {
-            const auto command = command::parse(words());
+            const auto command = command::parse(randomCommand());
             if (!command) qFatal("%s", command.error().message().c_str());
             (void)run.execute(*command, trace::CommandSource::User, false);
         } else if (kind < 6) {

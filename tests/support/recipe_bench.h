@@ -14,14 +14,14 @@ struct RecipeBench {
 
     RecipeBench() { pass(2000); }
 
-    Result<Text> tryTo(const std::string& words) {
-        const auto command = command::parse(words);
-        if (!command) qFatal("%s: %s", words.c_str(), command.error().message().c_str());
+    Result<Text> tryTo(const std::string& line) {
+        const auto command = command::parse(line);
+        if (!command) qFatal("%s: %s", line.c_str(), command.error().message().c_str());
         return simulator.execute(*command, trace::CommandSource::User);
     }
-    void order(const std::string& words) {
-        const auto answer = tryTo(words);
-        if (!answer) qFatal("%s: %s", words.c_str(), answer.error().message().c_str());
+    void order(const std::string& line) {
+        const auto answer = tryTo(line);
+        if (!answer) qFatal("%s: %s", line.c_str(), answer.error().message().c_str());
     }
     void pass(int ms) { simulator.runUntil(simulator.now() + VirtualTime::ofMs(ms)); }
 

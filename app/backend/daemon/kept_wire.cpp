@@ -87,11 +87,11 @@ private:
 
     Text takeText(int depth) {
         QByteArray name;
-        QByteArray words;
+        QByteArray literal;
         m_in >> name;
         if (name.isEmpty()) {
-            m_in >> words;
-            return words.toStdString();
+            m_in >> literal;
+            return literal.toStdString();
         }
         const auto phrase = phraseNamed(name.toStdString());
         if (!phrase || depth == DeepestText) m_in.setStatus(QDataStream::ReadCorruptData);

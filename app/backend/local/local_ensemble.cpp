@@ -149,7 +149,7 @@ bool LocalEnsemble::prepare(const ServerSet& set) {
 std::optional<std::vector<ServerPorts>> LocalEnsemble::choosePorts(const OwnServers& own) {
     const int count = m_servers.membership().all().size();
     if (const PortBlock clients = probeBlock(own.clientPort, count); clients.busyPort != 0) {
-        emit portsBusy(busyWords(clients, count));
+        emit portsBusy(portInUseText(clients, count));
         return std::nullopt;
     }
     const quint16 peers = findFreeBlock(own.clientPort + count, 2 * count);

@@ -4,7 +4,7 @@
 #include <array>
 
 #include "engine/base/phrases.h"
-#include "engine/trace/command/protocol_words.h"
+#include "engine/trace/command/protocol_keywords.h"
 
 namespace qs::app {
 
@@ -19,7 +19,7 @@ bool isOneOf(const command::Command& command) {
 
 Text localRefusal(const command::Command& given) {
     using namespace command;
-    if (const auto foreign = foreignWord(Protocol::Zab, given)) return foreign->problem;
+    if (const auto foreign = findUnsupportedKeyword(Protocol::Zab, given)) return foreign->problem;
     if (const auto* delay = std::get_if<Delay>(&given))
         return delay->spread == Spread::None ? Text() : say<Phrase::LocalDelaysExactly>();
     if (const auto* reset = std::get_if<Reset>(&given))

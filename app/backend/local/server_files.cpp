@@ -36,7 +36,7 @@ std::optional<Error> write(const QString& path, const QString& text, io::Access 
     return io::saveFile(nativePath(path), text.toStdString(), access);
 }
 
-QString words(const Membership& membership) {
+QString describe(const Membership& membership) {
     return u"%1 voters and %2 observers"_s.arg(membership.voters.size()).arg(membership.observers.size());
 }
 
@@ -221,8 +221,8 @@ Result<ServerFiles> ServerFiles::open(const QString& folder, const ServerPlan& p
     const Membership& wanted = plan.membership;
     const Membership there = *held ? (*held)->membership : wanted;
     if (there.voters != wanted.voters || there.observers != wanted.observers)
-        return fileError(whole,
-                         u"the existing cluster has %1, but %2 were requested"_s.arg(words(there), words(wanted)));
+        return fileError(
+            whole, u"the existing cluster has %1, but %2 were requested"_s.arg(describe(there), describe(wanted)));
     auto servers = writeServers(whole, plan);
     if (!servers) return servers.error();
     return ServerFiles(std::move(servers).value(), std::move(lock).value());

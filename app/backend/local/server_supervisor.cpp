@@ -75,7 +75,8 @@ std::string ServerSupervisor::status() const {
     std::string out;
     for (const auto& [server, s] : m_servers) {
         const control::Status& now = s.process->status();
-        out += (out.empty() ? "" : "; ") + trace::standingWords(server, now.role, now.epoch, m_trace.lastZxid(server),
+        out +=
+            (out.empty() ? "" : "; ") + trace::formatNodeStatus(server, now.role, now.epoch, m_trace.lastZxid(server),
                                                                 now.serving, s.process->frozen());
     }
     return out;

@@ -30,7 +30,7 @@ Text roomProblem(int first, int count) {
     return first + count - 1 > LastPort ? say<Phrase::NoRoomForPorts>(first, count) : Text();
 }
 
-Text busyWords(const PortBlock& block, int count) {
+Text portInUseText(const PortBlock& block, int count) {
     if (block.nextFree == 0) return say<Phrase::PortInUseNoneFree>(block.busyPort);
     return say<Phrase::PortInUseOthersFree>(block.busyPort, block.nextFree, block.nextFree + count - 1, block.nextFree);
 }

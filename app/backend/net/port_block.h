@@ -25,6 +25,6 @@ PortBlock probeBlock(quint16 first, int count, const std::set<quint16>& closing 
 /// The problem with a block of `count` ports that begins at `first`: it ends above LastPort. Empty: there is none.
 Text roomProblem(int first, int count);
 /// A line for the user: "port 2182 is in use; the next free block is ...". Requires: block.busyPort is not 0.
-Text busyWords(const PortBlock& block, int count);
+Text portInUseText(const PortBlock& block, int count);
 
 }  // namespace qs::app

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "engine/simulation/scenario/ensemble_line.h"
-#include "engine/simulation/scenario/words.h"
+#include "engine/simulation/scenario/keywords.h"
 
 namespace qs::app {
 
@@ -45,7 +45,7 @@ void CommandLog::add(const scenario::ExecutedCommand& executed, bool keepAlive) 
         step += "say " + scenario::quoted(executed.saying) + "\n";
     } else {
         if (executed.source != m_last.source)
-            step += "by " + scenario::wordFor(scenario::SourceWords, executed.source) + "\n";
+            step += "by " + scenario::keywordFor(scenario::SourceKeywords, executed.source) + "\n";
         m_last.source = executed.source;
         step += command::recordText(executed.command) + (keepAlive ? "  # keep-alive\n" : "\n");
     }

@@ -110,7 +110,7 @@ bool SimulatorBackend::openPorts() {
         if (block.first != 0 && block.busyPort != 0)
             emit logged(qs::say<Phrase::ClientsConnectElsewhere>(block.busyPort, block.first, block.first + nodes - 1));
         if (block.first != 0) return true;
-        problem = busyWords(block, nodes);
+        problem = portInUseText(block, nodes);
     }
     m_ended = m_options.whenBusy == WhenBusy::Refuse;
     if (m_ended) {

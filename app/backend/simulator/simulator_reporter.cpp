@@ -25,7 +25,7 @@ SimulatorReporter::Collected SimulatorReporter::collect() {
 /// the question, so only the author of a lesson that is not built in needs the log line.
 void SimulatorReporter::reportEarlyEnd() {
     const std::string message = m_run.failure().value_or(Error()).message();
-    std::erase_if(m_pending.sayings, [&](const trace::Saying& saying) { return saying.words.text == message; });
+    std::erase_if(m_pending.sayings, [&](const trace::Saying& saying) { return saying.message.text == message; });
     if (m_run.isTakenOver()) return emit m_backend.takenOver();
     const LessonPlace::Stage stage = m_run.place().stage;
     if (stage == LessonPlace::Stage::Over) return;

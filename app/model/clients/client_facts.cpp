@@ -13,7 +13,7 @@ namespace qs::app {
 
 namespace {
 
-struct SessionWords {
+struct SessionText {
     Q_DECLARE_TR_FUNCTIONS(SessionLife)
 };
 
@@ -94,20 +94,20 @@ NodeId replicaToList(const TraceIndex& index, NodeId last) {
     return newest == index.nodes().end() || !newest->second.alive ? last : newest->first;
 }
 
-QString lifeInWords(const SessionLife& life) {
+QString lifetimeText(const SessionLife& life) {
     const double left = static_cast<double>(life.left.us) / 1e6;
     const QString seconds = life.isOutside ? u'~' + QString::number(std::ceil(left)) : QString::number(left, 'f', 1);
     switch (life.state) {
         case SessionLife::State::Renewed:
-            return SessionWords::tr("connected");
+            return SessionText::tr("connected");
         case SessionLife::State::RunningOut:
-            if (life.left.us == 0) return SessionWords::tr("about to expire");
-            return (life.isCutOff ? SessionWords::tr("isolated, %1 s left") : SessionWords::tr("expires in %1 s"))
+            if (life.left.us == 0) return SessionText::tr("about to expire");
+            return (life.isCutOff ? SessionText::tr("isolated, %1 s left") : SessionText::tr("expires in %1 s"))
                 .arg(seconds);
         case SessionLife::State::NoLeader:
-            return SessionWords::tr("paused: no leader");
+            return SessionText::tr("paused: no leader");
         case SessionLife::State::Expired:
-            return life.isCutOff ? SessionWords::tr("isolated, expired") : SessionWords::tr("expired");
+            return life.isCutOff ? SessionText::tr("isolated, expired") : SessionText::tr("expired");
     }
     return {};
 }
@@ -124,8 +124,8 @@ QString shortSessionName(SessionId session, const RequestLedger& requests) {
 
 QString clientName(SessionId session, const RequestLedger& requests) {
     const std::string& client = requests.clientOf(session);
-    if (isWindowClient(client)) return SessionWords::tr("client \"%1\"").arg(QString::fromStdString(client));
-    if (!client.empty()) return SessionWords::tr("client %1").arg(QString::fromStdString(client));
+    if (isWindowClient(client)) return SessionText::tr("client \"%1\"").arg(QString::fromStdString(client));
+    if (!client.empty()) return SessionText::tr("client %1").arg(QString::fromStdString(client));
     return QString::fromStdString(requests.outsideName(session));
 }
 
@@ -135,7 +135,7 @@ QString listedName(SessionId session, const RequestLedger& requests) {
 }
 
 QString listedName(const std::string& client) {
-    return isWindowClient(client) ? SessionWords::tr("you", "a client in a list") : spelt(client);
+    return isWindowClient(client) ? SessionText::tr("you", "a client in a list") : spelt(client);
 }
 
 }  // namespace qs::app

@@ -64,7 +64,7 @@ struct SessionLife {
     bool isOutside = false;
 };
 SessionLife lifeOf(SessionId session, std::int32_t timeoutMs, const TraceIndex& index, const ClientFacts& clients);
-QString lifeInWords(const SessionLife& life);
+QString lifetimeText(const SessionLife& life);
 
 /// Name of the session: "client ada (0x1000...)", for an outside client "python3 (0x1000...)", or "0x1000..." if the
 /// client has no name.

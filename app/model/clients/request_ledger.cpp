@@ -200,8 +200,8 @@ void RequestLedger::onExpired(SessionId session, VirtualTime at) {
 }
 
 void RequestLedger::onCommand(const trace::Record& record, const std::string& text) {
-    const std::string_view words = text;
-    if (!words.starts_with("client ") && !words.starts_with("name ")) return;
+    const std::string_view line = text;
+    if (!line.starts_with("client ") && !line.starts_with("name ")) return;
     const auto parsed = command::parse(text);
     if (!parsed) return;
     if (const auto* named = std::get_if<command::NameClient>(&*parsed)) onNamed(record, *named);

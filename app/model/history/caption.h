@@ -1,4 +1,4 @@
-// Captions: notable events of a run as facts, which caption_words.h puts into words. A caption is found from one record
+// Captions: notable events of a run as facts, which caption_text.h puts into words. A caption is found from one record
 // and the picture before it.
 #pragma once
 

@@ -18,8 +18,8 @@ namespace {
 constexpr std::ptrdiff_t MostWatches = 32;
 constexpr std::size_t MostLost = 8;
 
-struct LossWords {
-    Q_DECLARE_TR_FUNCTIONS(LossWords)
+struct LossText {
+    Q_DECLARE_TR_FUNCTIONS(LossText)
 };
 
 struct Found {
@@ -88,23 +88,23 @@ void findWatch(LockPicture& picture, std::size_t place, const std::map<std::stri
     picture.isHerd = picture.woken > 1 && (picture.isHerd || !own.reads);
 }
 
-QString timeInWords(VirtualTime at) {
-    return LossWords::tr("%1 s").arg(static_cast<double>(at.ms()) / 1000, 0, 'f', 1);
+QString secondsText(VirtualTime at) {
+    return LossText::tr("%1 s").arg(static_cast<double>(at.ms()) / 1000, 0, 'f', 1);
 }
 
 /// The news that the client has of its loss, and how long it may have worked.
-QString newsInWords(const LostPlace& lost) {
+QString noticeText(const LostPlace& lost) {
     using enum ExpiryNews::Kind;
     const bool mayWork = lost.worksUntil.isNever();
-    const QString until = mayWork ? QString() : timeInWords(lost.worksUntil);
+    const QString until = mayWork ? QString() : secondsText(lost.worksUntil);
     if (lost.worksUntil <= lost.at && lost.worksUntil < lost.news.at)
-        return LossWords::tr("It disconnected at %1 and has probably exited.").arg(until);
+        return LossText::tr("It disconnected at %1 and has probably exited.").arg(until);
     if (mayWork)
-        return lost.news.kind == None ? LossWords::tr("It has not been notified and may still be working.")
-                                      : LossWords::tr("It may be unaware of this and still be working.");
-    if (lost.news.at > lost.worksUntil) return LossWords::tr("It may have kept working until %1.").arg(until);
-    return lost.news.kind == Told ? LossWords::tr("It was notified at %1 and must stop on its own.").arg(until)
-                                  : LossWords::tr("It reconnected with a new session at %1.").arg(until);
+        return lost.news.kind == None ? LossText::tr("It has not been notified and may still be working.")
+                                      : LossText::tr("It may be unaware of this and still be working.");
+    if (lost.news.at > lost.worksUntil) return LossText::tr("It may have kept working until %1.").arg(until);
+    return lost.news.kind == Told ? LossText::tr("It was notified at %1 and must stop on its own.").arg(until)
+                                  : LossText::tr("It reconnected with a new session at %1.").arg(until);
 }
 
 }  // namespace
@@ -113,9 +113,9 @@ QString holderOf(const Tenure& tenure, const RequestLedger& requests) {
     return nameForCard(tenure.session, requests);
 }
 
-QString dataInWords(const tree::Data& written, const QString& who) {
+QString lockDataText(const tree::Data& written, const QString& who) {
     const QString text = isPlainText(*written) ? contentPreview(written) : QString();
-    return text.isEmpty() || text == who ? QString() : LossWords::tr("data \"%1\"", "of a znode").arg(text);
+    return text.isEmpty() || text == who ? QString() : LossText::tr("data \"%1\"", "of a znode").arg(text);
 }
 
 VirtualTime workEndOf(const Tenure& lost, const ClientFacts& clients) {
@@ -152,14 +152,13 @@ std::vector<LostPlace> lostPlacesOf(const std::string& path, const TraceIndex& i
     return out;
 }
 
-QString lossInWords(const LostPlace& lost) {
-    QString story =
-        LossWords::tr("The client's session expired at %1. %2").arg(timeInWords(lost.at), newsInWords(lost));
+QString describeLoss(const LostPlace& lost) {
+    QString story = LossText::tr("The client's session expired at %1. %2").arg(secondsText(lost.at), noticeText(lost));
     if (lost.next.isEmpty()) return story;
     if (lost.worksUntil.isNever() || lost.worksUntil <= lost.nextFrom)
-        return LossWords::tr("%1 Meanwhile, %2 acquired the lock.").arg(story, lost.next);
-    return LossWords::tr("%1 It may have kept working for %2 after %3 acquired the lock.")
-        .arg(story, timeInWords(lost.worksUntil - lost.nextFrom), lost.next);
+        return LossText::tr("%1 Meanwhile, %2 acquired the lock.").arg(story, lost.next);
+    return LossText::tr("%1 It may have kept working for %2 after %3 acquired the lock.")
+        .arg(story, secondsText(lost.worksUntil - lost.nextFrom), lost.next);
 }
 
 LockPicture lockPictureOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients) {
@@ -180,7 +179,7 @@ LockPicture lockPictureOf(const std::string& path, const TraceIndex& index, cons
     for (const Found& each : contenders) {
         if (out.queue.size() == LockPicture::MostPlaces) break;
         const QString who = nameForCard(each.znode->owner, clients.requests);
-        LockPlace place{each.name, each.znode->owner, each.znode->czxid, who, dataInWords(each.znode->data, who)};
+        LockPlace place{each.name, each.znode->owner, each.znode->czxid, who, lockDataText(each.znode->data, who)};
         place.reads = each.kind == recipe::Contender::Kind::Reader;
         // A client that holds the lock as a writer may read besides.
         auto& [isNobody, writers] = families[each.family];

@@ -17,7 +17,7 @@ struct LockPlace {
     SessionId session;
     Zxid token;    ///< czxid of the znode, which can serve as a fencing token
     QString who;   ///< name of the client
-    QString data;  ///< as dataInWords() has it
+    QString data;  ///< as lockDataText() has it
     bool holds = false;
     bool reads = false;  ///< the place shares a read/write lock with other readers
     /// Index of the nearest place before this one that the client watches; none: it watches none, as far as the trace
@@ -69,7 +69,7 @@ LockPicture lockPictureOf(const std::string& path, const TraceIndex& index, cons
 std::vector<LostPlace> lostPlacesOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients);
 /// The story of the loss in short sentences: its time, when the client was told, who held the lock meanwhile, and for
 /// how long both may have worked.
-QString lossInWords(const LostPlace& lost);
+QString describeLoss(const LostPlace& lost);
 
 /// The time until which a client that lost the lock may take it for its own: it is told, comes back with a new session,
 /// gives the lock back, or ends. never(): nothing of that has happened. No library stops the code of its program, so a
@@ -80,6 +80,6 @@ VirtualTime workEndOf(const Tenure& lost, const ClientFacts& clients);
 QString holderOf(const Tenure& tenure, const RequestLedger& requests);
 /// The text that the client `who` wrote into its znode, marked as data: `data "worker-a"`. Empty: the znode holds no
 /// text, or only that name.
-QString dataInWords(const tree::Data& written, const QString& who);
+QString lockDataText(const tree::Data& written, const QString& who);
 
 }  // namespace qs::app

@@ -4,7 +4,7 @@
 
 #include "app/model/state/interval_index.h"
 #include "app/model/store/slice.h"
-#include "app/model/text/record_words.h"
+#include "app/model/text/record_text.h"
 #include "engine/trace/text/transcript.h"
 
 namespace qs::app {
@@ -19,7 +19,7 @@ bool EventLogModel::passes(const trace::Record& record) const {
     const bool movesFault = trace::as<trace::ClientLinkChanged>(record) && isOfRenaming(record, m_records);
     if (!m_showAll && (movesFault || !trace::isNotable(record))) return false;
     if (m_filter.isEmpty()) return true;
-    return RecordWords::line(record, m_records.tables(), m_clients).contains(m_filter, Qt::CaseInsensitive);
+    return RecordText::line(record, m_records.tables(), m_clients).contains(m_filter, Qt::CaseInsensitive);
 }
 
 /// Lets the row of the record `first` stand for another one, too. False: there is no such row yet, and the record
@@ -112,10 +112,10 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
     if (role == Qt::TextAlignmentRole && index.column() == Time) return int(Qt::AlignRight | Qt::AlignVCenter);
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
     if (index.column() == Time) return QString::fromStdString(toString(r.at));
-    const QString event = RecordWords::describe(r, m_records.tables(), m_clients);
-    const QString words = r.node ? tr("node %1: %2").arg(r.node.value).arg(event) : event;
+    const QString event = RecordText::describe(r, m_records.tables(), m_clients);
+    const QString text = r.node ? tr("node %1: %2").arg(r.node.value).arg(event) : event;
     const auto more = m_standsFor.find(static_cast<std::uint32_t>(r.seq));
-    return more == m_standsFor.end() ? words : tr("%1 (and %n more)", nullptr, more->second).arg(words);
+    return more == m_standsFor.end() ? text : tr("%1 (and %n more)", nullptr, more->second).arg(text);
 }
 
 QVariant EventLogModel::headerData(int section, Qt::Orientation orientation, int role) const {

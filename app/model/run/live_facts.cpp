@@ -52,8 +52,8 @@ void LiveFacts::setLooks(const Looks& looks) {
     emit looksChanged();
 }
 
-void LiveFacts::setTrap(const QString& words) {
-    if (std::exchange(m_trap, words) != words) emit trapChanged();
+void LiveFacts::setTrap(const QString& text) {
+    if (std::exchange(m_trap, text) != text) emit trapChanged();
 }
 
 void LiveFacts::setHintedStep(const QString& command) {

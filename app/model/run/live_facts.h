@@ -74,7 +74,7 @@ public:
     void setUsage(const QList<ReplicaUsage>& usage);
     void setFailure(const QString& why);
     void setLooks(const Looks& looks);
-    void setTrap(const QString& words);
+    void setTrap(const QString& text);
     void setHintedStep(const QString& command);
     /// Adds a line that is no answer to a command, such as a text of the scenario or trouble with a port.
     void tell(const QString& line);

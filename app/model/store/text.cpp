@@ -10,8 +10,8 @@
 
 namespace qs::app {
 
-QString inWindowLanguage(const BilingualText& words) {
-    return spelt(QLocale().name() == QStringLiteral("zh_CN") ? words.forChinese() : words.text);
+QString inWindowLanguage(const BilingualText& bilingual) {
+    return spelt(QLocale().name() == QStringLiteral("zh_CN") ? bilingual.forChinese() : bilingual.text);
 }
 
 QString inWindowLanguage(const Text& text) {
@@ -41,12 +41,12 @@ QString inWindowLanguage(const Error& error) {
         .arg(inWindowLanguage(error.place), inWindowLanguage(error.text));
 }
 
-QString filled(const QString& words, const std::vector<QString>& parts) {
+QString filled(const QString& pattern, const std::vector<QString>& parts) {
     QString out;
-    for (qsizetype i = 0; i < words.size(); ++i) {
-        const int number = words[i] == u'%' && i + 1 < words.size() ? words[i + 1].digitValue() : -1;
+    for (qsizetype i = 0; i < pattern.size(); ++i) {
+        const int number = pattern[i] == u'%' && i + 1 < pattern.size() ? pattern[i + 1].digitValue() : -1;
         if (number < 1 || static_cast<std::size_t>(number) > parts.size()) {
-            out += words[i];
+            out += pattern[i];
             continue;
         }
         out += parts[static_cast<std::size_t>(number) - 1];

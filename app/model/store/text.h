@@ -36,7 +36,7 @@ QString spelt(const T& value) {
 }
 
 /// The text in the language of the window, as far as it has a translation.
-QString inWindowLanguage(const BilingualText& words);
+QString inWindowLanguage(const BilingualText& bilingual);
 /// The same text, made of the translation of its phrase.
 QString inWindowLanguage(const Text& text);
 /// Translates the description of a record or transaction.
@@ -44,7 +44,7 @@ QString inWindowLanguage(const trace::Description& description);
 /// The error as text: its place, then what is wrong there.
 QString inWindowLanguage(const Error& error);
 /// Puts the parts in the places %1, %2 ... of the words. A part may itself contain a %1, which stays as it is.
-QString filled(const QString& words, const std::vector<QString>& parts);
+QString filled(const QString& pattern, const std::vector<QString>& parts);
 
 /// The ids of the nodes as text: "1, 2, 5". Empty if there are no nodes.
 QString listed(NodeSet nodes);

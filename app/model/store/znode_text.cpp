@@ -23,13 +23,13 @@ QString linked(const QString& kind, const QString& text) {
     return u"<a href=\"%1:%2\">%2</a>"_s.arg(kind, text);
 }
 
-struct ZnodeWords {
+struct ZnodeText {
     Q_DECLARE_TR_FUNCTIONS(ZnodeText)
 };
 
 QString by(Zxid zxid) {
-    if (zxid == Zxid{}) return ZnodeWords::tr("the initial tree");
-    return ZnodeWords::tr("zxid %1").arg(linked(u"zxid"_s, toText(zxid)));
+    if (zxid == Zxid{}) return ZnodeText::tr("the initial tree");
+    return ZnodeText::tr("zxid %1").arg(linked(u"zxid"_s, toText(zxid)));
 }
 
 QString nameOfSession(SessionId session) {
@@ -46,8 +46,8 @@ QString toText(SessionId session) {
 }
 
 QString instantText(std::int64_t ms, bool asEpoch) {
-    if (ms == 0) return ZnodeWords::tr("before the first transaction");
-    if (asEpoch) return ZnodeWords::tr("%1 ms since 1970").arg(ms);
+    if (ms == 0) return ZnodeText::tr("before the first transaction");
+    if (asEpoch) return ZnodeText::tr("%1 ms since 1970").arg(ms);
     return QDateTime::fromMSecsSinceEpoch(ms, Qt::UTC).toString(u"yyyy-MM-dd HH:mm:ss.zzz 'UTC'"_s);
 }
 
@@ -70,18 +70,18 @@ QString nameWithKind(const QString& name, tree::ZnodeKind kind) {
         case tree::ZnodeKind::Persistent:
             return name;
         case tree::ZnodeKind::Ephemeral:
-            return ZnodeWords::tr("%1  (ephemeral)").arg(name);
+            return ZnodeText::tr("%1  (ephemeral)").arg(name);
         case tree::ZnodeKind::Container:
-            return ZnodeWords::tr("%1  (container)").arg(name);
+            return ZnodeText::tr("%1  (container)").arg(name);
         case tree::ZnodeKind::Ttl:
-            return ZnodeWords::tr("%1  (TTL)").arg(name);
+            return ZnodeText::tr("%1  (TTL)").arg(name);
     }
     return name;
 }
 
 QString contentPreview(const tree::Data& data) {
     if (data.size() == 0) return {};
-    if (!isPlainText(*data)) return ZnodeWords::tr("%n byte(s)", nullptr, int(data.size()));
+    if (!isPlainText(*data)) return ZnodeText::tr("%n byte(s)", nullptr, int(data.size()));
     const QString begin = QString::fromUtf8((*data).substr(0, PreviewLength * std::size_t{4})).left(PreviewLength);
     const std::string_view rest = (*data).substr(static_cast<std::size_t>(begin.toUtf8().size()));
     const bool isAll = rest.find_first_not_of(" \t\n") == std::string_view::npos;
@@ -121,26 +121,26 @@ namespace {
 
 /// `acl` is null if the server did not return it. A long ACL has one entry on each line.
 QString aclAsRichText(const tree::AclList& acl) {
-    if (!acl) return ZnodeWords::tr("unknown", "an ACL");
+    if (!acl) return ZnodeText::tr("unknown", "an ACL");
     QString text = QString::fromStdString(tree::formatAcl(*acl));
     if (text.size() > MaxNameLength) text = wrappable(text.replace(u',', u'\n'), MaxAclLength);
     return text.toHtmlEscaped().replace(u'\n', u"<br>"_s);
 }
 
 /// Lifetime of a znode.
-QString lifeInWords(const tree::Znode& znode, const QString& owner) {
+QString znodeLifetimeText(const tree::Znode& znode, const QString& owner) {
     switch (znode.kind) {
         case tree::ZnodeKind::Persistent:
-            return ZnodeWords::tr("until deleted (persistent)");
+            return ZnodeText::tr("until deleted (persistent)");
         case tree::ZnodeKind::Ephemeral:
             if (owner.isEmpty())
-                return ZnodeWords::tr("until session %1 ends (ephemeral)").arg(nameOfSession(znode.owner));
-            return ZnodeWords::tr("until session %1 of %2 ends (ephemeral)")
+                return ZnodeText::tr("until session %1 ends (ephemeral)").arg(nameOfSession(znode.owner));
+            return ZnodeText::tr("until session %1 of %2 ends (ephemeral)")
                 .arg(nameOfSession(znode.owner), abbreviated(owner).toHtmlEscaped());
         case tree::ZnodeKind::Container:
-            return ZnodeWords::tr("until its last child is deleted (container)");
+            return ZnodeText::tr("until its last child is deleted (container)");
         case tree::ZnodeKind::Ttl:
-            return ZnodeWords::tr("until it has no children and is unmodified for %1 ms (TTL)")
+            return ZnodeText::tr("until it has no children and is unmodified for %1 ms (TTL)")
                 .arg(QLocale::c().toString(static_cast<qlonglong>(znode.ttlMs())));
     }
     return {};
@@ -148,68 +148,68 @@ QString lifeInWords(const tree::Znode& znode, const QString& owner) {
 
 }  // namespace
 
-QList<StatLine> statInWords(const tree::Znode& znode, bool epochTimes, const QString& owner) {
+QList<StatLine> statLines(const tree::Znode& znode, bool epochTimes, const QString& owner) {
     const tree::Stat stat = tree::statOf(znode);
     const QLocale locale = QLocale::c();
     const auto number = [&locale](std::int32_t n) { return locale.toString(n); };
     QList<StatLine> lines;
-    lines.append({ZnodeWords::tr("Data"),
-                  ZnodeWords::tr("%n byte(s), version %1", nullptr, stat.dataLength).arg(number(stat.version))});
-    lines.append({ZnodeWords::tr("Created"),
-                  ZnodeWords::tr("%1 by %2").arg(instantText(stat.ctimeMs, epochTimes), by(stat.czxid))});
-    lines.append({ZnodeWords::tr("Modified"),
-                  ZnodeWords::tr("%1 by %2").arg(instantText(stat.mtimeMs, epochTimes), by(stat.mzxid))});
-    const QString children = ZnodeWords::tr("%1, changed %n time(s), last by %2", nullptr, stat.cversion)
+    lines.append({ZnodeText::tr("Data"),
+                  ZnodeText::tr("%n byte(s), version %1", nullptr, stat.dataLength).arg(number(stat.version))});
+    lines.append({ZnodeText::tr("Created"),
+                  ZnodeText::tr("%1 by %2").arg(instantText(stat.ctimeMs, epochTimes), by(stat.czxid))});
+    lines.append({ZnodeText::tr("Modified"),
+                  ZnodeText::tr("%1 by %2").arg(instantText(stat.mtimeMs, epochTimes), by(stat.mzxid))});
+    const QString children = ZnodeText::tr("%1, changed %n time(s), last by %2", nullptr, stat.cversion)
                                  .arg(number(stat.numChildren), by(stat.pzxid));
     // The root has a child from the beginning, and its cversion begins at -1.
-    const QString unchanged = stat.numChildren == 0 ? ZnodeWords::tr("none", "children") : number(stat.numChildren);
-    lines.append({ZnodeWords::tr("Children"), stat.cversion > 0 ? children : unchanged});
+    const QString unchanged = stat.numChildren == 0 ? ZnodeText::tr("none", "children") : number(stat.numChildren);
+    lines.append({ZnodeText::tr("Children"), stat.cversion > 0 ? children : unchanged});
     lines.append(
-        {ZnodeWords::tr("ACL"), ZnodeWords::tr("%1, version %2").arg(aclAsRichText(znode.acl), number(stat.aversion))});
-    lines.append({ZnodeWords::tr("Lifetime"), lifeInWords(znode, owner)});
+        {ZnodeText::tr("ACL"), ZnodeText::tr("%1, version %2").arg(aclAsRichText(znode.acl), number(stat.aversion))});
+    lines.append({ZnodeText::tr("Lifetime"), znodeLifetimeText(znode, owner)});
     return lines;
 }
 
-QString reasonInWords(tree::ErrorCode error) {
+QString errorReasonText(tree::ErrorCode error) {
     switch (error) {
         case tree::ErrorCode::BadVersion:
-            return ZnodeWords::tr("the znode's version does not match");
+            return ZnodeText::tr("the znode's version does not match");
         case tree::ErrorCode::NoNode:
-            return ZnodeWords::tr("the znode does not exist");
+            return ZnodeText::tr("the znode does not exist");
         case tree::ErrorCode::NodeExists:
-            return ZnodeWords::tr("the znode already exists");
+            return ZnodeText::tr("the znode already exists");
         case tree::ErrorCode::NotEmpty:
-            return ZnodeWords::tr("the znode has children");
+            return ZnodeText::tr("the znode has children");
         case tree::ErrorCode::NoChildrenForEphemerals:
-            return ZnodeWords::tr("an ephemeral znode cannot have children");
+            return ZnodeText::tr("an ephemeral znode cannot have children");
         case tree::ErrorCode::SessionExpired:
-            return ZnodeWords::tr("your session has expired");
+            return ZnodeText::tr("your session has expired");
         case tree::ErrorCode::NoAuth:
-            return ZnodeWords::tr("the ACL denies access to this client");
+            return ZnodeText::tr("the ACL denies access to this client");
         case tree::ErrorCode::InvalidAcl:
-            return ZnodeWords::tr("the ACL has an unknown scheme or an invalid identity");
+            return ZnodeText::tr("the ACL has an unknown scheme or an invalid identity");
         case tree::ErrorCode::NoWatcher:
-            return ZnodeWords::tr("this client has no watch on that path");
+            return ZnodeText::tr("this client has no watch on that path");
         default:
             return QString::fromStdString(tree::toString(error));
     }
 }
 
-QString watchInWords(tree::WatchKind kind, tree::WatcherType tables) {
+QString watchTypeText(tree::WatchKind kind, tree::WatcherType tables) {
     switch (kind) {
         case tree::WatchKind::DataWatch:
-            return ZnodeWords::tr("one-time data");
+            return ZnodeText::tr("one-time data");
         case tree::WatchKind::ExistsWatch:
-            return ZnodeWords::tr("one-time exists");
+            return ZnodeText::tr("one-time exists");
         case tree::WatchKind::ChildWatch:
-            return ZnodeWords::tr("one-time child");
+            return ZnodeText::tr("one-time child");
         case tree::WatchKind::Persistent:
-            if (tables == tree::WatcherType::DataWatches) return ZnodeWords::tr("persistent data");
-            if (tables == tree::WatcherType::ChildWatches) return ZnodeWords::tr("persistent child");
-            return ZnodeWords::tr("persistent");
+            if (tables == tree::WatcherType::DataWatches) return ZnodeText::tr("persistent data");
+            if (tables == tree::WatcherType::ChildWatches) return ZnodeText::tr("persistent child");
+            return ZnodeText::tr("persistent");
         case tree::WatchKind::PersistentRecursive:
-            if (tables == tree::WatcherType::ChildWatches) return ZnodeWords::tr("recursive, deletes only");
-            return ZnodeWords::tr("persistent recursive");
+            if (tables == tree::WatcherType::ChildWatches) return ZnodeText::tr("recursive, deletes only");
+            return ZnodeText::tr("persistent recursive");
     }
     return {};
 }

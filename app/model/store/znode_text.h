@@ -33,14 +33,14 @@ QString instantText(std::int64_t ms, bool asEpoch);
 
 struct StatLine {
     QString label;
-    QString words;  ///< rich text; zxids are links "zxid:1:5", an ephemeral's owner is a link "session:0x..."
+    QString text;  ///< rich text; zxids are links "zxid:1:5", an ephemeral's owner is a link "session:0x..."
 };
 /// `owner`: name of the client that owns an ephemeral; empty: not known.
-QList<StatLine> statInWords(const tree::Znode& znode, bool epochTimes, const QString& owner = {});
+QList<StatLine> statLines(const tree::Znode& znode, bool epochTimes, const QString& owner = {});
 
 /// The reason for a refusal as the end of a sentence, like "the znode has another version by now".
-QString reasonInWords(tree::ErrorCode error);
+QString errorReasonText(tree::ErrorCode error);
 /// The kind of watch, like "data, once". `tables`: the server's tables that have it.
-QString watchInWords(tree::WatchKind kind, tree::WatcherType tables = tree::WatcherType::AnyWatches);
+QString watchTypeText(tree::WatchKind kind, tree::WatcherType tables = tree::WatcherType::AnyWatches);
 
 }  // namespace qs::app

@@ -10,8 +10,8 @@ namespace qs::app {
 
 namespace {
 
-struct IslandWords {
-    Q_DECLARE_TR_FUNCTIONS(IslandWords)
+struct PartitionText {
+    Q_DECLARE_TR_FUNCTIONS(PartitionText)
 };
 
 bool answers(const NodeView& node) {
@@ -109,9 +109,9 @@ std::ptrdiff_t groupsOf(NodeSet voters, const Membership& membership) {
 QString reachTitle(const Picture& picture, const Membership& membership) {
     const std::set<Link>& cuts = picture.cuts();
     const auto [from, to] = *cuts.begin();
-    if (cuts.size() == 1) return IslandWords::tr("Node %1 cannot receive from node %2").arg(to.value).arg(from.value);
+    if (cuts.size() == 1) return PartitionText::tr("Node %1 cannot receive from node %2").arg(to.value).arg(from.value);
     if (cuts.size() == 2 && cuts.contains({to, from}))
-        return IslandWords::tr("Nodes %1 and %2 cannot reach each other").arg(from.value).arg(to.value);
+        return PartitionText::tr("Nodes %1 and %2 cannot reach each other").arg(from.value).arg(to.value);
     NodeSet whole;
     for (const NodeId node : membership.all().nodes())
         if (answers(picture.node(node))) whole.insert(node);
@@ -119,23 +119,23 @@ QString reachTitle(const Picture& picture, const Membership& membership) {
         whole.erase(a);
         whole.erase(b);
     }
-    if (whole.empty()) return IslandWords::tr("No node can reach all others");
-    return (whole.size() == 1 ? IslandWords::tr("Only node %1 can reach all others")
-                              : IslandWords::tr("Only nodes %1 can reach all others"))
+    if (whole.empty()) return PartitionText::tr("No node can reach all others");
+    return (whole.size() == 1 ? PartitionText::tr("Only node %1 can reach all others")
+                              : PartitionText::tr("Only nodes %1 can reach all others"))
         .arg(spoken(whole));
 }
 
 /// Without leaders, a server needs others only to have enough of them for a request.
 QString whoAnswers(const Picture& picture) {
     const StoreRules& rules = picture.store();
-    if (rules.isAlone()) return IslandWords::tr("Each node serves requests on its own.");
+    if (rules.isAlone()) return PartitionText::tr("Each node serves requests on its own.");
     const NodeSet running = picture.runningVoters();
     NodeSet able;
     for (const NodeId node : running.nodes())
         if (linkedWith(node, picture, picture.cuts()).size() >= std::max(rules.reads, rules.writes)) able.insert(node);
-    if (able.empty()) return IslandWords::tr("No node can reach enough peers to respond.");
-    if (able == running) return IslandWords::tr("Every node can still reach enough peers to respond.");
-    return IslandWords::tr("Only these nodes can reach enough peers to respond: %1.").arg(spoken(able));
+    if (able.empty()) return PartitionText::tr("No node can reach enough peers to respond.");
+    if (able == running) return PartitionText::tr("Every node can still reach enough peers to respond.");
+    return PartitionText::tr("Only these nodes can reach enough peers to respond: %1.").arg(spoken(able));
 }
 
 }  // namespace
@@ -150,14 +150,14 @@ std::optional<Reach> reachOf(const Picture& picture, const Membership& membershi
         if (membership.isQuorum(linkedWith(voter, picture, cuts))) able.insert(voter);
     Reach out{reachTitle(picture, membership), {}};
     if (able.empty()) {
-        out.whoLeads = IslandWords::tr("No node can reach a quorum, so none can lead.");
+        out.whoLeads = PartitionText::tr("No node can reach a quorum, so none can lead.");
     } else if (able == running) {
         out.whoLeads = membership.observers.empty()
-                           ? IslandWords::tr("Every node can still reach a quorum and could lead.")
-                           : IslandWords::tr("Every voter can still reach a quorum and could lead.");
+                           ? PartitionText::tr("Every node can still reach a quorum and could lead.")
+                           : PartitionText::tr("Every voter can still reach a quorum and could lead.");
     } else {
-        out.whoLeads = (able.size() == 1 ? IslandWords::tr("Only node %1 can reach a quorum and could lead.")
-                                         : IslandWords::tr("Only nodes %1 can reach a quorum and could lead."))
+        out.whoLeads = (able.size() == 1 ? PartitionText::tr("Only node %1 can reach a quorum and could lead.")
+                                         : PartitionText::tr("Only nodes %1 can reach a quorum and could lead."))
                            .arg(spoken(able));
     }
     return out;
@@ -177,42 +177,42 @@ std::vector<Island> islandsOf(const Picture& picture, const Membership& membersh
 QString islandShare(const Island& island, const Membership& membership) {
     const NodeSet all = membership.voters;
     if (!membership.groups.empty()) {
-        return IslandWords::tr("%1 of %2 groups")
+        return PartitionText::tr("%1 of %2 groups")
             .arg(groupsOf(island.voting, membership))
             .arg(groupsOf(all, membership));
     }
     if (!membership.weights.empty()) {
-        return IslandWords::tr("%1 of %2 votes")
+        return PartitionText::tr("%1 of %2 votes")
             .arg(weightOf(island.voting, membership))
             .arg(weightOf(all, membership));
     }
-    return (membership.observers.empty() ? IslandWords::tr("%1 of %2") : IslandWords::tr("%1 of %2 voters"))
+    return (membership.observers.empty() ? PartitionText::tr("%1 of %2") : PartitionText::tr("%1 of %2 voters"))
         .arg(island.voting.size())
         .arg(all.size());
 }
 
-QString islandWords(IslandState state) {
+QString sideStatusText(IslandState state) {
     switch (state) {
         case IslandState::CanWrite:
-            return IslandWords::tr("has quorum");
+            return PartitionText::tr("has quorum");
         case IslandState::Electing:
-            return IslandWords::tr("electing");
+            return PartitionText::tr("electing");
         case IslandState::LostLeader:
-            return IslandWords::tr("lost its leader");
+            return PartitionText::tr("lost its leader");
         case IslandState::CannotCommit:
-            return IslandWords::tr("cannot commit");
+            return PartitionText::tr("cannot commit");
         case IslandState::ReadsOnly:
-            return IslandWords::tr("read-only");
+            return PartitionText::tr("read-only");
         case IslandState::Unconfirmed:
-            return IslandWords::tr("cannot ack");
+            return PartitionText::tr("cannot ack");
         case IslandState::Refuses:
-            return IslandWords::tr("no quorum");
+            return PartitionText::tr("no quorum");
     }
     return {};
 }
 
 QString islandTitle(const Island& island, const Membership& membership) {
-    return IslandWords::tr("%1: %2").arg(islandShare(island, membership), islandWords(island.state));
+    return PartitionText::tr("%1: %2").arg(islandShare(island, membership), sideStatusText(island.state));
 }
 
 }  // namespace qs::app

@@ -36,7 +36,7 @@ std::vector<Island> islandsOf(const Picture& picture, const Membership& membersh
 /// groups in which the island has a majority.
 QString islandShare(const Island& island, const Membership& membership);
 /// The state in words: "can write".
-QString islandWords(IslandState state);
+QString sideStatusText(IslandState state);
 /// Both: "3 of 5: can write".
 QString islandTitle(const Island& island, const Membership& membership);
 

@@ -10,14 +10,15 @@
 
 namespace qs::app {
 
-ButtonRow::ButtonRow(QWidget* parent) : QWidget(parent), m_row(new QHBoxLayout(this)), m_words(new ElidedLabel(this)) {
+ButtonRow::ButtonRow(QWidget* parent)
+    : QWidget(parent), m_row(new QHBoxLayout(this)), m_statusLabel(new ElidedLabel(this)) {
     m_row->setContentsMargins(16, 0, 16, 0);
     m_row->setSpacing(12);
-    m_words->setObjectName(QStringLiteral("rowWords"));
-    m_words->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    m_words->setForegroundRole(QPalette::PlaceholderText);
-    m_words->setFont(typeFont(Type::Text));
-    m_row->addWidget(m_words, 1);
+    m_statusLabel->setObjectName(QStringLiteral("rowWords"));
+    m_statusLabel->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    m_statusLabel->setForegroundRole(QPalette::PlaceholderText);
+    m_statusLabel->setFont(typeFont(Type::Text));
+    m_row->addWidget(m_statusLabel, 1);
 }
 
 LargeButton* ButtonRow::add(Icon icon, const QString& name, const QString& text) {
@@ -32,8 +33,8 @@ void ButtonRow::setPossible(LargeButton& button, const QString& why, const QStri
     button.setToolTip(why.isEmpty() ? tip : why);
 }
 
-void ButtonRow::setWords(const QString& words) {
-    if (m_words->text() != words) m_words->setText(words);
+void ButtonRow::setStatusText(const QString& text) {
+    if (m_statusLabel->text() != text) m_statusLabel->setText(text);
 }
 
 void ButtonRow::paintEvent(QPaintEvent*) {
@@ -42,7 +43,7 @@ void ButtonRow::paintEvent(QPaintEvent*) {
 
 void ButtonRow::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange) m_words->setFont(typeFont(Type::Text));
+    if (event->type() == QEvent::FontChange) m_statusLabel->setFont(typeFont(Type::Text));
 }
 
 }  // namespace qs::app

@@ -22,7 +22,7 @@ public:
 
     /// Adds a button at the end of the row. `name`: its object name.
     LargeButton* add(Icon icon, const QString& name, const QString& text);
-    void setWords(const QString& words);
+    void setStatusText(const QString& text);
 
 protected:
     /// `why`: the reason for which the button is disabled; empty: it is enabled, with `tip`.
@@ -33,7 +33,7 @@ protected:
 
 private:
     QHBoxLayout* m_row;
-    QLabel* m_words;
+    QLabel* m_statusLabel;
 };
 
 }  // namespace qs::app

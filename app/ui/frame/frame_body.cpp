@@ -9,8 +9,8 @@ namespace qs::app {
 
 namespace {
 
-constexpr int WidthWithWords = 1280;  ///< a narrower window has a rail without words
-constexpr int WidthBeside = 1100;     ///< in a narrower window the panels lie over the picture
+constexpr int MinWidthForLabels = 1280;  ///< a narrower window has a rail without words
+constexpr int WidthBeside = 1100;        ///< in a narrower window the panels lie over the picture
 
 }  // namespace
 
@@ -68,7 +68,7 @@ QSize FrameBody::minimumSizeHint() const {
 /// Gives the picture all the room that rail and panels leave. The widths follow from the window alone, never from what
 /// a panel contains.
 void FrameBody::layOut() {
-    m_rail->setWords(width() >= scaled(WidthWithWords));
+    m_rail->setShowLabels(width() >= scaled(MinWidthForLabels));
     const int rail = m_rail->isHidden() ? 0 : m_rail->wantedWidth();
     const int room = width() - rail;
     m_rail->setGeometry(room, 0, rail, height());

@@ -24,7 +24,7 @@ constexpr int HighPlate = 36;  ///< height with two lines
 constexpr int PlateMargin = 12;
 constexpr int CloseSide = 24;
 constexpr int LongestLine = 400;  ///< a longer notice has two lines
-constexpr int LastWord = 60;      ///< room that the first of two lines may leave free
+constexpr int WrapSlack = 60;     ///< room that the first of two lines may leave free
 
 QFont noticeFont() {
     return typeFont(Type::Small);
@@ -33,11 +33,11 @@ QFont noticeFont() {
 /// The text, or as much of its begin as two lines of this width hold.
 QString inTwoLines(const QString& text, int width) {
     const QFontMetrics metrics(noticeFont());
-    const auto heightOf = [&](const QString& words, int room) {
-        return metrics.boundingRect(QRect(0, 0, room, 10'000), Qt::TextWordWrap, words).height();
+    const auto heightOf = [&](const QString& candidate, int room) {
+        return metrics.boundingRect(QRect(0, 0, room, 10'000), Qt::TextWordWrap, candidate).height();
     };
     const int line = heightOf(text, 100'000);  // more than the font says if the text is Chinese
-    const auto fits = [&](const QString& words) { return heightOf(words, width) <= 2 * line; };
+    const auto fits = [&](const QString& candidate) { return heightOf(candidate, width) <= 2 * line; };
     QString out = text;
     for (int room = 2 * width; !fits(out) && room > 0; room -= width / 16 + 1)
         out = metrics.elidedText(text, Qt::ElideRight, room);
@@ -70,19 +70,18 @@ void NoticeBar::setNotice(const QString& sentence) {
     QAccessible::updateAccessibility(&alert);
 }
 
-int NoticeBar::wordsWidth() const {
+int NoticeBar::textWidth() const {
     const int whole = QFontMetrics(noticeFont()).horizontalAdvance(m_sentence) + 1;
-    return whole <= scaled(LongestLine) ? whole : whole / 2 + scaled(LastWord);
+    return whole <= scaled(LongestLine) ? whole : whole / 2 + scaled(WrapSlack);
 }
 
 int NoticeBar::wantedWidth() const {
-    return m_sentence.isEmpty() ? 0 : wordsWidth() + scaled(2 * PlateMargin + CloseSide);
+    return m_sentence.isEmpty() ? 0 : textWidth() + scaled(2 * PlateMargin + CloseSide);
 }
 
 QRect NoticeBar::plate() const {
     const int wide = std::min(width(), wantedWidth());
-    const bool isLong =
-        wide < wantedWidth() || QFontMetrics(noticeFont()).horizontalAdvance(m_sentence) >= wordsWidth();
+    const bool isLong = wide < wantedWidth() || QFontMetrics(noticeFont()).horizontalAdvance(m_sentence) >= textWidth();
     const int high = scaled(isLong ? HighPlate : PlateHeight);
     return {width() - wide, (height() - high) / 2, wide, high};
 }
@@ -107,8 +106,9 @@ void NoticeBar::paintEvent(QPaintEvent*) {
     paintPlate(p, around, theme.surface, theme.muted);
     p.setFont(noticeFont());
     p.setPen(theme.text);
-    const QRect words = around.adjusted(scaled(PlateMargin), 0, -scaled(PlateMargin + CloseSide), 0);
-    p.drawText(words, Qt::AlignVCenter | Qt::TextWordWrap | Qt::TextDontClip, inTwoLines(m_sentence, words.width()));
+    const QRect textRect = around.adjusted(scaled(PlateMargin), 0, -scaled(PlateMargin + CloseSide), 0);
+    p.drawText(textRect, Qt::AlignVCenter | Qt::TextWordWrap | Qt::TextDontClip,
+               inTwoLines(m_sentence, textRect.width()));
 }
 
 void NoticeBar::resizeEvent(QResizeEvent*) {

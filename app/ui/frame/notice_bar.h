@@ -34,7 +34,7 @@ protected:
     bool event(QEvent* event) override;
 
 private:
-    int wordsWidth() const;
+    int textWidth() const;
     void layOut();
 
     QString m_sentence;

@@ -36,13 +36,13 @@ public:
         setAccessibleDescription(number == 0 ? QString() : QString::number(number));
         update();
     }
-    void setWords(bool words) {
-        m_words = words;
+    void setShowLabels(bool showLabels) {
+        m_showLabels = showLabels;
         update();
     }
     QSize sizeHint() const override {
-        const int words = m_words ? QFontMetrics(typeFont(Type::Small)).horizontalAdvance(text()) : 0;
-        return {std::max(words, scaled(RailIconSide)), scaled(RailIconSide)};
+        const int labelWidth = m_showLabels ? QFontMetrics(typeFont(Type::Small)).horizontalAdvance(text()) : 0;
+        return {std::max(labelWidth, scaled(RailIconSide)), scaled(RailIconSide)};
     }
 
 protected:
@@ -60,16 +60,16 @@ protected:
         const QColor ink = isChecked() ? theme.text : isEnabled() ? theme.muted : theme.edge;
         const QFont font = typeFont(Type::Small);
         const int line = QFontMetrics(font).height();
-        const bool hasWords = m_words && height() >= scaled(RailIconSide) + line;
-        const int words = hasWords ? line : 0;
+        const bool hasLabel = m_showLabels && height() >= scaled(RailIconSide) + line;
+        const int labelHeight = hasLabel ? line : 0;
         const int side = std::min(scaled(RailIconSide), height() - 2);
-        const int gap = hasWords ? std::clamp((height() - side - words) / 3, 0, scaled(5)) : 0;
-        const int top = (height() - side - gap - words) / 2;
+        const int gap = hasLabel ? std::clamp((height() - side - labelHeight) / 3, 0, scaled(5)) : 0;
+        const int top = (height() - side - gap - labelHeight) / 2;
         const QRectF icon((width() - side) / 2.0, top, side, side);
         paintIcon(p, m_icon, icon, ink);
         p.setFont(font);
         p.setPen(ink);
-        if (hasWords) p.drawText(QRect(0, top + side + gap, width(), words), Qt::AlignCenter, text());
+        if (hasLabel) p.drawText(QRect(0, top + side + gap, width(), labelHeight), Qt::AlignCenter, text());
         if (m_badge > 0) paintBadge(p, icon.topRight() + QPointF(scaled(3), scaled(3)), theme);
         if (!hasFocus()) return;
         p.setPen(QPen(theme.accent, 2));
@@ -92,7 +92,7 @@ private:
     }
 
     const Icon m_icon;
-    bool m_words = true;
+    bool m_showLabels = true;
     int m_badge = 0;
 };
 
@@ -125,14 +125,14 @@ void Rail::refreshBadges() {
         if (m_panels[i].badge) m_buttons[i]->setBadge(m_panels[i].badge());
 }
 
-void Rail::setWords(bool words) {
-    if (std::exchange(m_words, words) == words) return;
+void Rail::setShowLabels(bool showLabels) {
+    if (std::exchange(m_showLabels, showLabels) == showLabels) return;
     for (RailButton* button : m_buttons)
-        button->setWords(words);
+        button->setShowLabels(showLabels);
 }
 
 int Rail::wantedWidth() const {
-    return scaled(m_words ? Width : NarrowWidth);
+    return scaled(m_showLabels ? Width : NarrowWidth);
 }
 
 /// Stands the buttons close together if the rail is low.

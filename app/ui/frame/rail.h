@@ -27,7 +27,7 @@ public:
     /// Asks every panel for its badge.
     void refreshBadges();
     /// `words`: the buttons show their titles, if they are high enough; otherwise only their icons.
-    void setWords(bool words);
+    void setShowLabels(bool showLabels);
     int wantedWidth() const;
 
 signals:
@@ -46,7 +46,7 @@ private:
     QList<Panel> m_panels;
     QList<RailButton*> m_buttons;
     QButtonGroup* m_group;
-    bool m_words = true;
+    bool m_showLabels = true;
 };
 
 }  // namespace qs::app

@@ -191,8 +191,8 @@ bool SentenceBar::event(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QWidget::event(event);
     const auto* help = static_cast<QHelpEvent*>(event);
     if (!textBox().contains(help->pos())) return QWidget::event(event);
-    const QString words = u"%1 %2\n\n%3"_s.arg(m_sentence.title, m_sentence.what, m_sentence.why).trimmed();
-    QToolTip::showText(help->globalPos(), words, this);
+    const QString fullText = u"%1 %2\n\n%3"_s.arg(m_sentence.title, m_sentence.what, m_sentence.why).trimmed();
+    QToolTip::showText(help->globalPos(), fullText, this);
     return true;
 }
 

@@ -31,8 +31,8 @@ public:
 protected:
     /// The width has room for the bold title, so that the tabs stay where they are.
     QSize tabSizeHint(int index) const override {
-        const int words = QFontMetrics(typeFont(Type::Text, true)).horizontalAdvance(tabText(index));
-        return {words + 2 * scaled(TabMargin), scaled(TabStrip::Height)};
+        const int titleWidth = QFontMetrics(typeFont(Type::Text, true)).horizontalAdvance(tabText(index));
+        return {titleWidth + 2 * scaled(TabMargin), scaled(TabStrip::Height)};
     }
     QSize minimumTabSizeHint(int index) const override { return tabSizeHint(index); }
     void paintEvent(QPaintEvent*) override {

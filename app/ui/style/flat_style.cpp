@@ -206,14 +206,14 @@ void paintOpen(QPainter& painter, const QStyleOption& option) {
 /// The icon and the text of a button, in its middle, with some room between them.
 void paintButtonLabel(QPainter& painter, const QStyleOptionButton& button, const QStyle& style) {
     const bool enabled = button.state & QStyle::State_Enabled;
-    const int words = button.fontMetrics.size(Qt::TextShowMnemonic, button.text).width();
+    const int textWidth = button.fontMetrics.size(Qt::TextShowMnemonic, button.text).width();
     const QSize icon = button.icon.isNull() ? QSize(0, 0) : button.iconSize;
     const int gap = icon.isEmpty() || button.text.isEmpty() ? 0 : LabelGap;
-    const int left = button.rect.x() + (button.rect.width() - icon.width() - gap - words) / 2;
+    const int left = button.rect.x() + (button.rect.width() - icon.width() - gap - textWidth) / 2;
     const QRect iconBox(QPoint(left, button.rect.center().y() - icon.height() / 2 + 1), icon);
     if (!icon.isEmpty())
         button.icon.paint(&painter, iconBox, Qt::AlignCenter, enabled ? QIcon::Normal : QIcon::Disabled);
-    const QRect text(left + icon.width() + gap, button.rect.y(), words + 1, button.rect.height());
+    const QRect text(left + icon.width() + gap, button.rect.y(), textWidth + 1, button.rect.height());
     style.drawItemText(&painter, text, Qt::AlignCenter | Qt::TextShowMnemonic, button.palette, enabled, button.text,
                        QPalette::ButtonText);
 }

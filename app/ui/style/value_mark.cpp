@@ -44,8 +44,8 @@ qreal ValueLine::halfOf(const QFont& font) {
     return QFontMetricsF(font).height() * 0.3;
 }
 
-ValueLine& ValueLine::add(const QString& words, const QFont& font, const QColor& colour) {
-    m_pieces.push_back({words, font, colour, QFontMetricsF(font).horizontalAdvance(words), -1});
+ValueLine& ValueLine::add(const QString& text, const QFont& font, const QColor& colour) {
+    m_pieces.push_back({text, font, colour, QFontMetricsF(font).horizontalAdvance(text), -1});
     return *this;
 }
 
@@ -76,7 +76,7 @@ void ValueLine::paint(QPainter& p, QPointF left) const {
         p.setFont(piece.font);
         p.setPen(piece.colour);
         p.drawText(QRectF(x, left.y() - height / 2, piece.width + PieceGap, height),
-                   Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, piece.words);
+                   Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, piece.text);
         left.rx() += piece.width + PieceGap;
     }
 }

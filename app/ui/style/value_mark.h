@@ -30,7 +30,7 @@ class ValueLine {
 public:
     explicit ValueLine(const Theme& theme) : m_theme(theme) {}
 
-    ValueLine& add(const QString& words, const QFont& font, const QColor& colour);
+    ValueLine& add(const QString& text, const QFont& font, const QColor& colour);
     /// Adds the value in its colour, or in `ink` if that is valid. Long names are shortened.
     ValueLine& add(const ValueItem& value, const QFont& font, const QColor& ink = {});
     qreal width() const;
@@ -40,7 +40,7 @@ public:
 
 private:
     struct Piece {
-        QString words;
+        QString text;
         QFont font;
         QColor colour;
         qreal width;

@@ -51,9 +51,9 @@ int LargeButton::menuWidth() const {
 /// The width has room for the text in bold, so that no state of the button changes it.
 QSize LargeButton::sizeHint() const {
     const QFontMetrics metrics(typeFont(Type::Button, true));
-    const int words = std::max(metrics.size(Qt::TextShowMnemonic, text()).width(),
-                               metrics.size(Qt::TextShowMnemonic, m_otherText).width());
-    return {2 * scaled(Margin) + scaled(IconSide + IconGap) + words + menuWidth(), scaled(Height)};
+    const int textWidth = std::max(metrics.size(Qt::TextShowMnemonic, text()).width(),
+                                   metrics.size(Qt::TextShowMnemonic, m_otherText).width());
+    return {2 * scaled(Margin) + scaled(IconSide + IconGap) + textWidth + menuWidth(), scaled(Height)};
 }
 
 void LargeButton::paintEvent(QPaintEvent*) {
@@ -75,13 +75,13 @@ void LargeButton::paintEvent(QPaintEvent*) {
     }
     const int side = scaled(IconSide);
     const QFont font = typeFont(Type::Button, filled);
-    const int words = QFontMetrics(font).size(Qt::TextShowMnemonic, text()).width();
+    const int textWidth = QFontMetrics(font).size(Qt::TextShowMnemonic, text()).width();
     const int room = width() - menuWidth();
-    const int left = (room - side - scaled(IconGap) - words) / 2;
+    const int left = (room - side - scaled(IconGap) - textWidth) / 2;
     paintIcon(p, m_icon, QRectF(left, (height() - side) / 2.0, side, side), ink);
     p.setFont(font);
     p.setPen(ink);
-    p.drawText(QRect(left + side + scaled(IconGap), 0, words + 1, height()),
+    p.drawText(QRect(left + side + scaled(IconGap), 0, textWidth + 1, height()),
                Qt::AlignVCenter | Qt::AlignLeft | Qt::TextShowMnemonic, text());
     if (!m_menu) return;
     QColor divider = filled ? theme.onAccent : theme.border;

@@ -28,20 +28,20 @@ int widthOf(const QFont& font, const QString& text) {
 
 }  // namespace
 
-PageButton::PageButton(const QString& words, QWidget* parent) : QPushButton(parent) {
-    setWords(words);
+PageButton::PageButton(const QString& plainText, QWidget* parent) : QPushButton(parent) {
+    setPlainText(plainText);
     setFont(typeFont(Type::Button));
     setAutoDefault(true);  // Enter presses the button
     setAttribute(Qt::WA_Hover);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
 }
 
-QString PageButton::words() const {
+QString PageButton::plainText() const {
     return text().replace(u"&&"_s, u"&"_s);
 }
 
-void PageButton::setWords(const QString& words) {
-    if (words != this->words()) setText(QString(words).replace(u'&', u"&&"_s));
+void PageButton::setPlainText(const QString& plainText) {
+    if (plainText != this->plainText()) setText(QString(plainText).replace(u'&', u"&&"_s));
 }
 
 void PageButton::setLineIcon(Icon icon) {
@@ -87,13 +87,13 @@ int PageButton::room() const {
 }
 
 bool PageButton::isElided() const {
-    return widthOf(font(), words()) > room();
+    return widthOf(font(), plainText()) > room();
 }
 
 /// A button with a note has the name of a file, which may have any length.
 QSize PageButton::sizeHint() const {
     if (!m_note.isEmpty()) return minimumSizeHint();
-    return {besideText() + widthOf(font(), words()), usualHeight()};
+    return {besideText() + widthOf(font(), plainText()), usualHeight()};
 }
 
 QSize PageButton::minimumSizeHint() const {
@@ -102,7 +102,7 @@ QSize PageButton::minimumSizeHint() const {
 
 bool PageButton::event(QEvent* event) {
     if (event->type() == QEvent::ToolTip && isElided() && toolTip().isEmpty()) {
-        QToolTip::showText(static_cast<QHelpEvent*>(event)->globalPos(), words(), this);
+        QToolTip::showText(static_cast<QHelpEvent*>(event)->globalPos(), plainText(), this);
         return true;
     }
     return QPushButton::event(event);
@@ -130,7 +130,7 @@ void PageButton::paintEvent(QPaintEvent*) {
         painter.setPen(theme.muted);
         painter.drawText(inside, Qt::AlignRight | Qt::AlignVCenter, m_note);
     }
-    const QString shown = isElided() ? fontMetrics().elidedText(words(), Qt::ElideMiddle, room()) : words();
+    const QString shown = isElided() ? fontMetrics().elidedText(plainText(), Qt::ElideMiddle, room()) : plainText();
     if (m_note.isEmpty()) inside.adjust((width() - besideText() - widthOf(font(), shown)) / 2, 0, 0, 0);
     if (m_icon) {
         const int side = scaled(ButtonIconSide);

@@ -14,10 +14,10 @@ class PageButton : public QPushButton {
     Q_OBJECT
 public:
     /// `words`: plain text; an & is an &, and makes no shortcut.
-    explicit PageButton(const QString& words, QWidget* parent = nullptr);
+    explicit PageButton(const QString& plainText, QWidget* parent = nullptr);
 
-    QString words() const;
-    void setWords(const QString& words);
+    QString plainText() const;
+    void setPlainText(const QString& plainText);
     void setLineIcon(Icon icon);
     /// With a note the text stands at the left, without one in the middle.
     void setNote(const QString& note);

@@ -11,7 +11,7 @@ namespace qs::app {
 
 namespace {
 
-constexpr int WordsWidth = 560;
+constexpr int TextWidth = 560;
 
 }  // namespace
 
@@ -23,8 +23,8 @@ QWidget* makeReasonPage(const Reason& reason, const std::function<void()>& begin
     title->setFont(typeFont(Type::Heading, true));
     auto* why = new WrappedLabel(page);
     why->setFont(typeFont(Type::Sentence));
-    why->setFixedWidth(scaled(WordsWidth));
-    why->setWords(reason.why);
+    why->setFixedWidth(scaled(TextWidth));
+    why->setWrappedText(reason.why);
     auto* another = new PageButton(reason.offer, page);
     another->setObjectName(reason.buttonName);
     another->setPrimary(true);

@@ -9,9 +9,9 @@ WrappedLabel::WrappedLabel(QWidget* parent) : Label(parent) {
     setAlignment(Qt::AlignTop | Qt::AlignLeft);
 }
 
-void WrappedLabel::setWords(const QString& words) {
-    if (words == text()) return;
-    setText(words);
+void WrappedLabel::setWrappedText(const QString& newText) {
+    if (newText == text()) return;
+    setText(newText);
     fit();
 }
 

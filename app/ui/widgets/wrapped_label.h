@@ -10,7 +10,7 @@ class WrappedLabel : public Label {
 public:
     explicit WrappedLabel(QWidget* parent = nullptr);
     /// Sets the text. Does nothing if the text is unchanged, because panels set the same text again and again.
-    void setWords(const QString& words);
+    void setWrappedText(const QString& newText);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

@@ -209,7 +209,7 @@ int SessionModel::rowCount(const QModelIndex& parent) const {
     return static_cast<int>(m_sessions.at(static_cast<std::size_t>(parent.row())).facts.size());
 }
 
-QString SessionModel::factWords(const SessionFact& fact, int column) const {
+QString SessionModel::detailText(const SessionFact& fact, int column) const {
     const QString path = QString::fromStdString(fact.path);
     switch (fact.kind) {
         case SessionFact::Kind::Connection:
@@ -218,7 +218,7 @@ QString SessionModel::factWords(const SessionFact& fact, int column) const {
         case SessionFact::Kind::Ephemeral:
             return column == What ? path : tr("ephemeral");
         case SessionFact::Kind::Watch:
-            return column == What ? path : tr("watch: %1").arg(watchInWords(fact.watch, fact.tables));
+            return column == What ? path : tr("watch: %1").arg(watchTypeText(fact.watch, fact.tables));
     }
     return {};
 }
@@ -261,7 +261,7 @@ QVariant SessionModel::sessionData(const Session& session, int column, int role)
     }
     const bool isConnected = session.life.state == SessionLife::State::Renewed;
     if (column == Life && isConnected && session.link == ClientLink::Delayed) return tr("delayed", "a client");
-    if (column == Life) return lifeInWords(session.life);
+    if (column == Life) return lifetimeText(session.life);
     if (role == Qt::DisplayRole) return session.name;
     if (session.timeoutMs == 0)
         return tr("%1: the session has expired. The client cannot find out while it is isolated.")
@@ -274,8 +274,8 @@ QVariant SessionModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) return {};
     const SessionFact* fact = factAt(index);
     if (!fact) return sessionData(m_sessions.at(static_cast<std::size_t>(index.row())), index.column(), role);
-    const bool hasWords = index.column() <= Life && (role == Qt::DisplayRole || role == Qt::ToolTipRole);
-    return hasWords ? factWords(*fact, index.column()) : QVariant();
+    const bool hasText = index.column() <= Life && (role == Qt::DisplayRole || role == Qt::ToolTipRole);
+    return hasText ? detailText(*fact, index.column()) : QVariant();
 }
 
 ConnectionId SessionModel::outsideConnection(SessionId session) const {

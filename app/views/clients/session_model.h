@@ -92,7 +92,7 @@ private:
     void setFacts(std::size_t row, std::vector<SessionFact> facts);
     static QStringList pathsOf(const Session& session, int column);
     static QString placeOf(const Session& session);
-    QString factWords(const SessionFact& fact, int column) const;
+    QString detailText(const SessionFact& fact, int column) const;
     QVariant sessionData(const Session& session, int column, int role) const;
 
     const TraceIndex& m_index;

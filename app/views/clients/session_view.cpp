@@ -131,7 +131,7 @@ void SessionView::fitColumns() {
     int widest = 0;
     for (const SessionLife& life : std::initializer_list<SessionLife>{
              {RunningOut, Long}, {RunningOut, Long, true}, {RunningOut, {}}, {NoLeader, {}}, {Expired, {}, true}})
-        widest = std::max(widest, metrics.horizontalAdvance(lifeInWords(life)));
+        widest = std::max(widest, metrics.horizontalAdvance(lifetimeText(life)));
     QHeaderView& header = *m_view->header();
     header.resizeSection(SessionModel::Life, widest + 16);
     if (m_whenEmpty.isEmpty()) return;
@@ -248,7 +248,7 @@ void SessionView::openMenu(QPoint where) {
     for (const ClientDeed& deed : deeds) {
         // The menu has these two already, and for a session without a client, too.
         if (std::holds_alternative<command::ExpireSession>(deed.command) || &deed == &deeds.front()) continue;
-        QAction* action = menu.addAction(deed.words, this, [this, deed] { m_client.submit(deed.command); });
+        QAction* action = menu.addAction(deed.text, this, [this, deed] { m_client.submit(deed.command); });
         action->setEnabled(m_readOnly.isEmpty());
         action->setToolTip(m_readOnly.isEmpty() ? commandText(deed.command) : m_readOnly);
     }

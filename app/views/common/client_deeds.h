@@ -14,7 +14,7 @@ namespace qs::app {
 
 struct ClientDeed {
     Icon icon;
-    QString words;
+    QString text;
     command::Command command;
     QString note = {};  ///< what follows from it or, for the end of a fault, the fault; empty: the words say it
 };

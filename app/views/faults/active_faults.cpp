@@ -1,6 +1,6 @@
 #include "app/model/store/text.h"
 #include "app/model/text/islands.h"
-#include "app/model/text/paxos_words.h"
+#include "app/model/text/paxos_text.h"
 #include "app/views/faults/fault_panel.h"
 #include "app/views/faults/fault_state.h"
 #include "app/views/faults/network_shapes.h"
@@ -57,7 +57,7 @@ ActiveFault shapeFault(const FoundShape& found) {
                         : FaultPanel::tr("Chain: each node can reach only adjacent nodes"),
                     FaultPanel::tr("Heal"), command::Heal{all, all, true}, shapeName(found.shape)};
     if (found.more == 0) return out;
-    out.words = FaultPanel::tr("%1 (%n more link(s) cut)", nullptr, found.more).arg(out.words);
+    out.label = FaultPanel::tr("%1 (%n more link(s) cut)", nullptr, found.more).arg(out.label);
     return out;
 }
 
@@ -83,7 +83,7 @@ QString diskFault(const trace::DiskChanged& fault) {
     return FaultPanel::tr("Disk of node %1 is healthy");
 }
 
-QString holdWords(const trace::HoldChanged& h, const TraceIndex& index) {
+QString holdText(const trace::HoldChanged& h, const TraceIndex& index) {
     QString what = h.anyKind ? FaultPanel::tr("All traffic") : latin(toString(h.kind));
     if (h.zxid != Zxid{}) what += QLatin1Char(' ') + spelt(h.zxid);
     const std::string& path = index.tables().text(h.path);
@@ -96,7 +96,7 @@ QString duration(VirtualTime t) {
     return QString::fromStdString(formatDuration(VirtualTime{t.us < 0 ? -t.us : t.us}));
 }
 
-QString delayWords(const trace::LinkDelayed& d) {
+QString delayText(const trace::LinkDelayed& d) {
     switch (d.spread) {
         case trace::Spread::None:
             return FaultPanel::tr("Messages from %1 to %2 are delayed by %3");
@@ -151,11 +151,10 @@ void addLinkFaults(const TraceIndex& index, bool manual, QList<ActiveFault>& fau
     addCuts(index, faults);
     for (const HoldView& h : index.holds()) {
         if (h.isStaged || (manual && holdsAll(h))) continue;
-        faults.append(
-            {holdWords(h, index), FaultPanel::tr("Release"), command::Release{selectorOf(h, index.tables())}});
+        faults.append({holdText(h, index), FaultPanel::tr("Release"), command::Release{selectorOf(h, index.tables())}});
     }
     for (const auto& [link, d] : index.delays()) {
-        faults.append({delayWords(d).arg(nameOf(d.from, index.tables()), nameOf(d.to, index.tables()), duration(d.by)),
+        faults.append({delayText(d).arg(nameOf(d.from, index.tables()), nameOf(d.to, index.tables()), duration(d.by)),
                        FaultPanel::tr("Clear"),
                        command::Delay{command::only(d.from), command::only(d.to), false, {}, command::Spread::None}});
     }

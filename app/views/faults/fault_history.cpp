@@ -23,7 +23,7 @@ bool endsProcesses(trace::DiskState fault) {
 
 }  // namespace
 
-QString deedInWords(const QString& command) {
+QString commandLabel(const QString& command) {
     static constexpr std::pair<const char*, const char*> Deeds[] = {
         {"kill", QT_TRANSLATE_NOOP("FaultHistory", "crash")},
         {"poweroff", QT_TRANSLATE_NOOP("FaultHistory", "power off")},

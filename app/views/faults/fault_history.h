@@ -16,7 +16,7 @@
 namespace qs::app {
 
 /// The command with a word for its deed in the language of the window: "crash (kill leader)".
-QString deedInWords(const QString& command);
+QString commandLabel(const QString& command);
 
 class FaultHistory : public QObject, public CommandSink, private Projection {
     Q_OBJECT

@@ -12,7 +12,7 @@
 #include <QToolButton>
 
 #include "app/model/store/text.h"
-#include "app/model/text/paxos_words.h"
+#include "app/model/text/paxos_text.h"
 #include "app/ui/widgets/builders.h"
 #include "app/views/faults/network_shapes.h"
 #include "engine/base/result.h"
@@ -109,8 +109,8 @@ QWidget* FaultPalette::makeTools() {
     return row;
 }
 
-QToolButton* FaultPalette::addTool(FaultTool tool, Icon icon, const QString& name, const QString& words) {
-    auto* button = toolButton(u"faultTool"_s, name, words, this);
+QToolButton* FaultPalette::addTool(FaultTool tool, Icon icon, const QString& name, const QString& toolTipText) {
+    auto* button = toolButton(u"faultTool"_s, name, toolTipText, this);
     button->setIcon(lineIcon(icon));
     button->setIconSize({20, 20});
     button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
@@ -165,8 +165,8 @@ QComboBox* FaultPalette::makeChoice(const QString& name, const QString& accessib
     auto* box = named(new QComboBox(this), name);
     box->setAccessibleName(accessible);
     box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    for (const auto& [words, word] : choices)
-        box->addItem(words, latin(word));
+    for (const auto& [label, word] : choices)
+        box->addItem(label, latin(word));
     connect(box, &QComboBox::currentIndexChanged, this, [this] {
         showRows();
         refresh();
@@ -243,7 +243,7 @@ void FaultPalette::followSelection() {
     if (nodesIn(m_to) == number || nodesIn(m_to) == u"followers") setNodes(m_to, u"all"_s);
 }
 
-std::string FaultPalette::words() const {
+std::string FaultPalette::commandLine() const {
     const auto text = [](const QComboBox* box) { return nodesIn(box).toStdString(); };
     const auto word = [](const QComboBox* box) { return box->currentData().toString().toStdString(); };
     const std::string nodes = text(m_nodes);
@@ -273,8 +273,8 @@ std::string FaultPalette::words() const {
 
 void FaultPalette::refresh() {
     if (!m_tools->button(0)) return;
-    const auto wanted = command::parse(words());
-    m_text->setText(QString::fromStdString(wanted ? command::format(*wanted) : words()));
+    const auto wanted = command::parse(commandLine());
+    m_text->setText(QString::fromStdString(wanted ? command::format(*wanted) : commandLine()));
     m_apply->setText(m_tools->button(static_cast<int>(m_tool))->text());
     const QString whyNot = wanted ? m_sink.whyNot(*wanted) : inWindowLanguage(wanted.error());
     m_apply->setEnabled(whyNot.isEmpty());
@@ -282,7 +282,7 @@ void FaultPalette::refresh() {
 }
 
 void FaultPalette::apply() {
-    const auto wanted = command::parse(words());
+    const auto wanted = command::parse(commandLine());
     if (wanted && m_sink.whyNot(*wanted).isEmpty()) m_sink.submit(*wanted);
 }
 
@@ -294,7 +294,7 @@ QGridLayout* FaultPalette::makeShapes() {
     for (const NetworkShape shape : NetworkShapes) {
         auto* button = toolButton(u"networkShape"_s, shapeName(shape), {}, this);
         button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-        button->setAccessibleDescription(shapeWords(shape));
+        button->setAccessibleDescription(shapeDescription(shape));
         // The first two have long names. The others stand three in a row.
         const int place = static_cast<int>(m_shapes.size());
         if (place < 2) {
@@ -319,7 +319,7 @@ void FaultPalette::refreshNow() {
 void FaultPalette::refreshShapes() {
     for (std::size_t i = 0; i < NetworkShapes.size(); ++i) {
         const ShapePlan plan = planOf(NetworkShapes[i], m_index, m_sink);
-        QStringList lines{shapeWords(NetworkShapes[i])};
+        QStringList lines{shapeDescription(NetworkShapes[i])};
         for (const command::Command& each : plan.commands)
             lines.append(commandText(each));
         QToolButton* button = m_shapes[static_cast<qsizetype>(i)];

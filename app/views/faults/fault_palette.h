@@ -35,7 +35,7 @@ public:
 
 private:
     QWidget* makeTools();
-    QToolButton* addTool(FaultTool tool, Icon icon, const QString& name, const QString& words);
+    QToolButton* addTool(FaultTool tool, Icon icon, const QString& name, const QString& toolTipText);
     QComboBox* makeNodes(const QString& name, const QString& accessible, const QString& first);
     QComboBox* makeChoice(const QString& name, const QString& accessible,
                           std::initializer_list<std::pair<QString, const char*>> choices);
@@ -46,7 +46,7 @@ private:
     void refreshShapes();
     void followSelection();
     void apply();
-    std::string words() const;
+    std::string commandLine() const;
 
     const TraceIndex& m_index;
     const ViewState& m_view;

@@ -52,7 +52,7 @@ FaultPanel::FaultPanel(CommandSink& sink, QWidget* parent)
       m_sink(sink),
       m_rows(new QVBoxLayout),
       m_trap(named(new QWidget(this), u"trap"_s)),
-      m_trapWords(wrappingLabel(m_trap)),
+      m_triggerLabel(wrappingLabel(m_trap)),
       m_none(named(wrappingLabel(this), u"noFaults"_s)),
       m_healAll(named(new QPushButton(tr("Heal all links"), this), u"healAll"_s)),
       m_restartAll(named(new QPushButton(tr("Restart crashed nodes"), this), u"restartAll"_s)) {
@@ -65,7 +65,7 @@ FaultPanel::FaultPanel(CommandSink& sink, QWidget* parent)
 
     auto* disarm = new QPushButton(tr("Disarm"), m_trap);
     disarm->setFocusPolicy(Qt::TabFocus);
-    hbox(m_trap, NoMargins, {{m_trapWords, 1}, disarm});
+    hbox(m_trap, NoMargins, {{m_triggerLabel, 1}, disarm});
     m_trap->hide();
     connect(disarm, &QPushButton::clicked, this, &FaultPanel::disarmAsked);
 
@@ -78,9 +78,9 @@ FaultPanel::FaultPanel(CommandSink& sink, QWidget* parent)
     }
 }
 
-void FaultPanel::setTrap(const QString& words) {
-    m_trapWords->setText(words);
-    m_trap->setVisible(!words.isEmpty());
+void FaultPanel::setTrap(const QString& text) {
+    m_triggerLabel->setText(text);
+    m_trap->setVisible(!text.isEmpty());
     showWhetherNone();
 }
 
@@ -90,13 +90,13 @@ void FaultPanel::showWhetherNone() {
 
 QWidget* FaultPanel::makeRow(const ActiveFault& fault) {
     auto* row = named(new QWidget(this), u"fault"_s);
-    auto* words = wrappingLabel(fault.words, row);
+    auto* label = wrappingLabel(fault.label, row);
     auto* end = new QPushButton(fault.verb, row);
     end->setFocusPolicy(Qt::TabFocus);
     end->setToolTip(commandText(fault.remedy));
-    end->setAccessibleName(tr("%1: %2").arg(fault.verb, fault.words));
-    hbox(row, NoMargins, {{words, 1}, end});
-    m_words.append(words);
+    end->setAccessibleName(tr("%1: %2").arg(fault.verb, fault.label));
+    hbox(row, NoMargins, {{label, 1}, end});
+    m_labels.append(label);
     connect(end, &QPushButton::clicked, this, [this, remedy = fault.remedy] { m_sink.submit(remedy); });
     return row;
 }
@@ -109,10 +109,10 @@ void FaultPanel::setFaults(const QList<ActiveFault>& faults) {
     m_faults = faults;
     if (sameFaults) {  // only words have changed, such as a remaining time: buttons and focus stay
         for (qsizetype i = 0; i < faults.size(); ++i)
-            m_words[i]->setText(faults[i].words);
+            m_labels[i]->setText(faults[i].label);
         return;
     }
-    m_words.clear();
+    m_labels.clear();
     while (QLayoutItem* item = m_rows->takeAt(0)) {
         item->widget()->hide();
         item->widget()->deleteLater();  // not deleted at once, as its button may be the one that is being clicked

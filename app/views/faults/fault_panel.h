@@ -13,7 +13,7 @@ class QVBoxLayout;
 namespace qs::app {
 
 struct ActiveFault {
-    QString words;            ///< the fault as text, like "Replica 2 is frozen"
+    QString label;            ///< the fault as text, like "Replica 2 is frozen"
     QString verb;             ///< text of the button: "Heal", "Restart", "Thaw"
     command::Command remedy;  ///< the command that ends the fault
     QString brief = {};       ///< the fault in a few words, like "Split 2 | 2 | 1"; empty: `words` are brief enough
@@ -35,7 +35,7 @@ public:
 
     void setFaults(const QList<ActiveFault>& faults);
     /// `words`: the fault that is armed for a later moment; empty: there is none.
-    void setTrap(const QString& words);
+    void setTrap(const QString& text);
 
 signals:
     void disarmAsked();
@@ -46,10 +46,10 @@ private:
 
     CommandSink& m_sink;
     QList<ActiveFault> m_faults;
-    QList<QLabel*> m_words;  ///< label of each fault
+    QList<QLabel*> m_labels;  ///< label of each fault
     QVBoxLayout* m_rows;
     QWidget* m_trap;
-    QLabel* m_trapWords;
+    QLabel* m_triggerLabel;
     QLabel* m_none;
     QPushButton* m_healAll;
     QPushButton* m_restartAll;

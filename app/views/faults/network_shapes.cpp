@@ -71,7 +71,7 @@ QString shapeName(NetworkShape shape) {
     return {};
 }
 
-QString shapeWords(NetworkShape shape) {
+QString shapeDescription(NetworkShape shape) {
     switch (shape) {
         case NetworkShape::LeaderAlone:
             return Shapes::tr("The leader is isolated from all other nodes.");

@@ -19,7 +19,7 @@ inline constexpr std::array NetworkShapes{NetworkShape::LeaderAlone, NetworkShap
 command::Selection selectionOf(const std::vector<NodeId>& nodes);
 
 QString shapeName(NetworkShape shape);
-QString shapeWords(NetworkShape shape);  ///< the shape described in a sentence
+QString shapeDescription(NetworkShape shape);  ///< the shape described in a sentence
 
 struct ShapePlan {
     std::vector<command::Command> commands;  ///< commands that make the shape; empty: it is impossible

@@ -27,7 +27,7 @@ QColor lampColour(LampState state, const Theme& theme) {
     return {};
 }
 
-QString lampWord(LampState state) {
+QString stateText(LampState state) {
     switch (state) {
         case LampState::NotExercised:
             return LampRow::tr("not tested yet");
@@ -96,17 +96,17 @@ LampRow::LampRow(QWidget* parent)
     : QWidget(parent),
       m_glyph(new LampGlyph(this)),
       m_name(new WrappedLabel(this)),
-      m_word(named(new Label(this), u"invariantState"_s)),
+      m_stateLabel(named(new Label(this), u"invariantState"_s)),
       m_sentence(named(new WrappedLabel(this), u"invariantMessage"_s)),
       m_jump(named(new QPushButton(tr("Show"), this), u"invariantJump"_s)) {
     m_sentence->setForegroundRole(QPalette::PlaceholderText);
     m_jump->setToolTip(tr("Select the violating record in the Events panel"));
 
-    auto* heading = hbox({{m_name, 1}, {m_word, 0, Qt::AlignTop}});
+    auto* heading = hbox({{m_name, 1}, {m_stateLabel, 0, Qt::AlignTop}});
     heading->setSpacing(6);
-    auto* words = vbox(nullptr, {heading, m_sentence, {m_jump, 0, Qt::AlignLeft}});
-    words->setSpacing(2);
-    hbox(this, NoMargins, {{m_glyph, 0, Qt::AlignTop}, {words, 1}})->setSpacing(8);
+    auto* textColumn = vbox(nullptr, {heading, m_sentence, {m_jump, 0, Qt::AlignLeft}});
+    textColumn->setSpacing(2);
+    hbox(this, NoMargins, {{m_glyph, 0, Qt::AlignTop}, {textColumn, 1}})->setSpacing(8);
     connect(m_jump, &QPushButton::clicked, this, [this] {
         if (m_finding) emit jumpRequested(m_finding->record);
     });
@@ -134,19 +134,19 @@ void LampRow::refresh() {
     QFont font = m_name->font();
     font.setBold(state() == LampState::Violated);
     m_name->setFont(font);
-    m_name->setWords(ofCheck(m_status.name));
-    m_word->setText(lampWord(state()));
+    m_name->setWrappedText(ofCheck(m_status.name));
+    m_stateLabel->setText(stateText(state()));
     QPalette coloured = palette();
     coloured.setColor(QPalette::WindowText,
                       state() == LampState::NotExercised ? m_theme.muted : lampColour(state(), m_theme));
-    m_word->setPalette(coloured);
-    const QString promise = tr("%1 %2").arg(ofCheck(m_status.words), judged(m_status));
+    m_stateLabel->setPalette(coloured);
+    const QString promise = tr("%1 %2").arg(ofCheck(m_status.description), judged(m_status));
     const QString sentence = m_finding ? inWindowLanguage(m_finding->text) : promise;
-    m_sentence->setWords(sentence);
+    m_sentence->setWrappedText(sentence);
     // The tooltip explains the property; the sentence below the name appears only for a finding.
     m_sentence->setVisible(m_finding.has_value());
     m_jump->setVisible(m_finding.has_value());
-    setAccessibleName(tr("%1: %2").arg(m_name->text(), m_word->text()));
+    setAccessibleName(tr("%1: %2").arg(m_name->text(), m_stateLabel->text()));
     setAccessibleDescription(sentence);
     const QString counts = tr("%1. Evaluated: %2, applicable: %3, violated: %4")
                                .arg(QString::fromUtf8(m_status.id))

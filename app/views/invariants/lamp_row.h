@@ -41,7 +41,7 @@ private:
     Theme m_theme = lightTheme();
     LampGlyph* m_glyph;
     WrappedLabel* m_name;
-    QLabel* m_word;
+    QLabel* m_stateLabel;
     WrappedLabel* m_sentence;
     QPushButton* m_jump;
 };

@@ -8,8 +8,8 @@
 #include "app/model/run/arrival.h"
 #include "app/model/state/role_timers.h"
 #include "app/model/store/text.h"
-#include "app/model/store/txn_words.h"
-#include "app/model/text/paxos_words.h"
+#include "app/model/store/txn_text.h"
+#include "app/model/text/paxos_text.h"
 
 namespace qs::app {
 
@@ -227,7 +227,7 @@ Offer permitted(const Offer& offer, const TraceIndex& index, const CommandSink& 
 
 namespace {
 
-QString ballotWords(MessageKind kind, const trace::SentBallot& content, const trace::Tables& tables) {
+QString ballotText(MessageKind kind, const trace::SentBallot& content, const trace::Tables& tables) {
     QString out = latin(toString(kind));
     if (content.ballot) out += u' ' + spelt(content.ballot);
     const QString value = spelt(tables.text(content.value));
@@ -243,7 +243,7 @@ QString ballotWords(MessageKind kind, const trace::SentBallot& content, const tr
 
 }  // namespace
 
-QString inboxWords(const InboxItem& item, const TraceIndex& index) {
+QString inboxItemText(const InboxItem& item, const TraceIndex& index) {
     if (item.isTimer())
         return item.timer == TimerKind::Repeat ? Inbox::tr("timer: resend")
                                                : Inbox::tr("timer %1").arg(latin(toString(item.timer)));
@@ -252,10 +252,10 @@ QString inboxWords(const InboxItem& item, const TraceIndex& index) {
         return vote->voteFor ? Inbox::tr("vote for %1, round %2").arg(spelt(vote->voteFor)).arg(vote->round)
                              : Inbox::tr("leader query");
     }
-    if (const auto* ballot = m.ballot()) return ballotWords(m.kind, *ballot, index.tables());
+    if (const auto* ballot = m.ballot()) return ballotText(m.kind, *ballot, index.tables());
     QString out = latin(toString(m.kind));
     if (m.zxid() != Zxid{}) out += u' ' + spelt(m.zxid());
-    if (m.txn()) out += u' ' + TxnWords::describe(index.tables().txn(m.txn())->body);
+    if (m.txn()) out += u' ' + TxnText::describe(index.tables().txn(m.txn())->body);
     return out;
 }
 

@@ -56,7 +56,7 @@ bool isOutsideModel(const InboxItem& item);
 Offer permitted(const Offer& offer, const TraceIndex& index, const CommandSink& sink);
 
 /// The item in words, like "PROPOSAL 1:5 create /a", "vote for 3, round 2" or "timer syncLimit".
-QString inboxWords(const InboxItem& item, const TraceIndex& index);
+QString inboxItemText(const InboxItem& item, const TraceIndex& index);
 /// Returns the sender and receiver of a message, such as "P2 to A2", or the node of a timer.
 QString inboxRoute(const InboxItem& item, const TraceIndex& index);
 /// The state of the item in words, like "on its way, 0.006 s left".

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/model/text/paxos_words.h"
+#include "app/model/text/paxos_text.h"
 
 namespace qs::app {
 
@@ -129,7 +129,7 @@ QVariant InboxModel::data(const QModelIndex& index, int role) const {
     if (!item) return index.column() == What ? nodeSummary(index) : QString();
     if (index.column() == From) return item->isTimer() ? QString() : nameOf(item->from, m_index.tables());
     if (index.column() == State) return inboxState(*item, m_index.now());
-    const QString text = inboxWords(*item, m_index);
+    const QString text = inboxItemText(*item, m_index);
     if (m_grouping == Grouping::None)
         return tr("%1, %2", "a message and its route").arg(text, inboxRoute(*item, m_index));
     const int count = rowCount(index) + 1;

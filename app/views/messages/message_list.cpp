@@ -10,7 +10,7 @@
 
 #include "app/model/run/arrival.h"
 #include "app/model/store/text.h"
-#include "app/model/text/paxos_words.h"
+#include "app/model/text/paxos_text.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/style/type.h"
 #include "app/ui/style/value_mark.h"
@@ -73,7 +73,7 @@ private:
         const trace::SentBallot* ballot = item.isTimer() ? nullptr : item.message.ballot();
         const QString name = ballot && ballot->ballot
                                  ? latin(toString(item.message.kind)) + u' ' + spelt(ballot->ballot)
-                                 : inboxWords(item, index);
+                                 : inboxItemText(item, index);
         ValueLine title(theme);
         title.add(name, typeFont(Type::Table, true), theme.text);
         if (ballot && ballot->value.index != 0) {

@@ -41,9 +41,9 @@ void Luck::killLeaderAtNextAck() {
     if (refuses()) return;
     const NodeId leader = m_index.live().leader();
     if (!leader) return emit m_live.noticed(tr("There is no leader to crash."));
-    const QString words = tr("Node %1, the leader, will crash when it receives the next ACK.").arg(spelt(leader));
-    emit m_live.noticed(words);
-    arrange(next<trace::ProposalAcked>(leader), {command::Kill{{NodeSelector::of(leader)}}}, words, false);
+    const QString message = tr("Node %1, the leader, will crash when it receives the next ACK.").arg(spelt(leader));
+    emit m_live.noticed(message);
+    arrange(next<trace::ProposalAcked>(leader), {command::Kill{{NodeSelector::of(leader)}}}, message, false);
 }
 
 void Luck::withholdBestVote() {

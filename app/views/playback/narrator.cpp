@@ -9,8 +9,8 @@
 #include "app/model/history/caption_causes.h"
 #include "app/model/store/command_sink.h"
 #include "app/model/store/text.h"
-#include "app/model/text/caption_words.h"
-#include "app/model/text/paxos_words.h"
+#include "app/model/text/caption_text.h"
+#include "app/model/text/paxos_text.h"
 #include "app/ui/style/icons.h"
 #include "engine/trace/command/command.h"
 
@@ -81,9 +81,9 @@ void Narrator::refreshLater() {
 }
 
 /// The reason often stays the same from event to event, and is read once.
-int Narrator::readingMs(const Words& words, const Words& before) {
+int Narrator::readingMs(const Text& newText, const Text& before) {
     int out = LeastEventMs;
-    for (const QChar sign : words.title + words.what + (words.why == before.why ? QString() : words.why))
+    for (const QChar sign : newText.title + newText.what + (newText.why == before.why ? QString() : newText.why))
         out += sign.unicode() > 0x2E80 ? HanziMs : EventSignMs;
     return std::min(out, MostEventMs);
 }
@@ -113,10 +113,10 @@ void Narrator::refreshNow() {
     m_why->setEnabled(caused);
     m_why->setToolTip(caused ? tr("Go to the event that caused this one (Ctrl+Left)")
                              : tr("No earlier event caused this one."));
-    const Words words = wordsNow();
-    if (words == m_words) return;
-    m_readingMs = readingMs(words, m_words);
-    m_words = words;
+    const Text newText = currentText();
+    if (newText == m_captionText) return;
+    m_readingMs = readingMs(newText, m_captionText);
+    m_captionText = newText;
     if (caption || commandShown()) {
         m_said.start();
     } else {
@@ -133,22 +133,22 @@ void Narrator::refreshForward() {
                                : tr("Go to the next caption, or to live after the last one (Alt+Right)"));
 }
 
-Narrator::Words Narrator::wordsNow() const {
+Narrator::Text Narrator::currentText() const {
     const quint64 seq = m_index.shown().seq();
     if (m_index.isLive() && !m_live.failure().isEmpty())
         return {tr("The ensemble has stopped."), asSentence(m_live.failure()), {}};
-    Words event = eventWords(seq);
+    Text event = eventText(seq);
     const QString brief = (event.title + u' ' + event.what).trimmed();
     if (const trace::Saying* saying = m_index.captions().saying(seq))
-        return {{}, tr("\u201c%1\u201d").arg(inWindowLanguage(saying->words)), brief};
+        return {{}, tr("\u201c%1\u201d").arg(inWindowLanguage(saying->message)), brief};
     return event;
 }
 
-Narrator::Words Narrator::eventWords(quint64 seq) const {
-    if (const auto* command = commandShown()) return commandWords(*command);
+Narrator::Text Narrator::eventText(quint64 seq) const {
+    if (const auto* command = commandShown()) return describeCommand(*command);
     const Caption* caption = m_index.captions().at(seq);
     if (!caption) return {{}, tr("Nothing has happened yet."), {}};
-    const CaptionText text = wordsOf(*caption, m_index, m_requests);
+    const CaptionText text = captionText(*caption, m_index, m_requests);
     const QString broken = brokenPromise(seq);
     // The picture of Paxos has that sentence as its headline.
     const bool isHeadline = m_index.setting().protocol == Protocol::Paxos && text.why == standingSentence(m_index);
@@ -169,7 +169,7 @@ QString Narrator::brokenPromise(quint64 seq) const {
 }
 
 /// The words for a command, at which the causes of most events end.
-Narrator::Words Narrator::commandWords(const trace::CommandIssued& command) const {
+Narrator::Text Narrator::describeCommand(const trace::CommandIssued& command) const {
     const auto title = [&] {
         switch (command.source) {
             case trace::CommandSource::User:
@@ -201,7 +201,8 @@ QString Narrator::effectOf(const std::string& text) const {
     const quint64 seq = m_index.shown().seq();
     auto each = std::ranges::upper_bound(log.captions(), seq, {}, [](const Caption& c) { return c.record.seq; });
     for (int i = 0; i < Most && each != log.captions().end(); ++i, ++each)
-        if (causeOf(*each, log, m_index.records()) == seq) return asSentence(wordsOf(*each, m_index, m_requests).title);
+        if (causeOf(*each, log, m_index.records()) == seq)
+            return asSentence(captionText(*each, m_index, m_requests).title);
     return {};
 }
 

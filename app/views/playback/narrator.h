@@ -18,19 +18,19 @@ class Narrator : public QObject {
     Q_OBJECT
 public:
     /// Three parts of what there is to say: the event in a few words, in a sentence, and the reason. Each may be empty.
-    struct Words {
+    struct Text {
         QString title;
         QString what;
         QString why;
-        bool operator==(const Words&) const = default;
+        bool operator==(const Text&) const = default;
     };
 
     explicit Narrator(const Context& context, QObject* parent = nullptr);
 
     /// Time in milliseconds for which `words` stand after `before`, so that they can be read.
-    static int readingMs(const Words& words, const Words& before);
+    static int readingMs(const Text& newText, const Text& before);
 
-    const Words& words() const { return m_words; }
+    const Text& captionText() const { return m_captionText; }
     /// A sentence that is about no event of the run; empty: there is none.
     const QString& notice() const { return m_notice; }
     QAction* back() const { return m_back; }
@@ -55,10 +55,10 @@ private:
     void refreshLater();
     void refreshInTime();
     void refreshForward();
-    Words wordsNow() const;
-    Words eventWords(quint64 seq) const;
+    Text currentText() const;
+    Text eventText(quint64 seq) const;
     QString brokenPromise(quint64 seq) const;
-    Words commandWords(const trace::CommandIssued& command) const;
+    Text describeCommand(const trace::CommandIssued& command) const;
     QString effectOf(const std::string& text) const;
     /// The command, if the past is shown right after one; else null.
     const trace::CommandIssued* commandShown() const;
@@ -81,9 +81,9 @@ private:
     QAction* m_forward;
     QAction* m_why;
     QAction* m_present;
-    Words m_words;
-    int m_readingMs = 0;   ///< time that it takes to read m_words
-    QElapsedTimer m_said;  ///< since m_words changed; not valid: they may change at once
+    Text m_captionText;
+    int m_readingMs = 0;   ///< time that it takes to read m_captionText
+    QElapsedTimer m_said;  ///< since m_captionText changed; not valid: they may change at once
     QString m_notice;
     quint64 m_noticedAt = 0;  ///< record of the caption at which the notice came
     QTimer m_leastNotice;     ///< runs while the notice is too new to give way to an event that the user did not cause

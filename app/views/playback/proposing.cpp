@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "app/model/store/text.h"
-#include "app/model/text/paxos_words.h"
+#include "app/model/text/paxos_text.h"
 #include "app/ui/style/icons.h"
 
 namespace qs::app {
@@ -36,7 +36,7 @@ QString Proposing::whyNot() const {
     return node ? m_context.sink.whyNot(next()) : tr("No proposer is running.");
 }
 
-QString Proposing::wordsFor(NodeId node, const std::string& value) const {
+QString Proposing::labelFor(NodeId node, const std::string& value) const {
     return tr("Propose %1 at %2").arg(spelt(value), nameOf(node, m_context.run.index.tables()));
 }
 
@@ -52,7 +52,7 @@ void Proposing::fillMenu(QMenu& menu, NodeId node) {
         const command::Propose command = propose(node, Values[i]);
         const QString why =
             view.alive && !view.frozen ? m_context.sink.whyNot(command) : tr("The node is not running.");
-        QAction* action = menu.addAction(lineIcon(Icon::Write), wordsFor(node, Values[i]), this,
+        QAction* action = menu.addAction(lineIcon(Icon::Write), labelFor(node, Values[i]), this,
                                          [this, command] { m_context.sink.submit(command); });
         action->setEnabled(why.isEmpty());
         action->setToolTip(why);

@@ -27,12 +27,12 @@ public:
     command::Propose next() const { return propose(nextProposer(), nextValue()); }
     void proposeNext();
     /// The words for the deed of proposeNext(). Requires: whyNot().isEmpty().
-    QString nextWords() const { return wordsFor(nextProposer(), nextValue()); }
+    QString nextLabel() const { return labelFor(nextProposer(), nextValue()); }
     /// Adds an entry for each of the first values to the menu. `node`: a proposer.
     void fillMenu(QMenu& menu, NodeId node);
 
 private:
-    QString wordsFor(NodeId node, const std::string& value) const;
+    QString labelFor(NodeId node, const std::string& value) const;
     static command::Propose propose(NodeId node, const std::string& value) { return {command::only(node), value}; }
 
     const Context m_context;

@@ -18,8 +18,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 template <class E>
-WaitedEvent waited(const QString& words) {
-    return {words, trace::Event(E{}).index()};
+WaitedEvent waited(const QString& label) {
+    return {label, trace::Event(E{}).index()};
 }
 
 }  // namespace
@@ -61,7 +61,7 @@ RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent)
     m_what->setObjectName(u"untilWhat"_s);
     m_what->setAccessibleName(tr("Run until"));
     for (const WaitedEvent& each : waitedEvents())
-        m_event->addItem(each.words, QVariant::fromValue<qulonglong>(each.event));
+        m_event->addItem(each.label, QVariant::fromValue<qulonglong>(each.event));
     m_event->setObjectName(u"untilEvent"_s);
     m_moment->setObjectName(u"untilMoment"_s);
     m_moment->setText(QString::fromStdString(formatDuration(VirtualTime{(now.us / 1'000'000 + 10) * 1'000'000})));

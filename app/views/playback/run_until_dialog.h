@@ -19,7 +19,7 @@ namespace qs::app {
 
 /// A kind of event that a run can wait for.
 struct WaitedEvent {
-    QString words;
+    QString label;
     std::size_t event;  ///< index of the event in the variant trace::Event
 };
 QList<WaitedEvent> waitedEvents();

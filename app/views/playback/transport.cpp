@@ -104,8 +104,8 @@ QList<QAction*> Transport::actions() const {
 
 void Transport::makeUntilMenu() {
     m_untilMenu->setObjectName(u"transportUntilMenu"_s);
-    const auto add = [this](const QString& words, const RunGoal& goal) {
-        m_untilMenu->addAction(words, this, [this, goal] { runUntil(goal); });
+    const auto add = [this](const QString& label, const RunGoal& goal) {
+        m_untilMenu->addAction(label, this, [this, goal] { runUntil(goal); });
     };
     add(tr("A &leader establishes its epoch"), next<trace::EpochEstablished>());
     add(tr("The next &proposal"), next<trace::Proposed>());

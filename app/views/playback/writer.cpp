@@ -206,7 +206,7 @@ void Writer::fillClientMenu(QMenu& menu, const ChosenClient& client) {
         menu.addSeparator();
     }
     for (const ClientDeed& deed : clientDeeds(client.name, client.outside, m_context.run.index.live()))
-        offer(deed.icon, deed.words, deed.command);
+        offer(deed.icon, deed.text, deed.command);
     if (client.outside) return;
     const auto& clients = m_context.run.index.live().recipes().clients();
     const auto known = clients.find(client.name);

@@ -29,14 +29,14 @@ constexpr qreal SignSize = 14;
 
 /// The width at which the request can be read to its end.
 qreal widthOf(const ClientCard& card, qreal scale) {
-    const qreal words = QFontMetricsF(typeFont(Type::Table)).horizontalAdvance(card.request) + 2;
-    return std::clamp(words + 2 * CardPadding * scale, CardWidths.front() * scale, GreatestWidth * scale);
+    const qreal textWidth = QFontMetricsF(typeFont(Type::Table)).horizontalAdvance(card.request) + 2;
+    return std::clamp(textWidth + 2 * CardPadding * scale, CardWidths.front() * scale, GreatestWidth * scale);
 }
 
 /// The least width at which the answer is not cut.
 qreal leastWidthOf(const ClientCard& card, qreal scale) {
-    const qreal words = QFontMetricsF(typeFont(Type::Table, true)).horizontalAdvance(card.answer) + 2;
-    return words + (SignSize + 5 + 2 * CardPadding) * scale;
+    const qreal textWidth = QFontMetricsF(typeFont(Type::Table, true)).horizontalAdvance(card.answer) + 2;
+    return textWidth + (SignSize + 5 + 2 * CardPadding) * scale;
 }
 
 /// Part of the scene in which a card of the node may stand.

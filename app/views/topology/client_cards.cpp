@@ -14,8 +14,8 @@ namespace {
 /// Time for which an answer is news. After it, the card is folded into the symbol of its client.
 constexpr VirtualTime NewsFor = VirtualTime::ofMs(8000);
 
-struct CardWords {
-    Q_DECLARE_TR_FUNCTIONS(CardWords)
+struct CardText {
+    Q_DECLARE_TR_FUNCTIONS(CardText)
 };
 
 VirtualTime newsAt(const PlacedClient& client) {
@@ -25,7 +25,7 @@ VirtualTime newsAt(const PlacedClient& client) {
 }
 
 /// The command of the request without the client's name: "set /hello "c"".
-QString requestWords(const RequestAnswer& asked, bool outside) {
+QString requestText(const RequestAnswer& asked, bool outside) {
     QString text = WindowClient::text(asked.request).section(QStringLiteral(": "), 1);
     // The data that an outside client writes are not known.
     if (outside && text.endsWith(QStringLiteral(" \"\""))) text.chop(3);
@@ -33,26 +33,26 @@ QString requestWords(const RequestAnswer& asked, bool outside) {
 }
 
 /// `isOver`: the client is served again.
-QString refusalWords(trace::GivenUp reason, bool isOver) {
+QString refusalText(trace::GivenUp reason, bool isOver) {
     switch (reason) {
         case trace::GivenUp::NoServer:
-            return isOver ? CardWords::tr("was refused: node unreachable") : CardWords::tr("refused: node unreachable");
+            return isOver ? CardText::tr("was refused: node unreachable") : CardText::tr("refused: node unreachable");
         case trace::GivenUp::NoQuorum:
-            return isOver ? CardWords::tr("was refused: no quorum") : CardWords::tr("refused: no quorum");
+            return isOver ? CardText::tr("was refused: no quorum") : CardText::tr("refused: no quorum");
         case trace::GivenUp::NoLeader:
-            return isOver ? CardWords::tr("was refused: no leader") : CardWords::tr("refused: no leader yet");
+            return isOver ? CardText::tr("was refused: no leader") : CardText::tr("refused: no leader yet");
         case trace::GivenUp::Unknown:
             break;
     }
-    return CardWords::tr("outcome unknown");
+    return CardText::tr("outcome unknown");
 }
 
 /// A card has one line for the answer, so several lines of data, such as siblings, stand beside each other.
-QString readWords(const ReadResult& read) {
+QString readResultText(const ReadResult& read) {
     const QString text = QString::fromStdString(read.data.value_or("")).replace(u'\n', QStringLiteral(" | ")).left(40);
-    const QString data = read.data ? QStringLiteral("\"%1\"").arg(text) : CardWords::tr("a value");
-    if (read.behind == 0) return CardWords::tr("read %1").arg(data);
-    return CardWords::tr("read %1: %n write(s) behind", nullptr, read.behind).arg(data);
+    const QString data = read.data ? QStringLiteral("\"%1\"").arg(text) : CardText::tr("a value");
+    if (read.behind == 0) return CardText::tr("read %1").arg(data);
+    return CardText::tr("read %1: %n write(s) behind", nullptr, read.behind).arg(data);
 }
 
 bool isWrite(command::ClientVerb verb) {
@@ -71,35 +71,35 @@ AnswerSign signOf(const RequestAnswer& last) {
     return last.withdrawn || last.error != tree::ErrorCode::Ok ? AnswerSign::Bad : AnswerSign::Good;
 }
 
-QString answerWords(const PlacedClient& client, bool stands) {
+QString responseText(const PlacedClient& client, bool stands) {
     const RequestAnswer& last = *client.last;
     constexpr tree::ErrorCode NotReadOnly{-119};
     switch (signOf(last)) {
         case AnswerSign::Waits:
-            return stands ? CardWords::tr("pending: paused") : CardWords::tr("pending");
+            return stands ? CardText::tr("pending: paused") : CardText::tr("pending");
         case AnswerSign::Unknown:
-            return CardWords::tr("outcome unknown");
+            return CardText::tr("outcome unknown");
         case AnswerSign::Past:
         case AnswerSign::Bad:
-            if (last.withdrawn) return refusalWords(*last.withdrawn, isOver(client));
-            return last.error == NotReadOnly ? CardWords::tr("refused: node is read-only") : reasonInWords(last.error);
+            if (last.withdrawn) return refusalText(*last.withdrawn, isOver(client));
+            return last.error == NotReadOnly ? CardText::tr("refused: node is read-only") : errorReasonText(last.error);
         case AnswerSign::Good:
             break;
     }
-    if (last.read) return readWords(*last.read);
-    return isWrite(last.request.verb) ? CardWords::tr("committed") : CardWords::tr("done");
+    if (last.read) return readResultText(*last.read);
+    return isWrite(last.request.verb) ? CardText::tr("committed") : CardText::tr("done");
 }
 
 QString whoAndWhere(const PlacedClient& client) {
     const QString name = client.outside                            ? spelt(client.name)
-                         : client.name == WindowClient::ClientName ? CardWords::tr("you")
-                                                                   : CardWords::tr("client %1").arg(spelt(client.name));
-    if (!client.connection && !client.stays) return CardWords::tr("%1, not connected").arg(name);
+                         : client.name == WindowClient::ClientName ? CardText::tr("you")
+                                                                   : CardText::tr("client %1").arg(spelt(client.name));
+    if (!client.connection && !client.stays) return CardText::tr("%1, not connected").arg(name);
     if (client.link == ClientLink::Cut)
-        return CardWords::tr("%1, cut off from node %2").arg(name, QString::number(client.node.value));
+        return CardText::tr("%1, cut off from node %2").arg(name, QString::number(client.node.value));
     if (client.link == ClientLink::Delayed)
-        return CardWords::tr("%1, on node %2, delayed").arg(name, QString::number(client.node.value));
-    return CardWords::tr("%1, on node %2").arg(name, QString::number(client.node.value));
+        return CardText::tr("%1, on node %2, delayed").arg(name, QString::number(client.node.value));
+    return CardText::tr("%1, on node %2").arg(name, QString::number(client.node.value));
 }
 
 ClientCard cardOf(const PlacedClient& client, const CardMoment& moment) {
@@ -108,31 +108,31 @@ ClientCard cardOf(const PlacedClient& client, const CardMoment& moment) {
     out.name = client.name;
     out.symbol = symbolOf(client);
     out.client = whoAndWhere(client);
-    if (client.last) out.request = requestWords(*client.last, client.outside);
+    if (client.last) out.request = requestText(*client.last, client.outside);
     const bool isWritten =
         client.last && signOf(*client.last) == AnswerSign::Good && isWrite(client.last->request.verb);
     if (isWritten && moment.isGone && moment.isGone(client.last->zxid)) {
-        out.answer = CardWords::tr("acknowledged, then lost");
+        out.answer = CardText::tr("acknowledged, then lost");
         out.sign = AnswerSign::Bad;
         return out;
     }
     if (client.lostAt) {
-        out.answer = isWritten && !client.last->request.ephemeral ? CardWords::tr("committed; session lost")
-                                                                  : CardWords::tr("session lost");
+        out.answer = isWritten && !client.last->request.ephemeral ? CardText::tr("committed; session lost")
+                                                                  : CardText::tr("session lost");
         out.sign = AnswerSign::Bad;
         return out;
     }
     if (client.isFrozen) {
-        out.answer = CardWords::tr("frozen", "a client");
+        out.answer = CardText::tr("frozen", "a client");
         return out;
     }
     if (!client.last) return out;
     if (isWritten && client.last->at < moment.cutAt) {  // on an island it would seem to be that island's answer
-        out.answer = CardWords::tr("committed before cut");
+        out.answer = CardText::tr("committed before cut");
         out.sign = AnswerSign::Past;
         return out;
     }
-    out.answer = answerWords(client, moment.stands);
+    out.answer = responseText(client, moment.stands);
     out.sign = isOver(client) ? AnswerSign::Past : signOf(*client.last);
     return out;
 }

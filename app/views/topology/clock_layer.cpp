@@ -1,12 +1,12 @@
 #include "app/views/topology/clock_layer.h"
 
 #include "app/views/topology/scene_painter.h"
-#include "app/views/topology/scene_words.h"
+#include "app/views/topology/scene_text.h"
 
 namespace qs::app {
 
 QString ClockLayer::partitionAge(const Scene& scene, VirtualTime now) const {
-    return scene.islands.empty() ? QString() : SceneWords::age(now - m_index.shown().cutAt());
+    return scene.islands.empty() ? QString() : SceneText::age(now - m_index.shown().cutAt());
 }
 
 /// The selected node shows all its timers. Other nodes show only the timer that ends an election.

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "app/model/history/caption_causes.h"
-#include "app/model/text/paxos_words.h"
+#include "app/model/text/paxos_text.h"
 #include "app/ui/style/type.h"
 #include "app/ui/style/value_mark.h"
 #include "app/views/topology/message_glyphs.h"
@@ -27,10 +27,10 @@ trace::TextRef valueIn(const FlightView& flight) {
     return ballot ? ballot->value : trace::TextRef{};
 }
 
-QSizeF sizeOf(const QString& words, const FlightView& flight) {
+QSizeF sizeOf(const QString& text, const FlightView& flight) {
     const QFontMetricsF metrics(typeFont(Type::Small));
     const qreal mark = valueIn(flight).index == 0 ? 0 : MarkRoom;
-    return {metrics.horizontalAdvance(words) + 2 * FlightCardEdge + mark, metrics.height() + 8};
+    return {metrics.horizontalAdvance(text) + 2 * FlightCardEdge + mark, metrics.height() + 8};
 }
 
 /// Whether one message repeats the other and is as far on its way, so that their cards would cover each other.
@@ -76,7 +76,7 @@ std::vector<MessageCards::Card>::const_iterator MessageCards::below(const QRectF
 
 bool MessageCards::isFree(const QRectF& box) const {
     return below(box) == m_cards.end() &&
-           std::ranges::none_of(m_taken, [&box](const QRectF& words) { return words.intersects(box); });
+           std::ranges::none_of(m_taken, [&box](const QRectF& text) { return text.intersects(box); });
 }
 
 /// The place of a card that has done the part `done` of its line, or the nearest one on the line that is free and, if
@@ -94,11 +94,11 @@ std::optional<QRectF> MessageCards::freePlace(const QLineF& line, QSizeF size, q
 }
 
 /// The box, moved to the left or to the right if it covers words.
-QRectF MessageCards::besideWords(QRectF box) const {
-    for (const QRectF& words : m_taken) {
-        if (!words.intersects(box)) continue;
-        const bool isRight = box.center().x() > words.center().x();
-        box.moveLeft(isRight ? words.right() + FlightCardGap : words.left() - FlightCardGap - box.width());
+QRectF MessageCards::avoidText(QRectF box) const {
+    for (const QRectF& text : m_taken) {
+        if (!text.intersects(box)) continue;
+        const bool isRight = box.center().x() > text.center().x();
+        box.moveLeft(isRight ? text.right() + FlightCardGap : text.left() - FlightCardGap - box.width());
     }
     return box;
 }
@@ -107,11 +107,11 @@ QRectF MessageCards::besideWords(QRectF box) const {
 /// between the headline and the tallies. A place that covers words is the last choice.
 std::optional<QRectF> MessageCards::clear(const QRectF& box, const Layout& layout) const {
     const auto moved = [&](bool down) {
-        QRectF out = besideWords(box);
+        QRectF out = avoidText(box);
         for (auto other = below(out); other != m_cards.end(); other = below(out)) {
             const qreal top =
                 down ? other->box.bottom() + FlightCardGap : other->box.top() - FlightCardGap - out.height();
-            out = besideWords(QRectF(QPointF(box.left(), top), box.size()));
+            out = avoidText(QRectF(QPointF(box.left(), top), box.size()));
         }
         return out;
     };
@@ -132,16 +132,16 @@ bool MessageCards::setPlace(Card& card, const FlightView& flight, const Scene& s
     const QLineF line = linkLine(layout, {flight.from, flight.message.to});
     card.heading = std::round(std::atan2(line.dy(), line.dx()) / M_PI_2) * M_PI_2;  // a small arrow askew is no arrow
     const auto isClear = [&](const QRectF& box) { return moves || !isOnOtherLine(box, flight, scene, layout); };
-    const std::optional<QRectF> own = freePlace(line, sizeOf(card.words, flight), done, isClear);
+    const std::optional<QRectF> own = freePlace(line, sizeOf(card.text, flight), done, isClear);
     card.isNamed = !own;
     if (own) {
         card.box = *own;
         return true;
     }
     const trace::Tables& tables = m_index.tables();
-    card.words =
-        QStringLiteral("%1→%2 %3").arg(nameOf(flight.from, tables), nameOf(flight.message.to, tables), card.words);
-    const QSizeF size = sizeOf(card.words, flight);
+    card.text =
+        QStringLiteral("%1→%2 %3").arg(nameOf(flight.from, tables), nameOf(flight.message.to, tables), card.text);
+    const QSizeF size = sizeOf(card.text, flight);
     // The links to the acceptors lie apart there, and meet at the others.
     const bool isToAcceptor = scene.paxos->rules.acceptors.contains(flight.message.to);
     const qreal part = moves ? done : isToAcceptor ? 1 : 0;
@@ -235,7 +235,7 @@ void MessageCards::place(const Scene& scene, const Layout& layout, VirtualTime m
                   count,        count == 1 ? label : QStringLiteral("%1 ×%2").arg(label, QString::number(count)),
                   false,        0};
         card.wanted =
-            boxAt(linkLine(layout, {flight->from, flight->message.to}), sizeOf(card.words, *flight), doneBy(*flight));
+            boxAt(linkLine(layout, {flight->from, flight->message.to}), sizeOf(card.text, *flight), doneBy(*flight));
         if (!moves(*flight) && keepPlace(card, before)) {
             m_cards.push_back(std::move(card));
         } else {
@@ -280,7 +280,7 @@ void MessageCards::paint(QPainter& p, const Theme& theme) const {
         }
         p.setFont(font);
         p.setPen(isMarked ? theme.onAccent : theme.text);
-        p.drawText(room, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, card.words);
+        p.drawText(room, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, card.text);
         const trace::TextRef value = valueIn(flight);
         if (value.index == 0) continue;
         const int number = m_index.shown().paxos().numberOf(value);

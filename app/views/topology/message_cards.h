@@ -26,7 +26,7 @@ public:
         std::uint64_t sent;  ///< seq of the MessageSent record of its first message
         QRectF box;          ///< in scene coordinates
         int count;           ///< number of messages
-        QString words;
+        QString text;
         bool isNamed;        ///< the words begin with sender and receiver, "P2→A1 PREPARE 1.2", in place of the arrow
         qreal heading;       ///< direction of the link in radians, clockwise from the right, to the next right angle
         QRectF wanted = {};  ///< its place if there were no other card
@@ -62,7 +62,7 @@ private:
     bool isFree(const QRectF& box) const;
     using Suits = std::function<bool(const QRectF&)>;
     std::optional<QRectF> freePlace(const QLineF& line, QSizeF size, qreal done, const Suits& suits = {}) const;
-    QRectF besideWords(QRectF box) const;
+    QRectF avoidText(QRectF box) const;
     std::optional<QRectF> clear(const QRectF& box, const Layout& layout) const;
     bool setPlace(Card& card, const FlightView& flight, const Scene& scene, const Layout& layout, qreal done,
                   bool moves) const;

@@ -33,9 +33,9 @@ public:
         std::vector<QRectF> out;
         for (std::size_t i = 0; i < m_scene.nodes.size(); ++i) {
             out.push_back(shapeOf(m_scene.nodes[i]));
-            QPointF at = wordsBelow(m_scene.nodes[i]);
+            QPointF at = textAnchor(m_scene.nodes[i]);
             const qreal height = PaxosLine * m_scale;
-            for (const ValueLine& line : wordsOf(m_scene.nodes[i], m_paxos.nodes[i])) {
+            for (const ValueLine& line : textLinesOf(m_scene.nodes[i], m_paxos.nodes[i])) {
                 out.emplace_back(at.x() - line.width() / 2, at.y() - height / 2, line.width(), height);
                 at.ry() += height;
             }
@@ -56,9 +56,9 @@ private:
         const qreal gap = half > 0 ? 14 * m_scale : 0;
         const qreal edge = 20 * m_scale;
         const QFontMetricsF metrics(font);
-        const QString words =
+        const QString text =
             metrics.elidedText(m_paxos.headline, Qt::ElideRight, room.width() - 2 * (edge + half) - gap);
-        const qreal width = metrics.horizontalAdvance(words) + 2 * (edge + half) + gap + 2;
+        const qreal width = metrics.horizontalAdvance(text) + 2 * (edge + half) + gap + 2;
         const QRectF box(room.center().x() - width / 2, room.top(), width, room.height());
         const bool isPlain = !m_paxos.headlineValue && !m_paxos.isBad;
         const int number = m_paxos.headlineValue.number;
@@ -69,15 +69,15 @@ private:
         if (half > 0) paintValueMark(m_p, number, mark, half, valueColour(number, m_theme));
         m_p.setFont(font);
         m_p.setPen(m_theme.text);
-        m_p.drawText(box.adjusted(edge + 2 * half + gap, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, words);
+        m_p.drawText(box.adjusted(edge + 2 * half + gap, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, text);
     }
 
     void paintTitles() {
         const qreal y = m_layout.headline.bottom() + 18 * m_scale;
-        const auto write = [&](const NodeSet& nodes, const QString& words) {
+        const auto write = [&](const NodeSet& nodes, const QString& text) {
             if (nodes.empty()) return;
             const qreal x = m_layout.centres.at(nodes.nodes().front()).x();
-            ValueLine(m_theme).add(words, typeFont(Type::Button, true), m_theme.muted).paintAround(m_p, {x, y});
+            ValueLine(m_theme).add(text, typeFont(Type::Button, true), m_theme.muted).paintAround(m_p, {x, y});
         };
         write(m_paxos.rules.proposers, tr("Proposers"));
         write(m_paxos.rules.acceptors, tr("Acceptors"));
@@ -95,7 +95,7 @@ private:
     }
 
     /// Middle of the first line of words below the node.
-    QPointF wordsBelow(const NodeItem& node) const {
+    QPointF textAnchor(const NodeItem& node) const {
         const QRectF shape = shapeOf(node);
         return {shape.center().x(), shape.bottom() + (PaxosLine / 2 + 4) * m_scale};
     }
@@ -111,8 +111,8 @@ private:
         if (!node.faults.isEmpty())
             paintIcon(m_p, Icon::Warning, QRectF(shape.topLeft() - QPointF(8, 8), QSizeF(18, 18)), m_theme.bad);
         if (node.id == m_scene.focus) paintFrame(shape.adjusted(-6, -6, 6, 6), isBox(node));
-        QPointF at = wordsBelow(node);
-        for (const ValueLine& line : wordsOf(node, facts)) {
+        QPointF at = textAnchor(node);
+        for (const ValueLine& line : textLinesOf(node, facts)) {
             line.paintAround(m_p, at);
             at.ry() += PaxosLine * m_scale;
         }
@@ -191,12 +191,10 @@ private:
     }
 
     /// Up to two lines below the node: what it wants and proposes, or what it has learned.
-    std::vector<ValueLine> wordsOf(const NodeItem& node, const PaxosNodeItem& facts) const {
+    std::vector<ValueLine> textLinesOf(const NodeItem& node, const PaxosNodeItem& facts) const {
         std::vector<ValueLine> out;
         const auto next = [&out](const ValueLine& line) { out.push_back(line); };
-        const auto state = [&](const QString& words) {
-            next(ValueLine(m_theme).add(words, usual(true), m_theme.muted));
-        };
+        const auto state = [&](const QString& text) { next(ValueLine(m_theme).add(text, usual(true), m_theme.muted)); };
         if (!node.alive && !m_paxos.playsAll() && !m_paxos.rules.acceptors.contains(node.id))
             state(node.started ? tr("crashed") : tr("not started"));
         if (m_paxos.rules.proposers.contains(node.id)) {
@@ -237,8 +235,8 @@ private:
         m_p.setPen(QPen(m_theme.border, 1));
         m_p.drawLine(room.topLeft(), room.topRight());
         if (m_paxos.tallies.empty()) {
-            const QString words = tr("No ballots yet. Each ballot's tally will appear here.");
-            return ValueLine(m_theme).add(words, usual(), m_theme.muted).paintAround(m_p, room.center());
+            const QString text = tr("No ballots yet. Each ballot's tally will appear here.");
+            return ValueLine(m_theme).add(text, usual(), m_theme.muted).paintAround(m_p, room.center());
         }
         constexpr qreal LeastWidth = 300;
         const auto fit = std::max<std::size_t>(1, static_cast<std::size_t>(room.width() / (LeastWidth * m_scale)));
@@ -274,8 +272,8 @@ private:
         }
         title.paint(m_p, {left, c.y() - 11 * m_scale});
         const QFont font = small();
-        const QString words = QFontMetricsF(font).elidedText(tally.words, Qt::ElideRight, room.right() - left - 8);
-        ValueLine(m_theme).add(words, font, m_theme.muted).paint(m_p, {left, c.y() + 12 * m_scale});
+        const QString text = QFontMetricsF(font).elidedText(tally.summary, Qt::ElideRight, room.right() - left - 8);
+        ValueLine(m_theme).add(text, font, m_theme.muted).paint(m_p, {left, c.y() + 12 * m_scale});
     }
 
     QPainter& m_p;

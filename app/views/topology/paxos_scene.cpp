@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "app/model/store/text.h"
-#include "app/model/text/paxos_words.h"
+#include "app/model/text/paxos_text.h"
 
 namespace qs::app {
 
@@ -23,7 +23,7 @@ public:
         PaxosScene out;
         out.rules = m_rules;
         const PaxosStanding standing = paxosStanding(index.shown(), m_tables);
-        out.headline = standing.words;
+        out.headline = standing.text;
         out.headlineValue = value(standing.value);
         out.isBad = standing.isBad;
         for (const auto& [id, node] : index.nodes())
@@ -118,7 +118,7 @@ private:
         out.isQuorum = m_rules.isQuorum(out.value ? view.accepted : view.promised);
         for (const NodeId acceptor : m_rules.acceptors.nodes())
             out.parts.push_back(view.accepted.contains(acceptor) ? 2 : view.promised.contains(acceptor) ? 1 : 0);
-        out.words = out.value ? ofAcceptances(ballot, view, out.isChosen) : ofPromises(ballot, view);
+        out.summary = out.value ? ofAcceptances(ballot, view, out.isChosen) : ofPromises(ballot, view);
         return out;
     }
 

@@ -34,7 +34,7 @@ struct PaxosNodeItem {
 struct TallyItem {
     QString title;  ///< "Ballot 1.2"
     ValueItem value;
-    QString words;           ///< the acceptors that promised it, or accepted in it, and how many are still needed
+    QString summary;         ///< the acceptors that promised it, or accepted in it, and how many are still needed
     std::vector<int> parts;  ///< for each acceptor: 0 nothing, 1 promised, 2 accepted
     bool isQuorum = false;   ///< of promises or, once there is a value, of acceptances
     bool isChosen = false;

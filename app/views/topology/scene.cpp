@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "app/model/text/paxos_words.h"
-#include "app/model/text/role_words.h"
-#include "app/views/topology/scene_words.h"
+#include "app/model/text/paxos_text.h"
+#include "app/model/text/role_text.h"
+#include "app/views/topology/scene_text.h"
 
 namespace qs::app {
 
@@ -21,9 +21,9 @@ NodeItem nodeItem(const NodeView& n, const TraceIndex& index) {
     item.alive = n.alive;
     item.frozen = n.frozen;
     item.voter = n.voter;
-    item.roleText = roleWords(n, index.shown().store());
-    item.details = SceneWords::details(n);
-    item.faults = SceneWords::faults(n);
+    item.roleText = roleText(n, index.shown().store());
+    item.details = SceneText::details(n);
+    item.faults = SceneText::faults(n);
     return item;
 }
 
@@ -42,11 +42,11 @@ std::vector<LinkFault> faultsOf(DirectedLink link, const TraceIndex& index) {
     std::vector<LinkFault> out;
     for (const HoldView& h : index.holds())
         if (DirectedLink{h.from, h.to} == link && !h.isStaged)
-            out.push_back({LinkFaultKind::Hold, SceneWords::hold(h, index.tables())});
+            out.push_back({LinkFaultKind::Hold, SceneText::hold(h, index.tables())});
     if (const auto it = index.delays().find(link); it != index.delays().end())
-        out.push_back({LinkFaultKind::Delay, SceneWords::delay(it->second)});
+        out.push_back({LinkFaultKind::Delay, SceneText::delay(it->second)});
     if (const auto it = index.clogs().find(link); it != index.clogs().end() && it->second > index.now())
-        out.push_back({LinkFaultKind::Clog, SceneWords::clog(link, it->second - index.now())});
+        out.push_back({LinkFaultKind::Clog, SceneText::clog(link, it->second - index.now())});
     return out;
 }
 
@@ -111,8 +111,8 @@ PieItem pieItem(const ProposalView& p, const Membership& membership) {
     PieItem item{p.txn,
                  p.leader,
                  QString::fromStdString(toString(p.zxid)),
-                 SceneWords::title(p),
-                 SceneWords::share(p, membership),
+                 SceneText::title(p),
+                 SceneText::share(p, membership),
                  {},
                  membership.isQuorum(p.acked),
                  p.committed};
@@ -149,7 +149,7 @@ Scene sceneOf(const TraceIndex& index, const ViewState& state, const SceneFocus&
     for (const Island& island : islands) {
         const QString share = islandShare(island, index.membership());
         s.islands.push_back({island.nodes, island.state, islandTitle(island, index.membership()),
-                             share + QLatin1Char('\n') + islandWords(island.state)});
+                             share + QLatin1Char('\n') + sideStatusText(island.state)});
     }
     const bool isPaxos = index.setting().protocol == Protocol::Paxos;
     if (isPaxos) s.paxos = paxosSceneOf(index);
@@ -161,7 +161,7 @@ Scene sceneOf(const TraceIndex& index, const ViewState& state, const SceneFocus&
     for (const auto& [id, node] : index.nodes()) {
         s.nodes.push_back(nodeItem(node, index));
         if (voting.contains(id) && node.zab.role == trace::Role::Looking && node.zab.vote.leader)
-            s.nodes.back().details = SceneWords::vote(node);
+            s.nodes.back().details = SceneText::vote(node);
         s.nodes.back().selected = id == state.selectedNode();
         if (!isPaxos) continue;
         s.nodes.back().role = trace::Role::Following;  // no node of Paxos looks for a leader, or leads

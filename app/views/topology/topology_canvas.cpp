@@ -15,7 +15,7 @@
 #include "app/ui/widgets/file_dialog.h"
 #include "app/views/topology/paxos_layout.h"
 #include "app/views/topology/scene_painter.h"
-#include "app/views/topology/scene_words.h"
+#include "app/views/topology/scene_text.h"
 
 namespace qs::app {
 
@@ -123,7 +123,7 @@ void TopologyCanvas::addViewActions() {
         m_viewActions << action;
     };
     addExport(tr("Copy as &text"), u"copyAsText"_s, u"Ctrl+Shift+C"_s, [this] {
-        QApplication::clipboard()->setText(SceneWords::all(m_index, m_requests ? *m_requests : RequestLedger()));
+        QApplication::clipboard()->setText(SceneText::all(m_index, m_requests ? *m_requests : RequestLedger()));
     });
     addExport(tr("Co&py image"), u"copyPicture"_s, u"Ctrl+Alt+C"_s,
               [this] { QApplication::clipboard()->setImage(imageOf(*this)); });
@@ -325,17 +325,17 @@ std::optional<ChosenClient> TopologyCanvas::clientOf(const Hit& hit) const {
 }
 
 QString TopologyCanvas::explain(DirectedLink item) const {
-    return item.second ? SceneWords::explain(item, m_index)
-                       : SceneWords::explain(m_index.node(item.first), m_index, m_moment);
+    return item.second ? SceneText::explain(item, m_index)
+                       : SceneText::explain(m_index.node(item.first), m_index, m_moment);
 }
 
 QString TopologyCanvas::explain(QPointF point) const {
     const Hit hit = hitAt(point);
     if (hit.card) return QStringList{hit.card->client, hit.card->request, hit.card->answer}.join(u'\n').trimmed();
-    if (hit.flight) return SceneWords::explain(*hit.flight, m_index, m_moment, m_byHand);
+    if (hit.flight) return SceneText::explain(*hit.flight, m_index, m_moment, m_byHand);
     static const RequestLedger noRequests;
-    if (hit.client) return SceneWords::explain(*hit.client, m_requests ? *m_requests : noRequests);
-    if (hit.proposal) return SceneWords::explain(*hit.proposal, m_index);
+    if (hit.client) return SceneText::explain(*hit.client, m_requests ? *m_requests : noRequests);
+    if (hit.proposal) return SceneText::explain(*hit.proposal, m_index);
     if (!hit.item()) return explainBackground(m_camera.toScene(point));
     const auto note = hit.node ? m_notes.find(*hit.node) : m_notes.end();
     const bool hasNote =
@@ -348,10 +348,10 @@ QString TopologyCanvas::explainBackground(QPointF scene) const {
     for (std::size_t i = 0; i < m_cache.scene().islands.size(); ++i) {
         QRectF title = m_layout.islands[i].box;
         title.setHeight(IslandTitleHeight * m_layout.scale);
-        if (title.contains(scene)) return SceneWords::explain(m_cache.scene().islands[i].state);
+        if (title.contains(scene)) return SceneText::explain(m_cache.scene().islands[i].state);
     }
     for (const QRectF& gap : gapsOf(m_layout))
-        if (gap.contains(scene)) return SceneWords::cut(m_clocks.partitionAge(m_scene, m_moment));
+        if (gap.contains(scene)) return SceneText::cut(m_clocks.partitionAge(m_scene, m_moment));
     return {};
 }
 

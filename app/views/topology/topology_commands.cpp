@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "app/model/run/arrival.h"
-#include "app/model/text/paxos_words.h"
+#include "app/model/text/paxos_text.h"
 #include "app/ui/style/icons.h"
 #include "app/views/topology/fault_acts.h"
 

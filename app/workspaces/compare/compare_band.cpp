@@ -7,8 +7,8 @@
 #include "app/model/store/text.h"
 #include "app/ui/style/type.h"
 #include "app/ui/widgets/open_tip.h"
-#include "app/views/topology/scene_words.h"
-#include "app/workspaces/compare/compare_words.h"
+#include "app/views/topology/scene_text.h"
+#include "app/workspaces/compare/compare_text.h"
 
 namespace qs::app {
 
@@ -56,8 +56,8 @@ std::vector<CompareBand::Bar> CompareBand::barsOf(int line, const Theme& theme) 
     if (line == 0) {
         for (const ComparedFault& fault : m_moment->story) {
             const VirtualTime until = std::min(fault.until, m_moment->newest);
-            const QString words = tr("%1, %2", "fault, duration").arg(fault.words, SceneWords::age(until - fault.from));
-            out.push_back({fault.from, until, words, fault.words, {theme.bad, theme.badSoft, true}});
+            const QString text = tr("%1, %2", "fault, duration").arg(fault.text, SceneText::age(until - fault.from));
+            out.push_back({fault.from, until, text, fault.text, {theme.bad, theme.badSoft, true}});
         }
         return out;
     }
@@ -70,8 +70,8 @@ std::vector<CompareBand::Bar> CompareBand::barsOf(int line, const Theme& theme) 
         const QColor fill = isGood ? theme.goodSoft : isBad ? theme.badSoft : theme.lookingSoft;
         out.push_back({span.from,
                        span.until,
-                       answerWords(span, servers),
-                       briefAnswerWords(span, servers),
+                       availabilityText(span, servers),
+                       shortAvailabilityText(span, servers),
                        {colour, fill, !isGood}});
     }
     if (!out.empty() && out.back().until < m_moment->now)
@@ -98,7 +98,7 @@ void CompareBand::paintEvent(QPaintEvent*) {
             const double left = pixelOf(bar.from);
             const QRectF box = paintBar(
                 p, {left, top + LineGap / 2.0, pixelOf(bar.until) - left, qreal(lineHeight() - LineGap)}, bar.style);
-            paintBarLabel(p, {bar.words, bar.brief}, {box.adjusted(scaled(7), 0, -3, 0)});
+            paintBarLabel(p, {bar.text, bar.brief}, {box.adjusted(scaled(7), 0, -3, 0)});
         }
     }
     const double now = pixelOf(m_moment->now);
@@ -119,7 +119,7 @@ QString CompareBand::toolTipAt(QPointF point) const {
     QString tip;
     for (const Bar& bar : barsOf(line, themeOf(palette())))
         if (pixelOf(bar.from) <= point.x() && point.x() <= pixelOf(bar.until))
-            tip = tr("%1, from %2 to %3").arg(bar.words, spelt(bar.from), spelt(bar.until));
+            tip = tr("%1, from %2 to %3").arg(bar.text, spelt(bar.from), spelt(bar.until));
     return tip;
 }
 

@@ -28,7 +28,7 @@ private:
     struct Bar {
         VirtualTime from;
         VirtualTime until;
-        QString words;
+        QString text;
         QString brief;  ///< shorter words, for little room
         BarStyle style;
     };

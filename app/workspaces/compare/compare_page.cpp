@@ -16,11 +16,11 @@
 #include "app/ui/widgets/elided_label.h"
 #include "app/ui/widgets/file_dialog.h"
 #include "app/ui/widgets/label.h"
-#include "app/workspaces/compare/cap_words.h"
+#include "app/workspaces/compare/cap_text.h"
 #include "app/workspaces/compare/compare_band.h"
 #include "app/workspaces/compare/compare_pane.h"
 #include "app/workspaces/compare/compare_report.h"
-#include "app/workspaces/compare/compare_words.h"
+#include "app/workspaces/compare/compare_text.h"
 
 namespace qs::app {
 
@@ -255,20 +255,20 @@ void ComparePage::showPresent() {
 void ComparePage::showWhy() {
     auto* menu = named(new QMenu(this), u"compareReasons"_s);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    const auto add = [&](const QString& words, const PastMoment& moment) {
-        menu->addAction(words, this, [this, moment, words] { showPast(moment, words); });
+    const auto add = [&](const QString& text, const PastMoment& moment) {
+        menu->addAction(text, this, [this, moment, text] { showPast(moment, text); });
     };
     for (const ComparedSystem& system : m_latest->systems) {
-        if (!system.breach.empty()) addMenuTitle(*menu, breachWords(system));
+        if (!system.breach.empty()) addMenuTitle(*menu, anomalyText(system));
         for (const compare::Operation& op : system.breach) {
             const VirtualTime seen = op.outcome == compare::Outcome::Ok ? op.ended : op.asked;
-            add(operationWords(op), {seen, op.key});
+            add(operationText(op), {seen, op.key});
         }
         if (!system.lost.empty()) addMenuTitle(*menu, tr("%1: most recent lost writes").arg(systemName(system.plan)));
         const std::span last = std::span(system.lost).last(std::min(system.lost.size(), MostLost));
         const compare::LostWrite* example = exampleIn(system, *m_latest);
         const auto addLost = [&add](const compare::LostWrite& lost) {
-            add(lostWords(lost), {std::max(lost.at, lost.write.ended), lost.write.key});
+            add(lostWriteText(lost), {std::max(lost.at, lost.write.ended), lost.write.key});
         };
         if (example && example < last.data()) addLost(*example);  // the sentence leads here
         for (const compare::LostWrite& lost : last)
@@ -325,7 +325,7 @@ bool ComparePage::isAwaited(std::size_t pane, const ComparedMoment* moment) cons
 void ComparePage::refresh() {
     const bool isPaused = m_run.isPaused;
     m_row->refresh(m_shown.get(), m_run.hasBegun);
-    if (m_time->isHidden() && isPaused && m_run.hasBegun) m_row->setWords(tr("Paused. Press Space to resume."));
+    if (m_time->isHidden() && isPaused && m_run.hasBegun) m_row->setStatusText(tr("Paused. Press Space to resume."));
     m_pause->showPaused(isPaused);
     m_pause->setEnabled(isVisible() && m_run.hasBegun && m_shown && !m_shown->isOver);
     m_why->setEnabled(m_latest && std::ranges::any_of(m_latest->systems, [](const ComparedSystem& system) {

@@ -7,7 +7,7 @@
 #include "app/ui/style/type.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/elided_label.h"
-#include "app/workspaces/compare/compare_words.h"
+#include "app/workspaces/compare/compare_text.h"
 #include "app/workspaces/compare/compared_picture.h"
 #include "app/workspaces/compare/distance_plots.h"
 
@@ -27,7 +27,7 @@ constexpr int BriefMeterRows = 3;
 ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
     : QWidget(parent),
       m_name(named(new QToolButton(this), u"comparedSystem"_s)),
-      m_words(new ElidedLabel(this)),
+      m_description(new ElidedLabel(this)),
       m_plotsButton(makeButton(u"comparePlots"_s, tr("Distance"),
                                tr("Plot the effect of distance between nodes instead of showing the topology"))),
       m_explore(
@@ -35,7 +35,7 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
       m_picture(new ComparedPicture(system.config.membership(), this)),
       m_plots(new DistancePlots(this)),
       m_meters(new MeterTable(this)) {
-    m_words->setForegroundRole(QPalette::PlaceholderText);
+    m_description->setForegroundRole(QPalette::PlaceholderText);
     m_name->setMenu(new QMenu(m_name));
     m_name->menu()->setToolTipsVisible(true);
     m_name->setPopupMode(QToolButton::InstantPopup);
@@ -43,7 +43,7 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
     m_name->setFocusPolicy(Qt::TabFocus);
     setSystem(system);
     m_plotsButton->setCheckable(true);
-    auto* head = hbox({m_name, {m_words, 1}, m_plotsButton, m_explore});
+    auto* head = hbox({m_name, {m_description, 1}, m_plotsButton, m_explore});
     head->setSpacing(12);
     vbox(this, {PaneMargin, 0, PaneMargin, 0}, {head, {m_picture, 1}, {m_plots, 1}, m_meters})->setSpacing(0);
     connect(m_picture, &ComparedPicture::faultAsked, this, &ComparePane::faultAsked);
@@ -62,7 +62,7 @@ QPushButton* ComparePane::makeButton(const QString& name, const QString& text, c
 
 void ComparePane::dress(bool isLow, bool isBrief) {
     m_name->setFont(typeFont(Type::Heading, true));
-    m_words->setFont(typeFont(Type::Text));
+    m_description->setFont(typeFont(Type::Text));
     m_name->setFixedHeight(scaled(PaneHeaderHeight));
     m_explore->setVisible(!isBrief);
     m_meters->setBrief(isBrief);
@@ -72,9 +72,10 @@ void ComparePane::dress(bool isLow, bool isBrief) {
 
 void ComparePane::setSystem(const compare::SystemPlan& system) {
     m_name->setText(systemName(system));
-    m_words->setText(systemWords(system));
-    m_words->setToolTip(systemMeaning(system));
-    m_name->setToolTip(m_words->toolTip() + u"\n\n"_s + tr("Click to replay the same run on a different system."));
+    m_description->setText(systemSummary(system));
+    m_description->setToolTip(systemMeaning(system));
+    m_name->setToolTip(m_description->toolTip() + u"\n\n"_s +
+                       tr("Click to replay the same run on a different system."));
 }
 
 QMenu& ComparePane::systems() const {

@@ -43,7 +43,7 @@ private:
     QPushButton* makeButton(const QString& name, const QString& text, const QString& tip);
 
     QToolButton* m_name;
-    QLabel* m_words;
+    QLabel* m_description;
     QPushButton* m_plotsButton;
     QPushButton* m_explore;
     ComparedPicture* m_picture;

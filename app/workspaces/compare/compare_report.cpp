@@ -19,9 +19,9 @@
 #include "app/model/store/text.h"
 #include "app/ui/style/type.h"
 #include "app/views/history/charts/axis_scale.h"
-#include "app/workspaces/compare/cap_words.h"
+#include "app/workspaces/compare/cap_text.h"
 #include "app/workspaces/compare/compare_band.h"
-#include "app/workspaces/compare/compare_words.h"
+#include "app/workspaces/compare/compare_text.h"
 #include "app/workspaces/compare/distance_plots.h"
 #include "app/workspaces/compare/followed_run.h"
 #include "engine/base/check.h"
@@ -72,22 +72,22 @@ private:
     static QString section(const QString& title, const QString& content) {
         return content.isEmpty() ? QString() : u"<h2>%1</h2>\n%2"_s.arg(title.toHtmlEscaped(), content);
     }
-    static QString paragraph(const QString& words, const char* style = "") {
-        return u"<p class=\"%1\">%2</p>\n"_s.arg(QLatin1String(style), words.toHtmlEscaped());
+    static QString paragraph(const QString& text, const char* style = "") {
+        return u"<p class=\"%1\">%2</p>\n"_s.arg(QLatin1String(style), text.toHtmlEscaped());
     }
 
-    static QString definition(const QString& term, const QString& words) {
-        return u"<p><b>%1</b>: %2</p>\n"_s.arg(term.toHtmlEscaped(), words.toHtmlEscaped());
+    static QString definition(const QString& term, const QString& text) {
+        return u"<p><b>%1</b>: %2</p>\n"_s.arg(term.toHtmlEscaped(), text.toHtmlEscaped());
     }
 
     QString question() const {
-        const QString words = inWindowLanguage(m_moment->plan.question);
-        return words.isEmpty() ? QString() : paragraph(words, "question");
+        const QString text = inWindowLanguage(m_moment->plan.question);
+        return text.isEmpty() ? QString() : paragraph(text, "question");
     }
 
     QString setting() const {
         const compare::Workload& load = m_moment->plan.load;
-        const QString fault = faultWords(*m_moment);
+        const QString fault = faultText(*m_moment);
         const QString end =
             fault.isEmpty() ? QString() : tr("A fault was still active when the run ended: %1.").arg(fault);
         return paragraph(tr("Each system has %1 nodes. Every node has one reader and one writer that connect only to "
@@ -178,9 +178,9 @@ private:
 
     QString legend() const {
         const Theme light = lightTheme();
-        const auto entry = [](const QColor& ink, const QColor& ground, const QString& words) {
+        const auto entry = [](const QColor& ink, const QColor& ground, const QString& text) {
             return u"<span style=\"color: %1; background-color: %2\">&nbsp;%3&nbsp;</span> "_s.arg(
-                ink.name(), ground.name(), words.toHtmlEscaped());
+                ink.name(), ground.name(), text.toHtmlEscaped());
         };
         return u"<p>%1</p>\n"_s.arg(
             entry(light.good, light.goodSoft, tr("Green: all running nodes respond.")) +
@@ -219,11 +219,11 @@ private:
         for (const ComparedSystem& system : m_moment->systems) {
             QStringList operations;
             for (const compare::Operation& op : system.breach)
-                operations << operationWords(op);
+                operations << operationText(op);
             QStringList lost;
             for (const compare::LostWrite& each : system.lost)
-                lost << lostWords(each);
-            out += proof(asSentence(breachWords(system)), operations) +
+                lost << lostWriteText(each);
+            out += proof(asSentence(anomalyText(system)), operations) +
                    proof(tr("%1: most recent lost writes").arg(systemName(system.plan)),
                          lost.mid(std::max<qsizetype>(0, lost.size() - LostLines)));
         }

@@ -66,7 +66,7 @@ void CompareRow::refresh(const ComparedMoment* moment, bool hasBegun) {
                          : isPast    ? tr("You are viewing history. Click Go to live first.")
                          : isOver    ? tr("The comparison has finished. Click Start over to run a new one.")
                                      : QString();
-    setWords(moment && moment->cut() ? tr("Partitions happen. You only choose the trade-off.") : m_load);
+    setStatusText(moment && moment->cut() ? tr("Partitions happen. You only choose the trade-off.") : m_load);
     m_start->setText(hasBegun ? tr("Start over") : tr("Start"));
     setPossible(*m_start, moment ? QString() : wait, tr("Start both systems from scratch with the same workload"));
     setPossible(*m_cut, wait, tr("Partition both systems in the same way. Click the arrow for other faults."));

@@ -10,8 +10,8 @@ namespace qs::app {
 
 namespace {
 
-class MomentWords {
-    Q_DECLARE_TR_FUNCTIONS(CompareWords)
+class ComparisonStateText {
+    Q_DECLARE_TR_FUNCTIONS(CompareText)
 };
 
 constexpr VirtualTime Lately = VirtualTime::ofMs(2000);
@@ -76,8 +76,8 @@ Scene stillSceneOf(const TraceIndex& index) {
     }
     for (IslandItem& island : out.islands) {
         if (hasRunningNode(out, island.nodes)) continue;
-        island.title = MomentWords::tr("No node is running");
-        island.narrowTitle = MomentWords::tr("No node\nis running");
+        island.title = ComparisonStateText::tr("No node is running");
+        island.narrowTitle = ComparisonStateText::tr("No node\nis running");
     }
     return out;
 }

@@ -29,7 +29,7 @@ struct PastMoment {
 struct ComparedFault {
     VirtualTime from;
     VirtualTime until = VirtualTime::never();
-    QString words;
+    QString text;
     bool operator==(const ComparedFault&) const = default;
 };
 

@@ -14,7 +14,7 @@
 #include "app/ui/style/value_mark.h"
 #include "app/ui/widgets/open_tip.h"
 #include "app/views/topology/scene_painter.h"
-#include "app/workspaces/compare/compare_words.h"
+#include "app/workspaces/compare/compare_text.h"
 #include "app/workspaces/compare/pane_layout.h"
 
 namespace qs::app {
@@ -57,12 +57,12 @@ void ComparedPicture::showSystem(const ComparedSystem& system, bool glides) {
     m_values = system.values;
     m_key = system.key;
     if (!stays || isFirst) place(glides && !isFirst);
-    setAccessibleDescription(inWords());
+    setAccessibleDescription(accessibleText());
     update();
     renewTip(*this);
 }
 
-QString ComparedPicture::inWords() const {
+QString ComparedPicture::accessibleText() const {
     QStringList out;
     for (const IslandItem& island : m_scene.islands)
         out << island.title;
@@ -103,7 +103,7 @@ bool ComparedPicture::event(QEvent* event) {
     QString tip;
     for (std::size_t side = 0; side < m_values.size(); ++side)
         if (m_values[side] && (valueAt(side) - help->pos()).manhattanLength() < scaled(2 * ValueHeight))
-            tip = valueWords(side) + u"\n\n"_s +
+            tip = valueText(side) + u"\n\n"_s +
                   tr("The value that clients on this side last read from one of their keys. Writes are numbered, so a "
                      "higher number means a later write.");
     if (nodeAt(m_layout, help->pos()) || linkAt(m_layout, help->pos()))
@@ -112,7 +112,7 @@ bool ComparedPicture::event(QEvent* event) {
     return true;
 }
 
-QString ComparedPicture::valueWords(std::size_t side) const {
+QString ComparedPicture::valueText(std::size_t side) const {
     const std::optional<QStringList>& values = m_values[side];
     if (values && !values->isEmpty()) return tr("key %1 = %2").arg(m_key).arg(values->join(u" | "_s));
     const bool isRefused = !m_scene.islands.empty() && m_scene.islands[side].state == IslandState::Refuses;
@@ -127,12 +127,12 @@ void ComparedPicture::paintValue(QPainter& p, std::size_t side, const Theme& the
     const QFont font = typeFont(Type::Text, true);
     ValueLine line(theme);
     if (m_values[side]->isEmpty()) {
-        line.add(valueWords(side), font, theme.bad).paintAround(p, middle);
+        line.add(valueText(side), font, theme.bad).paintAround(p, middle);
         return;
     }
     const auto same = std::ranges::find(m_values, m_values[side]);
     const auto number = static_cast<int>(same - m_values.begin());
-    line.add(ValueItem{{}, number}, font).add(valueWords(side), font, valueColour(number, theme));
+    line.add(ValueItem{{}, number}, font).add(valueText(side), font, valueColour(number, theme));
     const QRectF island = m_layout.islands[side].box;
     const qreal usual = island.isNull() ? scaled(UsualValueWidth)
                                         : std::min<qreal>(scaled(UsualValueWidth), island.width() - 2 * ValueMargin);

@@ -41,10 +41,10 @@ private:
     /// The middle of the value of a side.
     QPointF valueAt(std::size_t side) const;
     /// The register and what the clients of a side found in it: "key 0 = 153 | 162".
-    QString valueWords(std::size_t side) const;
+    QString valueText(std::size_t side) const;
     void paintValue(QPainter& p, std::size_t side, const Theme& theme) const;
     /// The picture in words, for a screen reader.
-    QString inWords() const;
+    QString accessibleText() const;
 
     const Membership m_membership;
     bool m_hasRing = false;  ///< the keyboard came here by the Tab key, so that its place has to be seen

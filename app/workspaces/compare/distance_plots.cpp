@@ -38,13 +38,13 @@ std::array<DistancePlots::Plot, 2> DistancePlots::plotsOf(const std::vector<comp
     for (const compare::Served& each : served) {
         const double write = millis(each.writes.median);
         const double age = millis(each.oldReads.oldest);
-        const QString words = tr("Node %1: quorum round trip %2 ms, write latency %3 ms, reads up to %4 ms stale")
-                                  .arg(each.node.value)
-                                  .arg(millis(each.distance), 0, 'f', 0)
-                                  .arg(write, 0, 'f', 0)
-                                  .arg(age, 0, 'f', 0);
-        out[0].marks.push_back({each.node, {millis(each.distance), write}, words});
-        out[1].marks.push_back({each.node, {write, age}, words});
+        const QString text = tr("Node %1: quorum round trip %2 ms, write latency %3 ms, reads up to %4 ms stale")
+                                 .arg(each.node.value)
+                                 .arg(millis(each.distance), 0, 'f', 0)
+                                 .arg(write, 0, 'f', 0)
+                                 .arg(age, 0, 'f', 0);
+        out[0].marks.push_back({each.node, {millis(each.distance), write}, text});
+        out[1].marks.push_back({each.node, {write, age}, text});
     }
     return out;
 }
@@ -157,12 +157,12 @@ void DistancePlots::paintEvent(QPaintEvent*) {
 bool DistancePlots::event(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QWidget::event(event);
     const auto* help = static_cast<QHelpEvent*>(event);
-    QString words;
+    QString text;
     for (std::size_t i = 0; i < m_plots.size() && m_haveMoved; ++i)
         for (const Mark& mark : m_plots[i].marks)
             if ((pixelOf(mark.at, m_plots[i], roomOf(i)) - help->pos()).manhattanLength() < 3 * MarkRadius)
-                words = mark.words;
-    QToolTip::showText(help->globalPos(), words, this);
+                text = mark.text;
+    QToolTip::showText(help->globalPos(), text, this);
     return true;
 }
 

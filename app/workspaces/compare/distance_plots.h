@@ -26,7 +26,7 @@ private:
     struct Mark {
         NodeId node;
         QPointF at;  ///< in milliseconds
-        QString words;
+        QString text;
     };
     struct Plot {
         QString up;      ///< name of the vertical axis

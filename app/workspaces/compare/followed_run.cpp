@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/workspaces/compare/compare_words.h"
+#include "app/workspaces/compare/compare_text.h"
 
 namespace qs::app {
 
@@ -105,12 +105,12 @@ std::vector<ComparedFault> FollowedRun::story() {
         m_indices.front().showMoment(at);
         moment.faults = activeFaults(m_indices.front());
         m_indices.front().showLive();
-        const QString words = faultWords(moment);
+        const QString text = faultText(moment);
         if (!m_story.empty() && m_story.back().until.isNever()) {
-            if (m_story.back().words == words) continue;
+            if (m_story.back().text == text) continue;
             m_story.back().until = at;
         }
-        if (!words.isEmpty()) m_story.push_back({at, VirtualTime::never(), words});
+        if (!text.isEmpty()) m_story.push_back({at, VirtualTime::never(), text});
     }
     return m_story;
 }

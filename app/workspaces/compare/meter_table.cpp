@@ -53,10 +53,10 @@ MeterTable::MeterTable(QWidget* parent) : QWidget(parent) {
 void MeterTable::setLines(std::vector<MeterLine> lines) {
     if (lines == m_lines) return;
     m_lines = std::move(lines);
-    QStringList words;
+    QStringList text;
     for (const MeterLine& line : m_lines)
-        words << tr("%1: %2, %3", "metric name, value, details").arg(line.name, line.value, line.details);
-    setAccessibleDescription(words.join(u'\n'));
+        text << tr("%1: %2, %3", "metric name, value, details").arg(line.name, line.value, line.details);
+    setAccessibleDescription(text.join(u'\n'));
     update();
     renewTip(*this);
 }
@@ -102,11 +102,11 @@ void MeterTable::paintEvent(QPaintEvent*) {
     p.setRenderHint(QPainter::Antialiasing);
     const Theme theme = themeOf(palette());
     const Columns at = columns();
-    const auto draw = [&p](const QRect& box, const QFont& font, const QColor& colour, const QString& words) {
+    const auto draw = [&p](const QRect& box, const QFont& font, const QColor& colour, const QString& text) {
         p.setFont(font);
         p.setPen(colour);
         p.drawText(box, Qt::AlignVCenter | Qt::TextDontClip,
-                   QFontMetrics(font).elidedText(words, Qt::ElideRight, box.width()));
+                   QFontMetrics(font).elidedText(text, Qt::ElideRight, box.width()));
     };
     for (std::size_t i = 0; i < m_lines.size(); ++i) {
         const MeterLine& line = m_lines[i];

@@ -7,8 +7,8 @@ namespace qs::app {
 
 namespace {
 
-class PresetWords {
-    Q_DECLARE_TR_FUNCTIONS(PresetWords)
+class PresetText {
+    Q_DECLARE_TR_FUNCTIONS(PresetText)
 };
 
 std::string selectionOf(const NodeSet& nodes) {
@@ -105,13 +105,13 @@ NodeId leaderIn(const ComparedMoment& moment) {
 }
 
 std::vector<std::pair<Preset, QString>> presetMenu() {
-    return {{Preset::LeaderWithThree, PresetWords::tr("3 | 2, leader on the majori&ty side")},
-            {Preset::LeaderWithTwo, PresetWords::tr("3 | 2, leader on the m&inority side")},
-            {Preset::LeaderAlone, PresetWords::tr("4 | 1, leader isol&ated")},
-            {Preset::NoMajority, PresetWords::tr("2 | 2 | 1, &no majority")},
-            {Preset::FlappingLink, PresetWords::tr("&Flapping link")},
-            {Preset::TwoFar, PresetWords::tr("No partition: t&wo distant nodes")},
-            {Preset::Apart, PresetWords::tr("No partition: nodes &move apart")}};
+    return {{Preset::LeaderWithThree, PresetText::tr("3 | 2, leader on the majori&ty side")},
+            {Preset::LeaderWithTwo, PresetText::tr("3 | 2, leader on the m&inority side")},
+            {Preset::LeaderAlone, PresetText::tr("4 | 1, leader isol&ated")},
+            {Preset::NoMajority, PresetText::tr("2 | 2 | 1, &no majority")},
+            {Preset::FlappingLink, PresetText::tr("&Flapping link")},
+            {Preset::TwoFar, PresetText::tr("No partition: t&wo distant nodes")},
+            {Preset::Apart, PresetText::tr("No partition: nodes &move apart")}};
 }
 
 std::vector<compare::Order> ordersOf(Preset preset, const ComparedMoment& moment) {

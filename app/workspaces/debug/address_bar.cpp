@@ -22,16 +22,16 @@ constexpr int AddressBarHeight = 44;
 
 AddressBar::AddressBar(const Context& context, const QString& host, QWidget* parent)
     : QWidget(parent), m_context(context), m_host(host), m_address(new CodeText(this)), m_count(new Label(this)) {
-    auto* words = new Label(tr("Connect your program to"), this);
-    words->setForegroundRole(QPalette::PlaceholderText);
+    auto* text = new Label(tr("Connect your program to"), this);
+    text->setForegroundRole(QPalette::PlaceholderText);
     m_address->setObjectName(u"debugAddress"_s);
-    m_address->setAccessibleName(words->text());
+    m_address->setAccessibleName(text->text());
     m_address->setPlaceholderText(tr("not listening yet"));
     m_address->setLineWrapMode(QPlainTextEdit::NoWrap);
     m_count->setObjectName(u"programCount"_s);
     auto* row =
         hbox(this, {16, 0, 16, 0},
-             {words, {m_address, 1}, m_address->makeCopyButton(tr("Copy the connect string")), Spacer{}, m_count});
+             {text, {m_address, 1}, m_address->makeCopyButton(tr("Copy the connect string")), Spacer{}, m_count});
     row->setSpacing(12);
     refresh();
 }

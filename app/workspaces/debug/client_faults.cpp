@@ -68,11 +68,11 @@ void ClientFaults::press(Place place) {
 
 void ClientFaults::offer(Place place, const ClientDeed& deed, const QString& whyNot) {
     PageButton& button = *m_buttons.at(place);
-    button.setWords(deed.words);
+    button.setPlainText(deed.text);
     button.setLineIcon(deed.icon);
     // A note gives way to the words. A blank one keeps them at the left, below those of the other buttons.
     constexpr int BesideTexts = 66;  // padding, icon and gaps of a button
-    const int needed = scaled(BesideTexts) + QFontMetrics(typeFont(Type::Text)).horizontalAdvance(deed.words) +
+    const int needed = scaled(BesideTexts) + QFontMetrics(typeFont(Type::Text)).horizontalAdvance(deed.text) +
                        QFontMetrics(typeFont(Type::Small)).horizontalAdvance(deed.note);
     button.setNote(needed <= button.width() ? deed.note : u" "_s);
     button.setEnabled(whyNot.isEmpty());

@@ -12,7 +12,7 @@
 #include "app/ui/style/type.h"
 #include "app/views/topology/fault_acts.h"
 #include "app/views/topology/scene_painter.h"
-#include "app/views/topology/scene_words.h"
+#include "app/views/topology/scene_text.h"
 
 namespace qs::app {
 
@@ -80,13 +80,13 @@ void EnsembleSketch::placeNames(NodeId node, const std::vector<std::string>& cli
     for (int i = 0; i < lines; ++i, top += line) {
         const bool isRest = i + 1 == MostNames && count > MostNames;
         const std::string& client = clients[static_cast<std::size_t>(i)];
-        const QString words = isRest ? tr("and %n more", nullptr, count - i)
-                                     : metrics.elidedText(listedName(client), Qt::ElideMiddle, room);
-        const qreal width = metrics.horizontalAdvance(words) + 2;
+        const QString text = isRest ? tr("and %n more", nullptr, count - i)
+                                    : metrics.elidedText(listedName(client), Qt::ElideMiddle, room);
+        const qreal width = metrics.horizontalAdvance(text) + 2;
         const qreal left = side == LabelSide::Right  ? centre.x() + away
                            : side == LabelSide::Left ? centre.x() - away - width
                                                      : centre.x() - width / 2;
-        m_names.push_back({isRest ? std::string() : client, words, QRectF(left, top, width, line)});
+        m_names.push_back({isRest ? std::string() : client, text, QRectF(left, top, width, line)});
     }
 }
 
@@ -113,7 +113,7 @@ void EnsembleSketch::paintEvent(QPaintEvent*) {
         }
         p.setFont(typeFont(Type::Small, isChosen));
         p.setPen(name.client.empty() ? theme.muted : theme.request);
-        p.drawText(name.box, Qt::AlignCenter | Qt::TextDontClip, name.words);
+        p.drawText(name.box, Qt::AlignCenter | Qt::TextDontClip, name.text);
     }
 }
 
@@ -146,7 +146,7 @@ bool EnsembleSketch::event(QEvent* event) {
     const auto* help = static_cast<QHelpEvent*>(event);
     const auto node = nodeAt(m_layout, help->pos());
     const TraceIndex& index = m_context.run.index;
-    QToolTip::showText(help->globalPos(), node ? SceneWords::explain(index.node(*node), index, index.now()) : QString(),
+    QToolTip::showText(help->globalPos(), node ? SceneText::explain(index.node(*node), index, index.now()) : QString(),
                        this);
     return true;
 }

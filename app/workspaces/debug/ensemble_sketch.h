@@ -32,7 +32,7 @@ private:
     /// A client, or the number of those for which there is no room.
     struct Name {
         std::string client;  ///< name in commands; empty: a number
-        QString words;
+        QString text;
         QRectF box;
     };
 

@@ -17,12 +17,12 @@ namespace qs::app {
 using namespace Qt::StringLiterals;
 
 LockLine::LockLine(const Context& context, const std::function<void(const std::string&)>& show, QWidget* parent)
-    : QWidget(parent), m_context(context), m_words(new WrappedLabel(this)) {
-    m_words->setObjectName(u"lockWords"_s);
-    m_words->setAlignment(Qt::AlignLeft | Qt::AlignVCenter);
+    : QWidget(parent), m_context(context), m_label(new WrappedLabel(this)) {
+    m_label->setObjectName(u"lockWords"_s);
+    m_label->setAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     QToolButton* button = toolButton(u"showLock"_s, tr("Show lock"), {}, this);
     connect(button, &QToolButton::clicked, this, [this, show] { show(m_path); });
-    hbox(this, {16, 4, 8, 4}, {{m_words, 1}, button});
+    hbox(this, {16, 4, 8, 4}, {{m_label, 1}, button});
     hide();
 }
 
@@ -40,16 +40,16 @@ void LockLine::refresh() {
     if (newest != tenures.rend()) {
         m_path = newest->path;
         const QString who = abbreviated(holderOf(*newest, run.clients.requests));
-        const QString text = dataInWords(newest->written, who);
-        QString words = newest->until <= now ? tr("Lock %1 is not held.").arg(abbreviated(spelt(m_path)))
-                        : text.isEmpty()     ? tr("%1 holds lock %2.").arg(who, abbreviated(spelt(m_path)))
-                                             : tr("%1 holds lock %2. Its znode contains %3.",
-                                                  "client, lock path, description of the data")
-                                               .arg(who, abbreviated(spelt(m_path)), text);
+        const QString text = lockDataText(newest->written, who);
+        QString message = newest->until <= now ? tr("Lock %1 is not held.").arg(abbreviated(spelt(m_path)))
+                          : text.isEmpty()     ? tr("%1 holds lock %2.").arg(who, abbreviated(spelt(m_path)))
+                                               : tr("%1 holds lock %2. Its znode contains %3.",
+                                                    "client, lock path, description of the data")
+                                                 .arg(who, abbreviated(spelt(m_path)), text);
         if (isLost)
-            words +=
-                u'\n' + tr("%1 lost it earlier. %2", "client name, explanation").arg(lost->who, lossInWords(*lost));
-        m_words->setWords(words);
+            message +=
+                u'\n' + tr("%1 lost it earlier. %2", "client name, explanation").arg(lost->who, describeLoss(*lost));
+        m_label->setWrappedText(message);
     }
     setVisible(newest != tenures.rend());
     run.state.selectLock(isLost ? m_path : std::string());

@@ -25,7 +25,7 @@ protected:
 
 private:
     const Context m_context;
-    WrappedLabel* m_words;
+    WrappedLabel* m_label;
     std::string m_path;    ///< parent of the znodes of the lock
     bool m_warns = false;  ///< a client has lost the lock, and may not know it
 };

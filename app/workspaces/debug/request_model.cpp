@@ -30,7 +30,7 @@ int RequestModel::begun() const {
 }
 
 void RequestModel::refresh() {
-    m_wordsOf = -1;
+    m_cachedCall = -1;
     if (!m_filter.isEmpty()) {
         filterAnswered();
         filterOn();
@@ -65,8 +65,8 @@ void RequestModel::setFilter(const QString& text) {
 }
 
 bool RequestModel::passes(const Call& call) {
-    const CallWords words = m_reader.read(call);
-    return std::ranges::any_of(std::initializer_list<QString>{words.client, words.request(), words.answer},
+    const CallText cells = m_reader.read(call);
+    return std::ranges::any_of(std::initializer_list<QString>{cells.client, cells.request(), cells.answer},
                                [this](const QString& text) { return text.contains(m_filter, Qt::CaseInsensitive); });
 }
 
@@ -119,12 +119,12 @@ int RequestModel::rowOf(quint64 seq) const {
 }
 
 /// A view asks for the cells of a row one after the other.
-const CallWords& RequestModel::wordsAt(int row) const {
+const CallText& RequestModel::textAt(int row) const {
     const Call& call = callAt(row);
     const std::int64_t at = &call - calls().data();
-    if (m_wordsOf != at) m_words = m_reader.read(call);
-    m_wordsOf = at;
-    return m_words;
+    if (m_cachedCall != at) m_cachedText = m_reader.read(call);
+    m_cachedCall = at;
+    return m_cachedText;
 }
 
 QVariant RequestModel::data(const QModelIndex& index, int role) const {
@@ -135,20 +135,20 @@ QVariant RequestModel::data(const QModelIndex& index, int role) const {
     if (role == NameRole) return spelt(m_reader.clientOf(callAt(index.row())));
     const bool isText = role == Qt::DisplayRole || role == Qt::ToolTipRole;
     if (!isText && role != SignRole && role != VerbRole) return {};
-    const CallWords& words = wordsAt(index.row());
-    if (role == SignRole) return static_cast<int>(words.sign);
-    if (role == VerbRole) return words.verb;
+    const CallText& cells = textAt(index.row());
+    if (role == SignRole) return static_cast<int>(cells.sign);
+    if (role == VerbRole) return cells.verb;
     switch (index.column()) {
         case Time:
-            return spelt(toString(words.at));
+            return spelt(toString(cells.at));
         case Client:
-            return words.client;
+            return cells.client;
         case Request:
-            return words.request();
+            return cells.request();
         case Answer:
-            return words.answer;
+            return cells.answer;
         case Took:
-            return words.took;
+            return cells.took;
         default:
             return {};
     }

@@ -7,7 +7,7 @@
 #include <QTimer>
 #include <vector>
 
-#include "app/workspaces/debug/call_words.h"
+#include "app/workspaces/debug/call_text.h"
 
 namespace qs::app {
 
@@ -37,7 +37,7 @@ public:
 private:
     const std::vector<Call>& calls() const { return m_run.clients.calls.all(); }
     const Call& callAt(int row) const;
-    const CallWords& wordsAt(int row) const;
+    const CallText& textAt(int row) const;
     bool passes(const Call& call);
     void setRows(int rows);
     void filterOn();
@@ -54,8 +54,8 @@ private:
     int m_rows = 0;                      ///< number of rows that the views know
     QTimer m_more;
     mutable CallReader m_reader;
-    mutable CallWords m_words;            ///< words of the row that was asked for last
-    mutable std::int64_t m_wordsOf = -1;  ///< index of its call; -1: none
+    mutable CallText m_cachedText;           ///< words of the row that was asked for last
+    mutable std::int64_t m_cachedCall = -1;  ///< index of its call; -1: none
 };
 
 }  // namespace qs::app

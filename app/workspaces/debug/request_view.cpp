@@ -64,13 +64,13 @@ public:
         QRect room = option.rect.adjusted(Gap, 0, -Gap, 0);
         QFont font = option.font;
         painter->save();
-        const auto draw = [&](const QString& words, const QColor& colour, Qt::TextElideMode elide = Qt::ElideMiddle) {
+        const auto draw = [&](const QString& label, const QColor& colour, Qt::TextElideMode elide = Qt::ElideMiddle) {
             const QFontMetrics metrics(font);
             painter->setFont(font);
             painter->setPen(colour);
             painter->drawText(room, static_cast<int>(whole.displayAlignment),
-                              metrics.elidedText(words, elide, room.width()));
-            return metrics.horizontalAdvance(words);
+                              metrics.elidedText(label, elide, room.width()));
+            return metrics.horizontalAdvance(label);
         };
         if (index.column() == RequestModel::Request) {
             const QString verb = index.data(RequestModel::VerbRole).toString();

@@ -14,7 +14,7 @@
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/wrapped_label.h"
 #include "app/views/playback/proposing.h"
-#include "app/workspaces/explore/challenge_words.h"
+#include "app/workspaces/explore/challenge_text.h"
 
 namespace qs::app {
 
@@ -37,7 +37,7 @@ ChallengeBox::ChallengeBox(const Context& context, const Challenge& challenge, i
       m_challenge(challenge),
       m_best(best),
       m_judge(context.run.index, challenge.kind),
-      m_title(new Label(ChallengeWords::title(challenge.kind), this)),
+      m_title(new Label(ChallengeText::title(challenge.kind), this)),
       m_try(new Label(tr("Attempt %1").arg(challenge.number), this)),
       m_goal(new WrappedLabel(this)),
       m_state(named(new WrappedLabel(this), u"challengeState"_s)),
@@ -49,8 +49,8 @@ ChallengeBox::ChallengeBox(const Context& context, const Challenge& challenge, i
       m_help(named(new QPushButton(tr("H&int"), this), u"challengeHelp"_s)),
       m_play(named(new QPushButton(tr("Sho&w solution"), this), u"challengePlay"_s)) {
     setObjectName(u"challenge"_s);
-    m_goal->setWords(ChallengeWords::goal(challenge.kind));
-    m_title->setToolTip(ChallengeWords::goal(challenge.kind));
+    m_goal->setWrappedText(ChallengeText::goal(challenge.kind));
+    m_title->setToolTip(ChallengeText::goal(challenge.kind));
     m_try->setForegroundRole(QPalette::PlaceholderText);
     m_back->setToolTip(tr("Undo your last move (%1). At the start of an attempt, this restores the previous attempt.")
                            .arg(QKeySequence(QKeySequence::Undo).toString(QKeySequence::NativeText)));
@@ -81,7 +81,7 @@ QComboBox* ChallengeBox::makeRules() {
     box->setAccessibleName(tr("Rules"));
     box->setToolTip(tr("The protocol variant that the nodes run. Changing it starts a new attempt."));
     for (const ProtocolVariant rules : RulesOffered)
-        box->addItem(ChallengeWords::rules(rules, m_challenge), QVariant::fromValue(static_cast<int>(rules)));
+        box->addItem(ChallengeText::rules(rules, m_challenge), QVariant::fromValue(static_cast<int>(rules)));
     box->setCurrentIndex(box->findData(static_cast<int>(m_challenge.variant)));
     box->setVisible(m_challenge.kind == Challenge::Kind::BreakIt);
     connect(box, &QComboBox::activated, this, [this, box] {
@@ -130,13 +130,13 @@ void ChallengeBox::refresh() {
     emit backChanged(canGoBack());
     searchWay();
     tellHint();
-    const auto show = [](WrappedLabel& label, const QString& words) {
-        label.setWords(words);
-        label.setVisible(!words.isEmpty());
+    const auto show = [](WrappedLabel& label, const QString& text) {
+        label.setWrappedText(text);
+        label.setVisible(!text.isEmpty());
     };
-    show(*m_hint, hintWords());
+    show(*m_hint, hintText());
     const bool wasWon = !m_schedule->isHidden();
-    show(*m_schedule, scheduleWords());
+    show(*m_schedule, solutionText());
     if (wasWon == m_schedule->isHidden()) emit wonChanged(!wasWon);
     // Beside a hint, "still open" says nothing, and the messages need the room.
     const bool isOpenGame =
@@ -155,22 +155,22 @@ void ChallengeBox::refreshBreaking() {
     switch (verdict()) {
         case Verdict::Open:
         case Verdict::Doubtful:
-            return m_state->setWords(m_challenge.isShown && !m_context.run.index.isLive()
-                                         ? tr("Viewing history. The demo continues when you go to live.")
-                                     : m_challenge.isShown ? tr("Playing the solution. Watch the messages.")
-                                     : !m_challenge.before.value.empty()
-                                         ? ChallengeWords::defeatBefore(m_challenge.before, tables)
-                                     : m_judge.moves() > 0 ? tr("Attempt in progress.")
-                                                           : tr("Propose a value, then deliver messages."));
+            return m_state->setWrappedText(m_challenge.isShown && !m_context.run.index.isLive()
+                                               ? tr("Viewing history. The demo continues when you go to live.")
+                                           : m_challenge.isShown ? tr("Playing the solution. Watch the messages.")
+                                           : !m_challenge.before.value.empty()
+                                               ? ChallengeText::defeatBefore(m_challenge.before, tables)
+                                           : m_judge.moves() > 0 ? tr("Attempt in progress.")
+                                                                 : tr("Propose a value, then deliver messages."));
         case Verdict::Lost:
-            return m_state->setWords(
-                tr("This attempt can no longer succeed. %1").arg(ChallengeWords::defeat(m_judge.defeat(), tables)));
+            return m_state->setWrappedText(
+                tr("This attempt can no longer succeed. %1").arg(ChallengeText::defeat(m_judge.defeat(), tables)));
         case Verdict::Void:
-            return m_state->setWords(tr(
+            return m_state->setWrappedText(tr(
                 "An acceptor lost votes from its disk. No protocol tolerates that, so this attempt does not count."));
         case Verdict::Won:
             m_moves.stop();
-            return m_state->setWords(tr("Safety violated: two values were chosen."));
+            return m_state->setWrappedText(tr("Safety violated: two values were chosen."));
     }
 }
 
@@ -186,13 +186,13 @@ void ChallengeBox::refreshStalling() {
                                                : QString();
     m_help->setEnabled(m_judge.verdict() == Verdict::Open);
     if (m_judge.verdict() == Verdict::Void && m_judge.hasLostMessage())
-        return m_state->setWords(tr("A message was dropped, so this attempt does not count."));
+        return m_state->setWrappedText(tr("A message was dropped, so this attempt does not count."));
     if (m_judge.verdict() == Verdict::Void)
-        return m_state->setWords(tr("Two nodes were down at the same time, so this attempt does not count."));
-    const QString words = m_judge.verdict() == Verdict::Lost
-                              ? tr("A value was chosen after you delivered %n message(s).", nullptr, messages)
-                              : tr("%n message(s) delivered, no value chosen yet.", nullptr, messages);
-    m_state->setWords(words + u' ' + best);
+        return m_state->setWrappedText(tr("Two nodes were down at the same time, so this attempt does not count."));
+    const QString text = m_judge.verdict() == Verdict::Lost
+                             ? tr("A value was chosen after you delivered %n message(s).", nullptr, messages)
+                             : tr("%n message(s) delivered, no value chosen yet.", nullptr, messages);
+    m_state->setWrappedText(text + u' ' + best);
 }
 
 void ChallengeBox::begin(std::optional<ProtocolVariant> rules, bool isShown) {
@@ -305,7 +305,7 @@ std::optional<explorer::PaxosMove> ChallengeBox::stallingMove() const {
 }
 
 /// The text above the buttons; empty: there is nothing to say.
-QString ChallengeBox::hintWords() const {
+QString ChallengeBox::hintText() const {
     if (m_challenge.kind == Challenge::Kind::StallIt && m_judge.verdict() == Verdict::Lost)
         return tr(
             "Two proposers can preempt each other forever. This is a livelock (dueling proposers): Paxos stays safe, "
@@ -315,7 +315,7 @@ QString ChallengeBox::hintWords() const {
     const bool isWanted = m_wantsHint || m_moves.isActive();
     if (!isWanted || m_judge.verdict() == Verdict::Won) return thinks;
     if (m_challenge.kind == Challenge::Kind::StallIt) {
-        const QString next = m_way ? ChallengeWords::move(m_way->front(), m_context.run.index.tables()) : QString();
+        const QString next = m_way ? ChallengeText::move(m_way->front(), m_context.run.index.tables()) : QString();
         QString now = next.isEmpty() ? QString() : tr("Next: %1.").arg(next);
         if (m_hints > 1 && !now.isEmpty()) return now;  // the plan was told with the first hint
         return tr("Let one proposer collect its promises. Before its ACCEPT arrives, deliver the other proposer's "
@@ -331,16 +331,16 @@ QString ChallengeBox::hintWords() const {
             "accepted value to the later proposer. Select a different variant above. Each one has a single bug.");
     if (!m_way) return thinks;
     if (m_way->empty()) return tr("There is no known solution from here. Start over.");
-    const QString move = ChallengeWords::move(m_way->front(), m_context.run.index.tables());
+    const QString move = ChallengeText::move(m_way->front(), m_context.run.index.tables());
     if (m_way->size() == 1) return tr("%1. This is the last move.").arg(move);
     return tr("%1. Then %n more move(s).", nullptr, static_cast<int>(m_way->size()) - 1).arg(move);
 }
 
 /// All moves of the shortest way from the start; empty: the try is not won, or the way is not known yet.
-QString ChallengeBox::scheduleWords() const {
+QString ChallengeBox::solutionText() const {
     if (m_judge.verdict() != Verdict::Won || !m_way) return {};
     return tr("The shortest known solution takes %n move(s):", nullptr, static_cast<int>(m_way->size())) + u'\n' +
-           ChallengeWords::schedule(*m_way, m_context.run.index.tables()).join(u'\n');
+           ChallengeText::schedule(*m_way, m_context.run.index.tables()).join(u'\n');
 }
 
 /// Plays the next move of a shortest way, once it is known.

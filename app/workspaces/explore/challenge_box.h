@@ -60,8 +60,8 @@ private:
     void followSelection();
     /// Tells the other views which step the hint proposes.
     void tellHint();
-    QString hintWords() const;
-    QString scheduleWords() const;
+    QString hintText() const;
+    QString solutionText() const;
     /// Asks for the next try, with other rules if they are given.
     void begin(std::optional<ProtocolVariant> rules, bool isShown);
     void hint();

@@ -25,7 +25,7 @@ QString textOf(const std::vector<command::Command>& commands) {
 EnsembleRow::EnsembleRow(const Context& context, QWidget* parent)
     : ButtonRow(parent),
       m_context(context),
-      m_wordsByHand(tr("Manual delivery: messages wait until you deliver them")) {}
+      m_manualDeliveryText(tr("Manual delivery: messages wait until you deliver them")) {}
 
 void EnsembleRow::finish() {
     m_heal = add(Icon::Heal, u"largeHeal"_s, tr("Heal"));
@@ -45,7 +45,7 @@ void EnsembleRow::finish() {
     refresh();
 }
 
-QString EnsembleRow::pastWords() const {
+QString EnsembleRow::historyStatusText() const {
     if (!m_context.live.capabilities().timeControl) return tr("Viewing history. The servers are still running.");
     return m_context.live.pace().paused ? tr("Viewing history. The simulation is paused.")
                                         : tr("Viewing history. The simulation is still running.");
@@ -61,12 +61,12 @@ void EnsembleRow::refresh() {
     setPossible(*m_heal, why, textOf(remediesOf(faults)));
 
     const QString& trap = m_context.live.trap();
-    if (!past.isEmpty()) return setWords(pastWords());
-    if (!trap.isEmpty()) return setWords(tr("Armed: %1").arg(trap));
-    if (faults.isEmpty()) return setWords(m_context.live.pace().byHand ? m_wordsByHand : QString());
-    if (faults.size() > 1) return setWords(tr("%n active fault(s)", nullptr, static_cast<int>(faults.size())));
+    if (!past.isEmpty()) return setStatusText(historyStatusText());
+    if (!trap.isEmpty()) return setStatusText(tr("Armed: %1").arg(trap));
+    if (faults.isEmpty()) return setStatusText(m_context.live.pace().byHand ? m_manualDeliveryText : QString());
+    if (faults.size() > 1) return setStatusText(tr("%n active fault(s)", nullptr, static_cast<int>(faults.size())));
     const ActiveFault& only = faults.first();
-    setWords(only.brief.isEmpty() ? only.words : tr("Active: %1").arg(only.brief));
+    setStatusText(only.brief.isEmpty() ? only.label : tr("Active: %1").arg(only.brief));
 }
 
 }  // namespace qs::app

@@ -25,11 +25,11 @@ protected:
     virtual void refreshButtons(const QString& past) = 0;
 
     const Context m_context;
-    QString m_wordsByHand;  ///< words while messages wait for the user
+    QString m_manualDeliveryText;  ///< words while messages wait for the user
 
 private:
     /// The words about the present while the past is shown: it waits, or runs on.
-    QString pastWords() const;
+    QString historyStatusText() const;
 
     LargeButton* m_heal = nullptr;
     QTimer m_soon;

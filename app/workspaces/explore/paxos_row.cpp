@@ -5,9 +5,9 @@
 
 #include "app/model/run/arrival.h"
 #include "app/model/store/text.h"
-#include "app/model/text/paxos_words.h"
+#include "app/model/text/paxos_text.h"
 #include "app/ui/widgets/large_button.h"
-#include "app/workspaces/explore/challenge_words.h"
+#include "app/workspaces/explore/challenge_text.h"
 
 namespace qs::app {
 
@@ -22,7 +22,7 @@ PaxosRow::PaxosRow(const Context& context, Proposing& proposing, const Challenge
       m_propose(add(Icon::Write, u"largePropose"_s, tr("Propose"))),
       m_crash(add(Icon::Fault, u"largeCrash"_s, tr("Crash"))) {
     (m_deliver ? m_deliver : m_propose)->setPrimary(!challenge.isShown);
-    if (challenge.isShown) m_wordsByHand.clear();  // the program delivers
+    if (challenge.isShown) m_manualDeliveryText.clear();  // the program delivers
     if (m_deliver) m_deliver->keepRoomFor(tr("Follow hint"));
     for (LargeButton* button : {m_propose, m_crash}) {
         button->setMenu(new QMenu(this));
@@ -60,7 +60,7 @@ QMenu* PaxosRow::makeChallenges() {
             wanted.acceptors = m_context.run.index.setting().paxos.acceptors.size() < 5 ? 3 : 5;
             emit m_context.live.challengeAsked(wanted);
         });
-        action->setToolTip(ChallengeWords::goal(kind));
+        action->setToolTip(ChallengeText::goal(kind));
     };
     addOne(Challenge::Kind::BreakIt, tr("&Break it: get two values chosen"));
     addOne(Challenge::Kind::StallIt, tr("&Stall it: prevent any value from being chosen"));
@@ -72,7 +72,7 @@ std::optional<command::Command> PaxosRow::nextStep() const {
 }
 
 /// The words for the step of the first button. The Inbox has those of a hinted step.
-QString PaxosRow::nextWords() const {
+QString PaxosRow::nextStepText() const {
     if (!m_context.live.hintedStep().isEmpty()) return tr("Perform the step suggested in the Messages panel");
     const Picture& picture = m_context.run.index.live();
     const FlightView* next = nextByHand(picture, m_context.run.state.selectedRecord());
@@ -121,11 +121,11 @@ void PaxosRow::refreshButtons(const QString& past) {
         m_deliver->setText(m_context.live.hintedStep().isEmpty() ? tr("Deliver next") : tr("Follow hint"));
         const auto next = nextStep();
         const QString none = next ? QString() : tr("No messages are in flight. Propose a value.");
-        setPossible(*m_deliver, past.isEmpty() ? none : past, nextWords());
+        setPossible(*m_deliver, past.isEmpty() ? none : past, nextStepText());
     }
     const QString whyNot = m_proposing.whyNot();
     const trace::Tables& tables = m_context.run.index.tables();
-    setPossible(*m_propose, past.isEmpty() ? whyNot : past, whyNot.isEmpty() ? m_proposing.nextWords() : QString());
+    setPossible(*m_propose, past.isEmpty() ? whyNot : past, whyNot.isEmpty() ? m_proposing.nextLabel() : QString());
     const NodeId node = victim();
     const QString nobody = tr("No node is running.");
     const QString tip =

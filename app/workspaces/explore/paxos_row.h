@@ -20,7 +20,7 @@ private:
     void fillCrashes();
     QMenu* makeChallenges();
     std::optional<command::Command> nextStep() const;
-    QString nextWords() const;
+    QString nextStepText() const;
     /// The node that the button crashes: the selected one, else the proposer of the newest ballot, else the first one.
     /// None: no node runs.
     NodeId victim() const;

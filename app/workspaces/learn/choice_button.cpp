@@ -22,8 +22,8 @@ constexpr int ChoiceText = Qt::TextWordWrap | Qt::AlignLeft | Qt::AlignVCenter;
 
 }  // namespace
 
-ChoiceButton::ChoiceButton(const QString& words, QWidget* parent) : QAbstractButton(parent) {
-    setText(words);
+ChoiceButton::ChoiceButton(const QString& label, QWidget* parent) : QAbstractButton(parent) {
+    setText(label);
     setShortcut({});  // An ampersand in a lesson's text is not a mnemonic.
     setCheckable(true);
     setFocusPolicy(Qt::TabFocus);
@@ -47,8 +47,8 @@ QRect ChoiceButton::textBox(const QRect& whole) const {
 
 QSize ChoiceButton::sizeHint() const {
     const QRect room = textBox(QRect(0, 0, std::max(width(), scaled(200)), 1 << 16));
-    const int words = QFontMetrics(typeFont(Type::Text)).boundingRect(room, ChoiceText, text()).height();
-    return {scaled(200), std::max(scaled(LeastChoice), words + 2 * scaled(ChoicePadding))};
+    const int textHeight = QFontMetrics(typeFont(Type::Text)).boundingRect(room, ChoiceText, text()).height();
+    return {scaled(200), std::max(scaled(LeastChoice), textHeight + 2 * scaled(ChoicePadding))};
 }
 
 /// The height follows from the width, which decides how many lines the words take.
@@ -82,11 +82,11 @@ void ChoiceButton::paintEvent(QPaintEvent*) {
     }
     p.setFont(typeFont(Type::Text));
     p.setPen(theme.text);
-    const QRect words = textBox(rect());
-    p.drawText(words, ChoiceText, text());
+    const QRect textRect = textBox(rect());
+    p.drawText(textRect, ChoiceText, text());
     if (!right && !wrong) return;
     const int size = scaled(MarkSide);
-    paintIcon(p, right ? Icon::Tick : Icon::Close, QRectF(words.right() + 2, (height() - size) / 2.0, size, size),
+    paintIcon(p, right ? Icon::Tick : Icon::Close, QRectF(textRect.right() + 2, (height() - size) / 2.0, size, size),
               mark);
 }
 

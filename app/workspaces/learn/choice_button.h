@@ -11,7 +11,7 @@ class ChoiceButton : public QAbstractButton {
 public:
     enum class Verdict { Open, Right, Wrong };
 
-    explicit ChoiceButton(const QString& words, QWidget* parent = nullptr);
+    explicit ChoiceButton(const QString& label, QWidget* parent = nullptr);
 
     void setVerdict(Verdict verdict);
     Verdict verdict() const { return m_verdict; }

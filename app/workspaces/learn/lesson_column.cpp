@@ -127,7 +127,7 @@ void LessonColumn::makeBody(QVBoxLayout& column) {
     m_answers->setSpacing(8);
     m_task = named(new TaskCard(inside), u"lessonTask"_s);
     m_verdict = makeLabel(u"lessonVerdict"_s, typeFont(Type::Text, true));
-    m_words = makeLabel(u"lessonWords"_s, typeFont(Type::Text));
+    m_explanation = makeLabel(u"lessonWords"_s, typeFont(Type::Text));
     m_situation = makeLabel(u"lessonSituation"_s, typeFont(Type::Text));
     m_situation->setContentsMargins(0, 0, 0, scaled(6));
     const int rightMargin = ColumnMargin - m_area->verticalScrollBar()->sizeHint().width();
@@ -140,7 +140,7 @@ void LessonColumn::makeBody(QVBoxLayout& column) {
     body->addSpacing(scaled(16));
     body->addWidget(m_verdict);
     body->addSpacing(4);
-    body->addWidget(m_words);
+    body->addWidget(m_explanation);
     body->addStretch(1);
     m_area->setWidget(inside);
     column.addWidget(m_area, 1);
@@ -185,7 +185,7 @@ void LessonColumn::refresh() {
     if (place.page != m_filled) fillPage();
     if (place.stage == Stage::Explained) keepProgress();
     refreshChoices();
-    refreshWords();
+    refreshText();
     refreshButtons();
     makeRoom();
     if (hadKeyboard) keepKeyboard();
@@ -201,7 +201,7 @@ void LessonColumn::keepProgress() {
 
 void LessonColumn::setTime(Time time) {
     if (std::exchange(m_time, time) == time) return;
-    refreshWords();
+    refreshText();
     makeRoom();
 }
 
@@ -227,14 +227,14 @@ void LessonColumn::fillPage() {
     const LessonPage& page = *m_lesson.page();
     const QString question = withWholePaths(inWindowLanguage(page.question));
     const qsizetype last = lastSentence(question);
-    m_situation->setWords(question.left(last).trimmed());
+    m_situation->setWrappedText(question.left(last).trimmed());
     m_situation->setVisible(last > 0);
-    m_question->setWords(question.mid(last).trimmed());
+    m_question->setWrappedText(question.mid(last).trimmed());
     qDeleteAll(m_choices);
     m_choices.clear();
     QWidget* before = m_name;  // in the order of the Tab key
     for (const Choice& each : page.choices) {
-        auto* button = new ChoiceButton(inWindowLanguage(each.words));
+        auto* button = new ChoiceButton(inWindowLanguage(each.label));
         const auto index = static_cast<int>(m_choices.size());
         button->setObjectName(u"lessonChoice%1"_s.arg(index + 1));
         new QShortcut(Qt::Key_1 + index, button, [button] { button->click(); });
@@ -267,7 +267,7 @@ void LessonColumn::refreshChoices() {
     }
 }
 
-void LessonColumn::refreshWords() {
+void LessonColumn::refreshText() {
     const LessonPage* page = m_lesson.page();
     const Stage stage = m_lesson.place().stage;
     const bool hasTask = page && !page->task.text.empty() && stage != Stage::Over && stage != Stage::Failed;
@@ -276,38 +276,38 @@ void LessonColumn::refreshWords() {
                      : stage == Stage::Task ? TaskCard::State::Now
                                             : TaskCard::State::Done);
     QString verdict;
-    QString words;
+    QString text;
     if (m_time == Time::Past && (stage == Stage::Task || stage == Stage::Playing)) {
         verdict = tr("You are viewing history. Click Go to live below to continue.");
     } else if (m_time == Time::Paused && stage == Stage::Playing) {
         verdict = tr("The simulation is paused. Click Resume below to see the answer.");
     } else if (stage == Stage::Asked) {
-        words = m_lesson.mayGoOn() ? tr("Click Next to see what happens.") : tr("Paused until you answer.");
+        text = m_lesson.mayGoOn() ? tr("Click Next to see what happens.") : tr("Paused until you answer.");
     } else if (stage == Stage::Playing) {
-        words = tr("Watch the simulation to see the answer.");
+        text = tr("Watch the simulation to see the answer.");
     } else if (stage == Stage::Explained) {
         const auto guess = static_cast<std::size_t>(std::max(0, m_lesson.guess()));
         const Choice& chosen = page->choices.at(guess);
         verdict = chosen.isRight() ? tr("Correct.") : tr("Not quite.");
-        if (!chosen.isRight()) words = inWindowLanguage(chosen.because) + u"\n\n"_s;
-        words += inWindowLanguage(page->explanation);
+        if (!chosen.isRight()) text = inWindowLanguage(chosen.because) + u"\n\n"_s;
+        text += inWindowLanguage(page->explanation);
     } else if (stage == Stage::Failed) {
         verdict = tr("The simulation did not go as this step expected.");
-        words = tr("Click Back to replay the step.");
+        text = tr("Click Back to replay the step.");
     } else if (stage == Stage::Over) {
-        m_question->setWords(tr("Lesson complete."));
+        m_question->setWrappedText(tr("Lesson complete."));
         m_situation->hide();
         verdict = tr("You answered %1 of %2 correctly.")
                       .arg(guessedRight(m_lesson.lesson().file))
                       .arg(m_lesson.lesson().pages.size());
-        words =
+        text =
             tr("The simulation keeps running, so feel free to experiment. Right-click a node to inject a fault, or "
                "open the Explore tab for more tools.");
     }
-    m_verdict->setWords(verdict);
+    m_verdict->setWrappedText(verdict);
     m_verdict->setVisible(!verdict.isEmpty());
-    m_words->setWords(withWholePaths(words));
-    m_words->setVisible(!words.isEmpty());
+    m_explanation->setWrappedText(withWholePaths(text));
+    m_explanation->setVisible(!text.isEmpty());
 }
 
 void LessonColumn::refreshButtons() {
@@ -346,7 +346,7 @@ void LessonColumn::makeRoom() {
     if (inside.layout()->heightForWidth(inside.width()) <= m_area->viewport()->height()) return;
     showAll(false);
     inside.layout()->activate();
-    m_area->ensureWidgetVisible(m_words, 0, 0);
+    m_area->ensureWidgetVisible(m_explanation, 0, 0);
 }
 
 void LessonColumn::paintEvent(QPaintEvent*) {

@@ -47,7 +47,7 @@ private:
     void refresh();
     void fillPage();
     void refreshChoices();
-    void refreshWords();
+    void refreshText();
     void refreshButtons();
     void makeRoom();
     void keepProgress();
@@ -69,7 +69,7 @@ private:
     QList<ChoiceButton*> m_choices;
     TaskCard* m_task = nullptr;
     WrappedLabel* m_verdict = nullptr;
-    WrappedLabel* m_words = nullptr;
+    WrappedLabel* m_explanation = nullptr;
     PageButton* m_back = nullptr;
     PageButton* m_doIt = nullptr;
     PageButton* m_next = nullptr;

@@ -24,7 +24,7 @@ QStandardItem* itemFor(const LessonList::Entry& lesson) {
     const int done = pagesDone(lesson.file);
     const bool whole = done >= lesson.pages;
     auto* item = new QStandardItem(lesson.question);
-    item->setData(done > 0 ? progressInWords(done, lesson.pages) : LessonList::tr("%n step(s)", nullptr, lesson.pages),
+    item->setData(done > 0 ? progressText(done, lesson.pages) : LessonList::tr("%n step(s)", nullptr, lesson.pages),
                   EntryList::NoteRole);
     item->setData(static_cast<int>(whole ? Icon::Tick : done > 0 ? Icon::Begun : Icon::Question), EntryList::IconRole);
     item->setData(lesson.file, FileRole);
@@ -39,12 +39,12 @@ LessonList::LessonList(const QList<Entry>& lessons, QWidget* parent)
     setObjectName(u"lessonList"_s);
     auto* title = new Label(tr("Learn"), this);
     title->setFont(typeFont(Type::Heading, true));
-    auto* words = new Label(lessons.isEmpty() ? tr("The lesson files are not installed.")
-                                              : tr("Select a question, predict the answer, then watch the simulation. "
-                                                   "Press F5 to present it to a class."),
-                            this);
-    words->setFont(typeFont(Type::Text));
-    words->setForegroundRole(QPalette::PlaceholderText);
+    auto* subtitle = new Label(lessons.isEmpty() ? tr("The lesson files are not installed.")
+                                                 : tr("Select a question, predict the answer, then watch the "
+                                                      "simulation. Press F5 to present it to a class."),
+                               this);
+    subtitle->setFont(typeFont(Type::Text));
+    subtitle->setForegroundRole(QPalette::PlaceholderText);
     m_return->setObjectName(u"lessonReturn"_s);
     m_return->hide();
     m_list->setObjectName(u"lessons"_s);
@@ -61,7 +61,7 @@ LessonList::LessonList(const QList<Entry>& lessons, QWidget* parent)
     auto* head = hbox({{title, 1}, m_return});
     auto* inner = new QWidget(this);
     inner->setMaximumWidth(scaled(MostListWidth));
-    auto* column = vbox(inner, NoMargins, {head, words});
+    auto* column = vbox(inner, NoMargins, {head, subtitle});
     column->setSpacing(scaled(8));
     column->addSpacing(scaled(8));
     column->addWidget(m_list, 1);

@@ -28,7 +28,7 @@ int pageToGoOn(const QString& file, int pages) {
     return done >= pages ? 1 : done + 1;
 }
 
-QString progressInWords(int done, int pages) {
+QString progressText(int done, int pages) {
     if (done == 0) return {};
     return done >= pages ? QCoreApplication::translate("LessonList", "done")
                          : QCoreApplication::translate("LessonList", "%1 of %2 steps").arg(done).arg(pages);

@@ -10,7 +10,7 @@ int pagesDone(const QString& file);
 /// The first page that is not done yet; 1 if all `pages` are.
 int pageToGoOn(const QString& file, int pages);
 /// The number of explained pages in words: "done", "2 of 4 steps"; empty: the lesson was never begun.
-QString progressInWords(int done, int pages);
+QString progressText(int done, int pages);
 /// Keeps the number if it is greater than the one before.
 void keepPagesDone(const QString& file, int pages);
 /// Keeps whether the last guess on a page was right. `page` counts from 1.

@@ -29,15 +29,15 @@ TaskCard::TaskCard(QWidget* parent) : QWidget(parent), m_title(new WrappedLabel(
     column->setSpacing(4);
 }
 
-void TaskCard::setTask(const QString& words) {
-    m_title->setWords(tr("Try it: %1").arg(words));
+void TaskCard::setTask(const QString& text) {
+    m_title->setWrappedText(tr("Try it: %1").arg(text));
 }
 
 void TaskCard::setState(State state) {
     m_done = state == State::Done;
-    m_note->setWords(m_done                  ? tr("Done.")
-                     : state == State::Later ? tr("Select an answer above first.")
-                                             : tr("Paused until you complete the task."));
+    m_note->setWrappedText(m_done                  ? tr("Done.")
+                           : state == State::Later ? tr("Select an answer above first.")
+                                                   : tr("Paused until you complete the task."));
     update();
 }
 

@@ -15,7 +15,7 @@ public:
     /// Later: the lesson wants a guess first.
     enum class State { Later, Now, Done };
 
-    void setTask(const QString& words);
+    void setTask(const QString& text);
     void setState(State state);
     bool isDone() const { return m_done; }
 

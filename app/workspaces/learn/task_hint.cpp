@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "app/model/store/text.h"
-#include "app/model/text/paxos_words.h"
+#include "app/model/text/paxos_text.h"
 #include "app/ui/style/flat_style.h"
 #include "app/ui/style/type.h"
 #include "app/views/playback/proposing.h"
@@ -57,7 +57,7 @@ Hint hintFor(const std::vector<std::string>& task, const trace::Tables& tables) 
         if (!command) continue;
         if (!hint.node) hint.node = nodeFor(*command);
         const QString entry = entryFor(*command, tables);
-        if (hint.words.isEmpty() && !entry.isEmpty()) hint.words = TaskHint::tr("Right-click, then %1").arg(entry);
+        if (hint.text.isEmpty() && !entry.isEmpty()) hint.text = TaskHint::tr("Right-click, then %1").arg(entry);
     }
     return hint;
 }
@@ -73,7 +73,7 @@ TaskHint::TaskHint(TopologyCanvas& picture) : QWidget(&picture), m_picture(pictu
 
 void TaskHint::setHint(const Hint& hint) {
     m_hint = hint;
-    setVisible(hint.node && !hint.words.isEmpty());
+    setVisible(hint.node && !hint.text.isEmpty());
     if (isHidden()) m_picture.setCovered({});
     update();
 }
@@ -94,7 +94,7 @@ qreal TaskHint::ringRadius() const {
 /// Place of the words: above the ring, or where they cover no card of a client. Below many nodes stands what they do.
 QRect TaskHint::plate() const {
     const QPointF centre = m_picture.pointOf(m_hint.node);
-    const int wide = QFontMetrics(typeFont(Type::Text, true)).horizontalAdvance(m_hint.words) + 2 * scaled(HintPadding);
+    const int wide = QFontMetrics(typeFont(Type::Text, true)).horizontalAdvance(m_hint.text) + 2 * scaled(HintPadding);
     const int high = scaled(HintHeight);
     const qreal away = ringRadius() + scaled(AboveCrown);
     const qreal left = std::clamp(centre.x() - wide / 2.0, 8.0, std::max(8.0, width() - wide - 8.0));
@@ -120,7 +120,7 @@ void TaskHint::paintEvent(QPaintEvent*) {
     paintPlate(p, m_paintedPlate, theme.accent, theme.accent);
     p.setFont(typeFont(Type::Text, true));
     p.setPen(theme.onAccent);
-    p.drawText(m_paintedPlate, Qt::AlignCenter, m_hint.words);
+    p.drawText(m_paintedPlate, Qt::AlignCenter, m_hint.text);
 }
 
 }  // namespace qs::app

@@ -15,8 +15,8 @@ class TopologyCanvas;
 
 /// The node and the entry of its menu with which a task can be done.
 struct Hint {
-    NodeId node;    ///< none: no single node's menu does it
-    QString words;  ///< like "Right-click, then Crash"
+    NodeId node;   ///< none: no single node's menu does it
+    QString text;  ///< like "Right-click, then Crash"
 };
 /// `task`: the commands that do the task, with nodes by number.
 Hint hintFor(const std::vector<std::string>& task, const trace::Tables& tables);

@@ -19,7 +19,7 @@ namespace {
 constexpr int FontPoints = 11;
 constexpr int PerPage = 2;  ///< questions on a page of paper
 
-QString words(const BilingualText& text) {
+QString toHtml(const BilingualText& text) {
     return inWindowLanguage(text).toHtmlEscaped();
 }
 
@@ -31,11 +31,11 @@ QString roomToWrite(int lines) {
 QString questionOf(const LessonPage& page, int number) {
     const bool isFirst = number > 1 && number % PerPage == 1;
     QString out = u"<p style='margin-top:24px; page-break-before:%1'><b>%2. %3</b></p>"_s.arg(
-        isFirst ? u"always"_s : u"auto"_s, QString::number(number), words(page.question));
+        isFirst ? u"always"_s : u"auto"_s, QString::number(number), toHtml(page.question));
     for (const Choice& each : page.choices)
-        out += u"<p style='margin-left:16px; margin-top:4px'>\u25a1 %1</p>"_s.arg(words(each.words));
+        out += u"<p style='margin-left:16px; margin-top:4px'>\u25a1 %1</p>"_s.arg(toHtml(each.label));
     out += u"<p style='margin-top:12px'>%1</p>"_s.arg(LessonColumn::tr("Explain your reasoning.")) + roomToWrite(1);
-    if (!page.task.text.empty()) out += u"<p>%1</p>"_s.arg(TaskCard::tr("Try it: %1").arg(words(page.task)));
+    if (!page.task.text.empty()) out += u"<p>%1</p>"_s.arg(TaskCard::tr("Try it: %1").arg(toHtml(page.task)));
     return out + u"<p>%1</p>"_s.arg(LessonColumn::tr("What happened?")) + roomToWrite(2);
 }
 
@@ -43,20 +43,20 @@ QString answerTo(const LessonPage& page, int number) {
     QString wrong;
     QString right;
     for (const Choice& each : page.choices) {
-        if (each.isRight()) right = words(each.words);
+        if (each.isRight()) right = toHtml(each.label);
         if (!each.isRight())
             wrong += u"<p style='margin-left:16px; margin-top:4px'><i>%1</i> %2</p>"_s.arg(
-                LessonColumn::tr("Why not \"%1\"?").arg(words(each.words)), words(each.because));
+                LessonColumn::tr("Why not \"%1\"?").arg(toHtml(each.label)), toHtml(each.because));
     }
     return u"<p style='margin-top:16px'><b>%1. %2</b></p><p style='margin-top:4px'>%3</p>"_s.arg(number).arg(
-               right, words(page.explanation)) +
+               right, toHtml(page.explanation)) +
            wrong;
 }
 
 }  // namespace
 
 QString worksheetOf(const Lesson& lesson) {
-    const QString name = words(lesson.name);
+    const QString name = toHtml(lesson.name);
     QString questions = u"<h2>%1</h2>"_s.arg(name);
     QString answers =
         u"<h2 style='page-break-before:always'>%1</h2>"_s.arg(LessonColumn::tr("Answer key: %1").arg(name));

@@ -47,7 +47,7 @@ CodePanel::CodePanel(const LiveFacts& live, QWidget* parent)
     m_code->setAccessibleName(tr("Program"));
     m_code->setReadOnly(true);
     m_code->setTabChangesFocus(true);
-    m_noPorts->setWords(tr("This ensemble does not accept external clients. The addresses are only examples."));
+    m_noPorts->setWrappedText(tr("This ensemble does not accept external clients. The addresses are only examples."));
     auto* copy = named(new QPushButton(tr("Copy"), this), u"recipeCodeCopy"_s);
     auto* head = hbox({m_library, Spacer{1}, copy});
     auto* column = vbox(this, {24, 16, 24, 16}, {head, m_noPorts, {m_code, 1}});

@@ -14,7 +14,7 @@ struct ConfigScene {
     Q_DECLARE_TR_FUNCTIONS(ConfigScene)
 };
 
-QString wordsOf(const ConfigValue& value) {
+QString configValueText(const ConfigValue& value) {
     return value.text.isEmpty() ? ConfigScene::tr("(empty)", "a value") : value.text;
 }
 
@@ -24,7 +24,7 @@ RecipeCard cardOf(const ConfigPicture& config, std::size_t i, const QRectF& box)
     const auto readers = std::ranges::count(config.readers, std::optional(i), &ConfigReader::value);
     RecipeCard out;
     out.box = box;
-    out.who = wordsOf(value);
+    out.who = configValueText(value);
     out.znode = value.by.isEmpty() ? QString() : ConfigScene::tr("set by %1").arg(value.by);
     out.state = readers > 0    ? ConfigScene::tr("cached by %n client(s)", nullptr, static_cast<int>(readers))
                 : value.isSeen ? ConfigScene::tr("no longer in use")
@@ -45,7 +45,7 @@ RecipeCard cardOf(const ConfigPicture& config, const ConfigReader& reader, const
     if (reader.isFrozen) out.place = ConfigScene::tr("frozen", "a client");
     out.state = !reader.value ? ConfigScene::tr("has a stale value")
                 : isRight     ? ConfigScene::tr("up to date")
-                              : ConfigScene::tr("still has %1").arg(wordsOf(config.values[*reader.value]));
+                              : ConfigScene::tr("still has %1").arg(configValueText(config.values[*reader.value]));
     return out;
 }
 

@@ -27,10 +27,10 @@ std::vector<QRectF> FramedScene::placesIn(const QRectF& area, QSizeF card) {
     return out;
 }
 
-RecipeScene FramedScene::empty(const std::string& path, const QString& words) {
+RecipeScene FramedScene::empty(const std::string& path, const QString& text) {
     RecipeScene out;
     out.path = spelt(path);
-    out.empty = words;
+    out.empty = text;
     return out;
 }
 
@@ -66,8 +66,8 @@ std::vector<QRectF> FramedScene::row(const QRectF& area, QSizeF card, std::size_
     return out;
 }
 
-void FramedScene::addWatch(const QRectF& client, QPointF end, const QString& word) {
-    m_out.arrows.push_back({RecipeArrow::Look::Watch, {{client.center().x(), client.top()}, end}, {}, word});
+void FramedScene::addWatch(const QRectF& client, QPointF end, const QString& label) {
+    m_out.arrows.push_back({RecipeArrow::Look::Watch, {{client.center().x(), client.top()}, end}, {}, label});
 }
 
 RecipeScene FramedScene::scene() const {

@@ -32,14 +32,14 @@ public:
     std::vector<QRectF> placeClients(const CardSize& card, std::size_t count);
     void addCard(const RecipeCard& card) { m_out.cards.push_back(card); }
     /// Adds an arrow from the client at `client` up to `end`, with the word beside it.
-    void addWatch(const QRectF& client, QPointF end, const QString& word = {});
+    void addWatch(const QRectF& client, QPointF end, const QString& label = {});
     /// Lower edge of the frame.
     qreal frameEnd() const { return m_out.frames.front().box.bottom(); }
 
     /// The scene in its real size.
     RecipeScene scene() const;
     /// A scene that has nothing but these words, in place of a picture.
-    static RecipeScene empty(const std::string& path, const QString& words);
+    static RecipeScene empty(const std::string& path, const QString& text);
 
 private:
     static constexpr qreal Low = 480;    ///< a picture below this height has smaller cards

@@ -264,7 +264,7 @@ private:
         for (std::size_t i = 0; i < shown; ++i) {
             const qreal width = std::min(LostWidth * 1.25, (room + Gap) / static_cast<qreal>(shown) - Gap);
             const LostPlace& lost = m_lock.lost[i];
-            addLateCard(m_at.box(left, top, {width, m_at.file}), lost.who, lost.token, lossInWords(lost));
+            addLateCard(m_at.box(left, top, {width, m_at.file}), lost.who, lost.token, describeLoss(lost));
             left += width + Gap;
         }
         if (shown < all)
@@ -279,7 +279,7 @@ private:
         const bool isNewest = late && (m_lock.lost.empty() || late->at > m_lock.lost.front().at);
         const bool isLate = isNewest && late->token < first && m_index.now() - late->at < ShowsLateWrite;
         if (hasFile() && isLate) {
-            addLateCard(box, spelt(late->client), late->token, lateWords(*late));
+            addLateCard(box, spelt(late->client), late->token, lateWriteText(*late));
             return addLateWrite(*late, box);
         }
         const auto believer = std::ranges::find_if(m_ledger.clients(), [&](const auto& client) {
@@ -290,7 +290,7 @@ private:
         addLost(m_at.margin + fileWidth() + 24, m_at.fileTop());
     }
 
-    static QString lateWords(const FileWriteView& late) {
+    static QString lateWriteText(const FileWriteView& late) {
         if (late.refused) return tr("It was never notified that it had lost the lock.");
         if (late.token < late.highest) return tr("It overwrote the new holder's data.");
         return tr("The new holder had not written yet, so the stale token went undetected.");
@@ -310,13 +310,13 @@ private:
 
     void addLateWrite(const FileWriteView& late, const QRectF& card) {
         const qreal y = card.center().y();
-        const QString words = late.refused ? tr("rejected: %1 < %2").arg(toText(late.token), toText(late.highest))
-                              : late.token < late.highest ? tr("accepted: no fencing")
-                                                          : tr("accepted: no newer token");
+        const QString text = late.refused ? tr("rejected: %1 < %2").arg(toText(late.token), toText(late.highest))
+                             : late.token < late.highest ? tr("accepted: no fencing")
+                                                         : tr("accepted: no newer token");
         m_out.arrows.push_back({late.refused ? RecipeArrow::Look::Refused : RecipeArrow::Look::Over,
                                 {card.left(), y, m_out.file->box.right(), y},
                                 tr("write, token %1").arg(toText(late.token)),
-                                words});
+                                text});
     }
 
     static constexpr qreal PlateHeight = 34;  ///< room that the text beside the arrow to the file needs

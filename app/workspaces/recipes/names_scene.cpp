@@ -12,7 +12,7 @@ struct NamesScene {
     Q_DECLARE_TR_FUNCTIONS(NamesScene)
 };
 
-QString titleWords(const NamesPicture& names) {
+QString titleText(const NamesPicture& names) {
     if (!names.isThere) return NamesScene::tr("The parent was deleted. If it is recreated, numbering restarts at 0");
     return NamesScene::tr("Names, newest first. The next sequence number is %1").arg(names.next);
 }
@@ -45,7 +45,7 @@ RecipeScene namesSceneOf(const NamesPicture& names, QSizeF size, qreal scale) {
     const QString rule = NamesScene::tr("the ensemble assigns sequence numbers, which are unique as long as %1 exists");
     FramedScene out(names.path, rule.arg(spelt(names.path)), size, scale);
     const auto places =
-        out.addFrame(titleWords(names), {{200, 84}, {184, 72}}, names.names.size(), FramedScene::Fill::Newest);
+        out.addFrame(titleText(names), {{200, 84}, {184, 72}}, names.names.size(), FramedScene::Fill::Newest);
     for (std::size_t i = 0; i < places.size(); ++i)
         out.addCard(cardOf(names.names[i], places[i]));
     return out.scene();

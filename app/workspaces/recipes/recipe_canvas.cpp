@@ -60,7 +60,7 @@ void RecipeCanvas::refresh() {
     place(*m_goOn, m_scene.waits);
     place(*m_begin, m_scene.offers);
     if (isSame) return;
-    setAccessibleDescription(inWords());
+    setAccessibleDescription(accessibleText());
     update();
 }
 
@@ -75,7 +75,7 @@ void RecipeCanvas::place(QPushButton& button, bool isShown) {
     button.setGeometry(QRect(at, size));
 }
 
-QString RecipeCanvas::inWords() const {
+QString RecipeCanvas::accessibleText() const {
     if (!m_scene.empty.isEmpty()) return m_scene.empty;
     QStringList out;
     for (const RecipeCard& card : m_scene.cards)

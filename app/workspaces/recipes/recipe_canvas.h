@@ -28,7 +28,7 @@ public:
     /// Size of the scene. It is larger than the canvas if that is too low for a picture, and is drawn smaller then.
     QSizeF room() const { return QSizeF(size()) / zoom(); }
     /// The picture in words, for readers of the screen.
-    QString inWords() const;
+    QString accessibleText() const;
 
 signals:
     void goOnAsked();

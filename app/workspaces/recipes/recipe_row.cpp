@@ -71,7 +71,7 @@ void RecipeRow::refresh() {
             commands << commandText(each);
         setPossible(*act.button, past.isEmpty() ? offer.why : past, commands.join(u'\n'));
     }
-    setWords(index.isLive() ? QString() : past);
+    setStatusText(index.isLive() ? QString() : past);
 }
 
 void RecipeRow::resizeEvent(QResizeEvent* event) {

@@ -17,9 +17,9 @@ struct CardLife {
 void RecipeCard::showLife(const SessionLife& session, std::int32_t timeoutMs) {
     runsOut = session.state != SessionLife::State::Renewed;
     const bool isKnown = runsOut || !session.isOutside;
-    lifeWords = runsOut   ? lifeInWords(session)
-                : isKnown ? CardLife::tr("session")
-                          : CardLife::tr("session timeout %1 s").arg(timeoutMs / 1000.0);
+    sessionText = runsOut   ? lifetimeText(session)
+                  : isKnown ? CardLife::tr("session")
+                            : CardLife::tr("session timeout %1 s").arg(timeoutMs / 1000.0);
     if (isKnown) life = std::clamp(static_cast<qreal>(session.left.ms()) / std::max(1, timeoutMs), 0.0, 1.0);
 }
 

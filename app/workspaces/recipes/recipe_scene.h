@@ -35,10 +35,10 @@ struct RecipeCard {
     bool isText = false;        ///< there is no znode, and no life
     QString since;              ///< time for which the client has held the lock; may be empty
     std::optional<qreal> life;  ///< part of the session's timeout that is left, 0 to 1; none: not known
-    QString lifeWords;          ///< text beside that part; empty: the card shows no session
+    QString sessionText;        ///< text beside that part; empty: the card shows no session
     bool runsOut = false;       ///< nothing renews the session
     QString tip;
-    /// Sets `life`, `lifeWords` and `runsOut`.
+    /// Sets `life`, `sessionText` and `runsOut`.
     void showLife(const SessionLife& session, std::int32_t timeoutMs);
     bool operator==(const RecipeCard&) const = default;
 };
@@ -48,7 +48,7 @@ struct RecipeArrow {
     Look look = Look::Watch;
     QLineF way;     ///< the head is at its end; for Herd, the way to the line above the cards
     QString plate;  ///< text on a plate beside the arrow; may be empty
-    QString words;  ///< text below the arrow or, if that points up, beside it; may be empty
+    QString label;  ///< text below the arrow or, if that points up, beside it; may be empty
     bool operator==(const RecipeArrow&) const = default;
 };
 

@@ -52,23 +52,23 @@ public:
         if (arrow.look != RecipeArrow::Look::Herd) head(arrow.way, line);
         const QPointF middle = arrow.way.center();
         const bool upright = qAbs(arrow.way.dy()) > qAbs(arrow.way.dx());
-        if (arrow.look == RecipeArrow::Look::Watch && !upright && !arrow.words.isEmpty()) {
+        if (arrow.look == RecipeArrow::Look::Watch && !upright && !arrow.label.isEmpty()) {
             const int side = scaled(20);
             paintIcon(m_p, Icon::Watch, QRectF(middle.x() - side / 2.0, middle.y() - side - 8, side, side), line);
         }
         if (!arrow.plate.isEmpty()) plate(arrow, middle, upright, line);
-        if (arrow.look == RecipeArrow::Look::Watch && upright && !arrow.words.isEmpty()) {
+        if (arrow.look == RecipeArrow::Look::Watch && upright && !arrow.label.isEmpty()) {
             const int side = scaled(20);
             const QRectF eye(middle.x() + scaled(10), middle.y() - side / 2.0, side, side);
             paintIcon(m_p, Icon::Watch, eye, line);
-            text({eye.right() + scaled(6), eye.top(), qreal(scaled(120)), eye.height()}, arrow.words,
+            text({eye.right() + scaled(6), eye.top(), qreal(scaled(120)), eye.height()}, arrow.label,
                  typeFont(Type::Small), line);
             return;
         }
         const QRectF below(arrow.way.x2(), middle.y() + scaled(6), arrow.way.x1() - arrow.way.x2(), scaled(20));
         const QFont font = typeFont(arrow.look == RecipeArrow::Look::Watch ? Type::Small : Type::Table,
                                     arrow.look != RecipeArrow::Look::Watch);
-        if (!arrow.words.isEmpty()) text(below, arrow.words, font, line, Qt::AlignCenter);
+        if (!arrow.label.isEmpty()) text(below, arrow.label, font, line, Qt::AlignCenter);
     }
 
     void file(const LockedFile& file) {
@@ -97,18 +97,18 @@ public:
              Qt::AlignCenter);
     }
 
-    void words(const QString& words, const QRectF& room) {
+    void drawPlaceholder(const QString& drawPlaceholder, const QRectF& room) {
         m_p.setFont(typeFont(Type::Sentence));
         m_p.setPen(m_theme.muted);
-        m_p.drawText(room.adjusted(scaled(32), 0, -scaled(32), 0), Qt::AlignCenter | Qt::TextWordWrap, words);
+        m_p.drawText(room.adjusted(scaled(32), 0, -scaled(32), 0), Qt::AlignCenter | Qt::TextWordWrap, drawPlaceholder);
     }
 
 private:
     /// Draws one line, shortened in its middle where it does not fit. Returns where the text ends.
-    qreal text(const QRectF& box, const QString& words, const QFont& font, const QColor& colour,
+    qreal text(const QRectF& box, const QString& text, const QFont& font, const QColor& colour,
                Qt::Alignment align = Qt::AlignLeft | Qt::AlignVCenter) {
         const QFontMetricsF metrics(font);
-        const QString shown = metrics.elidedText(words, Qt::ElideMiddle, box.width());
+        const QString shown = metrics.elidedText(text, Qt::ElideMiddle, box.width());
         m_p.setFont(font);
         m_p.setPen(colour);
         m_p.drawText(box, static_cast<int>(align) | Qt::TextSingleLine, shown);
@@ -119,7 +119,7 @@ private:
     void lines(const RecipeCard& card, const QColor& colour) {
         const bool holds = card.look == RecipeCard::Look::Holder;
         const QRectF inside = card.box.adjusted(scaled(Inset), scaled(10), -scaled(Inset), -scaled(10));
-        const QStringList optional{card.znode, card.data, card.lifeWords};
+        const QStringList optional{card.znode, card.data, card.sessionText};
         const qreal step = inside.height() / static_cast<qreal>(2 + optional.size() - optional.count(QString()));
         QRectF line(inside.left(), inside.top(), inside.width(), step);
         const QFont small = typeFont(Type::Small);
@@ -141,13 +141,13 @@ private:
         text(line, card.since, typeFont(Type::Table), m_theme.muted, Qt::AlignRight | Qt::AlignVCenter);
         text(line, card.state, typeFont(Type::Text, holds), holds ? colour : m_theme.muted);
         line.translate(0, step);
-        if (!card.lifeWords.isEmpty()) life(card, line, colour);
+        if (!card.sessionText.isEmpty()) life(card, line, colour);
     }
 
     /// The life that the session has left, in words above a bar, or in a word beside it.
     void life(const RecipeCard& card, const QRectF& line, const QColor& colour) {
         const QFont small = typeFont(Type::Small);
-        const qreal end = text(line, card.lifeWords, small, card.runsOut ? m_theme.looking : m_theme.muted);
+        const qreal end = text(line, card.sessionText, small, card.runsOut ? m_theme.looking : m_theme.muted);
         if (!card.life) return;
         const qreal height = scaled(6);
         QRectF bar(line.left(), line.bottom() - height / 2, line.width(), height);
@@ -229,7 +229,7 @@ private:
 
 void paintScene(QPainter& painter, const RecipeScene& scene, const Theme& theme, QRectF room) {
     ScenePainter out(painter, theme);
-    if (!scene.empty.isEmpty()) return out.words(scene.empty, room);
+    if (!scene.empty.isEmpty()) return out.drawPlaceholder(scene.empty, room);
     if (scene.cards.empty() && scene.frames.empty()) return;  // the page has not made its first scene yet
     out.title(scene, room);
     for (const RecipeFrame& each : scene.frames)

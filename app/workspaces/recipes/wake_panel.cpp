@@ -60,13 +60,13 @@ protected:
         p.setPen(ink);
         p.setFont(typeFont(Type::Heading, true));
         p.drawText(inside, Qt::AlignRight | Qt::AlignTop, QString::number(m_number));
-        const QRectF words = inside.adjusted(side + scaled(10), 0, 0, 0);
+        const QRectF textRect = inside.adjusted(side + scaled(10), 0, 0, 0);
         p.setFont(typeFont(Type::Text, true));
-        p.drawText(words, Qt::AlignLeft | Qt::AlignTop, text());
+        p.drawText(textRect, Qt::AlignLeft | Qt::AlignTop, text());
         p.setFont(typeFont(Type::Table));
         p.setPen(theme.muted);
-        const QString note = p.fontMetrics().elidedText(m_note, Qt::ElideRight, static_cast<int>(words.width()));
-        p.drawText(words, Qt::AlignLeft | Qt::AlignBottom, note);
+        const QString note = p.fontMetrics().elidedText(m_note, Qt::ElideRight, static_cast<int>(textRect.width()));
+        p.drawText(textRect, Qt::AlignLeft | Qt::AlignBottom, note);
     }
 
 private:
@@ -79,7 +79,7 @@ class WakeBars : public QWidget {
 public:
     /// `untried`: text in place of a number that is not counted yet.
     WakeBars(const QString& next, const QString& all, const QString& untried, QWidget* parent)
-        : QWidget(parent), m_words{next, all}, m_untried(untried) {
+        : QWidget(parent), m_labels{next, all}, m_untried(untried) {
         setMinimumHeight(2 * scaled(Row));
     }
 
@@ -95,13 +95,13 @@ protected:
         const int most = std::max({m_numbers[0], m_numbers[1], 1});
         p.setFont(typeFont(Type::Text));
         const int label =
-            std::max(p.fontMetrics().horizontalAdvance(m_words[0]), p.fontMetrics().horizontalAdvance(m_words[1])) +
+            std::max(p.fontMetrics().horizontalAdvance(m_labels[0]), p.fontMetrics().horizontalAdvance(m_labels[1])) +
             scaled(14);
         for (int row = 0; row < 2; ++row) {
             const int number = m_numbers[row];
             const QRect line(0, row * scaled(Row), width(), scaled(Row));
             p.setPen(theme.muted);
-            p.drawText(line, Qt::AlignLeft | Qt::AlignVCenter, m_words[row]);
+            p.drawText(line, Qt::AlignLeft | Qt::AlignVCenter, m_labels[row]);
             p.setPen(number == 0 ? theme.muted : theme.text);
             p.drawText(line, Qt::AlignRight | Qt::AlignVCenter, number == 0 ? m_untried : QString::number(number));
             if (number == 0) continue;
@@ -113,7 +113,7 @@ protected:
 
 private:
     static constexpr int Row = 28;
-    const QString m_words[2];
+    const QString m_labels[2];
     const QString m_untried;
     int m_numbers[2] = {0, 0};  ///< 0: not counted yet
 };
@@ -152,9 +152,9 @@ void WakePanel::speak() {
     const bool elects = m_recipe == command::Recipe::Election;
     m_next->setNote(tr("each watches its predecessor"));
     m_all->setNote(elects ? tr("all watch the leader, then retry") : tr("all watch the holder, then retry"));
-    m_question->setWords(elects ? tr("Who wakes on resignation?") : tr("Who wakes on release?"));
-    m_compared->setWords(elects ? tr("Notifications per resignation") : tr("Notifications per release"));
-    m_herd->setWords(
+    m_question->setWrappedText(elects ? tr("Who wakes on resignation?") : tr("Who wakes on release?"));
+    m_compared->setWrappedText(elects ? tr("Notifications per resignation") : tr("Notifications per release"));
+    m_herd->setWrappedText(
         elects
             ? tr("Have the leader resign in each mode and compare. Waking all waiters is called the \"herd effect\".")
             : tr("Release the lock in each mode and compare. Waking all waiters is called the \"herd effect\"."));

@@ -200,7 +200,7 @@ void AttachWindow::paintEvent(QPaintEvent* event) {
 void AttachWindow::closeEvent(QCloseEvent* event) {
     for (const QPointer<QDialog>& dialog : openDialogsOf(*this))
         if (dialog && !dialog->close()) return event->ignore();
-    const QString unsaved = m_znodes->unsavedInWords();
+    const QString unsaved = m_znodes->unsavedSummary();
     if (unsaved.isEmpty()) return QWidget::closeEvent(event);
     QMessageBox box(
         QMessageBox::Question, tr("Unsaved changes"),

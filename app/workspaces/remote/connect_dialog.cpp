@@ -43,8 +43,8 @@ ConnectDialog::ConnectDialog(QWidget* parent)
       m_encrypted(named(new QCheckBox(tr("Use &TLS"), this), u"attachEncrypted"_s)),
       m_problem(named(new WrappedLabel(this), u"attachProblem"_s)) {
     setWindowTitle(tr("Connect to ZooKeeper"));
-    auto* words = new WrappedLabel(this);
-    words->setWords(tr(
+    auto* intro = new WrappedLabel(this);
+    intro->setWrappedText(tr(
         "Enter the connect string: host:port,host:port/chroot. The connection is read-only until you allow changes."));
     m_address->setPlaceholderText(u"127.0.0.1:2181"_s);
     m_address->setMinimumWidth(Columns * fontMetrics().averageCharWidth());
@@ -63,7 +63,7 @@ ConnectDialog::ConnectDialog(QWidget* parent)
     m_connect = buttons->addButton(tr("&Connect"), QDialogButtonBox::AcceptRole);
     m_connect->setObjectName(u"attachConnect"_s);
     m_connect->setDefault(true);
-    auto* right = vbox(nullptr, {words, form, files, m_problem, Spacer{1}});
+    auto* right = vbox(nullptr, {intro, form, files, m_problem, Spacer{1}});
     auto* both = hbox({makeSaved(), {right, 1}});
     vbox(this, {{both, 1}, buttons});
     for (const QLineEdit* field : findChildren<QLineEdit*>())
@@ -169,7 +169,7 @@ void ConnectDialog::validate() {
     const QString address = m_address->text().trimmed();
     const auto parsed = client::parseConnectString(address.toStdString());
     m_connect->setEnabled(parsed.ok());
-    m_problem->setWords(parsed.ok() || address.isEmpty() ? QString() : inWindowLanguage(parsed.error()));
+    m_problem->setWrappedText(parsed.ok() || address.isEmpty() ? QString() : inWindowLanguage(parsed.error()));
     int row = -1;
     for (int i = 0; i < m_saved->count(); ++i)
         if (m_saved->item(i)->data(Qt::UserRole).toString() == address) row = i;
@@ -184,7 +184,7 @@ void ConnectDialog::accept() {
     m_tls.reset();
     if (chosen.tls.isOn) {
         const LoadedTls loaded = loadTls(chosen.tls, m_passphrase->text());
-        m_problem->setWords(loaded.problem);
+        m_problem->setWrappedText(loaded.problem);
         if (!loaded.problem.isEmpty()) return;
         m_tls = loaded.tls;
     }

@@ -18,7 +18,7 @@ QString problemOf(const client::Answer& answer, const command::ClientRequest& re
     constexpr std::size_t MaxDataMiB = 16;
     if (answer.data.size() > MaxDataMiB << 20U)
         return RemoteClient::tr("the data exceeds the limit of %1 MiB").arg(MaxDataMiB);
-    return answer.error == tree::ErrorCode::Ok ? QString() : refusalInWords(request, answer.error);
+    return answer.error == tree::ErrorCode::Ok ? QString() : rejectionReason(request, answer.error);
 }
 
 QString problemOf(const client::Answer& answer) {

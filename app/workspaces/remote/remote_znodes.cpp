@@ -274,7 +274,7 @@ void RemoteZnodes::takeAcl(const client::Answer& answer) {
     std::optional<tree::Znode> shown = m_znode;
     if (shown) shown->acl = m_withAcl ? m_withAcl->acl : tree::AclList();
     m_stat->setZnode(m_path, shown ? &*shown : nullptr);
-    m_acl->setWords(problem.isEmpty() ? QString::fromStdString(answer.data).replace(u',', u'\n') : problem);
+    m_acl->setWrappedText(problem.isEmpty() ? QString::fromStdString(answer.data).replace(u',', u'\n') : problem);
     refresh();
 }
 
@@ -347,8 +347,8 @@ void RemoteZnodes::refresh() {
     m_changeAcl->setEnabled(isFree && m_withAcl);
 }
 
-QString RemoteZnodes::unsavedInWords() const {
-    return m_run.withRest(pathsInWords(joined(m_editor->unsavedNow(), m_dialogs.paths())));
+QString RemoteZnodes::unsavedSummary() const {
+    return m_run.withRest(formatPathList(joined(m_editor->unsavedNow(), m_dialogs.paths())));
 }
 
 /// Whether text of that znode is not saved.
@@ -517,8 +517,8 @@ void RemoteZnodes::send(const command::ClientRequest& request, const std::option
 void RemoteZnodes::refuse(const command::ClientRequest& request, const QString& problem, bool isKnown,
                           const std::optional<tree::Znode>& present) {
     m_dialogs.answered(request, problem, isKnown, present ? &*present : nullptr);
-    const QString words = isKnown ? tr("%1: %2.") : tr("%1: %2, so the outcome is unknown.");
-    emit said(words.arg(spelt(request.path), problem));
+    const QString text = isKnown ? tr("%1: %2.") : tr("%1: %2, so the outcome is unknown.");
+    emit said(text.arg(spelt(request.path), problem));
 }
 
 }  // namespace qs::app

@@ -42,7 +42,7 @@ public:
     void readAgain();
     /// The znodes whose text is not known to be saved, and a deletion that is under way: "/a, /b". Empty: there are
     /// none.
-    QString unsavedInWords() const;
+    QString unsavedSummary() const;
 
 signals:
     /// The outcome of the last deed as a sentence; empty: there is nothing to say.

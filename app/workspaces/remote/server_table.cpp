@@ -68,11 +68,11 @@ QVariant ServerTable::data(const QModelIndex& index, int role) const {
     if (role == Qt::ToolTipRole && !row.details.isEmpty()) return row.details;
     if (role != Qt::DisplayRole) return {};
     if (index.column() == Address) return nameOf(row.address);
-    if (row.report) return words(*row.report, index.column());
+    if (row.report) return cellText(*row.report, index.column());
     return index.column() == Role ? (row.problem.isEmpty() ? tr("querying...") : row.problem) : QString();
 }
 
-QString ServerTable::words(const ServerReport& report, int column) const {
+QString ServerTable::cellText(const ServerReport& report, int column) const {
     const QLocale locale;
     switch (column) {
         case Role:

@@ -38,7 +38,7 @@ private:
     void askAll();
     void ask(std::size_t row);
     void take(std::size_t row, const QByteArray& answer, const QString& why);
-    QString words(const ServerReport& report, int column) const;
+    QString cellText(const ServerReport& report, int column) const;
 
     std::vector<Row> m_rows;
     const std::optional<Tls> m_tls;

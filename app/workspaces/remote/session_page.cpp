@@ -86,10 +86,11 @@ void SessionPage::ask() {
 void SessionPage::take() {
     const QStringList silent = m_table->silentServers();
     m_silent->setVisible(!silent.isEmpty() || !m_table->limitError().isEmpty());
-    m_silent->setWords(silent.isEmpty() ? m_table->limitError()
-                                        : tr("Cannot list the clients of %1 because the four-letter word cons is not "
-                                             "allowed. Add this line to zoo.cfg: 4lw.commands.whitelist=srvr,cons,dump")
-                                              .arg(silent.join(u", "_s)));
+    m_silent->setWrappedText(silent.isEmpty()
+                                 ? m_table->limitError()
+                                 : tr("Cannot list the clients of %1 because the four-letter word cons is not allowed. "
+                                      "Add this line to zoo.cfg: 4lw.commands.whitelist=srvr,cons,dump")
+                                       .arg(silent.join(u", "_s)));
     const int row = m_table->rowOf(m_chosen);
     const QModelIndex at = row < 0 ? QModelIndex() : m_found->mapFromSource(m_table->index(row, 0));
     if (at.isValid()) m_view->setCurrentIndex(at);

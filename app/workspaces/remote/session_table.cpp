@@ -162,10 +162,10 @@ QVariant SessionTable::data(const QModelIndex& index, int role) const {
     const bool isNumber = index.column() >= Owns && index.column() != Last;
     if (role == Qt::TextAlignmentRole) return int((isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     if (role != Qt::DisplayRole) return {};
-    return words(m_rows[static_cast<std::size_t>(index.row())], index.column());
+    return cellText(m_rows[static_cast<std::size_t>(index.row())], index.column());
 }
 
-QString SessionTable::words(const Row& row, int column) const {
+QString SessionTable::cellText(const Row& row, int column) const {
     const QLocale locale;
     const ConnectedClient& client = row.client;
     if (column == Session) return toText(client.session);

@@ -61,7 +61,7 @@ private:
     void askAdmin(std::size_t server);
     void askAdmin(std::size_t server, const QString& command, const std::function<void(const QByteArray&)>& then);
     void end();
-    QString words(const Row& row, int column) const;
+    QString cellText(const Row& row, int column) const;
 
     std::vector<Asked> m_servers;
     const std::optional<Tls> m_tls;

@@ -21,12 +21,13 @@ SignInDialog::SignInDialog(const QStringList& users, QWidget* parent)
     m_password->setEchoMode(QLineEdit::Password);
     constexpr int FieldColumns = 32;
     m_user->setMinimumWidth(FieldColumns * fontMetrics().averageCharWidth());
-    auto* words = new WrappedLabel(this);
-    words->setWords(users.isEmpty() ? tr("Sign in to access znodes protected by an ACL.")
-                                    : tr("This session is signed in as %1.").arg(abbreviated(users.join(u", "_s))));
+    auto* intro = new WrappedLabel(this);
+    intro->setWrappedText(users.isEmpty()
+                              ? tr("Sign in to access znodes protected by an ACL.")
+                              : tr("This session is signed in as %1.").arg(abbreviated(users.join(u", "_s))));
     auto* note = new WrappedLabel(this);
     note->setForegroundRole(QPalette::PlaceholderText);
-    note->setWords(tr("ZooKeeper accepts any password. An incorrect one simply grants no access."));
+    note->setWrappedText(tr("ZooKeeper accepts any password. An incorrect one simply grants no access."));
     auto* form = new QFormLayout;
     form->addRow(tr("&User"), m_user);
     form->addRow(tr("&Password"), m_password);
@@ -44,7 +45,7 @@ SignInDialog::SignInDialog(const QStringList& users, QWidget* parent)
             reject();
         });
     }
-    vbox(this, {words, form, note, buttons});
+    vbox(this, {intro, form, note, buttons});
     connect(m_user, &QLineEdit::textChanged, this,
             [signIn](const QString& text) { signIn->setEnabled(!text.trimmed().isEmpty() && !text.contains(u':')); });
 }

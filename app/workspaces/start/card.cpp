@@ -26,14 +26,14 @@ QLabel* mutedLabel(const QString& text, Type size, QWidget* parent) {
     return label;
 }
 
-Card::Card(Icon icon, const QString& title, const QString& words, QWidget* parent)
+Card::Card(Icon icon, const QString& title, const QString& description, QWidget* parent)
     : QWidget(parent),
       m_icon(icon),
       m_column(new QVBoxLayout(this)),
       m_head(new QHBoxLayout),
       m_title(new Label(title, this)),
       m_aside(new Label(this)),
-      m_words(mutedLabel(words, Type::Text, this)) {
+      m_description(mutedLabel(description, Type::Text, this)) {
     m_title->setFont(typeFont(Type::Heading, true));
     m_aside->setFont(typeFont(Type::Text));
     m_aside->setForegroundRole(QPalette::PlaceholderText);
@@ -42,7 +42,7 @@ Card::Card(Icon icon, const QString& title, const QString& words, QWidget* paren
     heading->addSpacing(scaled(CardIconSide + CardGap));
     heading->addWidget(m_title, 1);
     heading->addWidget(m_aside);
-    auto* lines = vbox(nullptr, {heading, m_words});
+    auto* lines = vbox(nullptr, {heading, m_description});
     lines->setSpacing(scaled(4));
     m_head->setSpacing(scaled(8));
     m_head->addLayout(lines, 1);
@@ -55,8 +55,8 @@ void Card::addBeside(QWidget* widget) {
     m_head->addWidget(widget, 0, Qt::AlignVCenter);
 }
 
-void Card::setWords(const QString& words) {
-    m_words->setText(words);
+void Card::setDescription(const QString& description) {
+    m_description->setText(description);
 }
 
 void Card::setPadding(int pixels, int below) {

@@ -19,7 +19,7 @@ public:
     /// out than their texts.
     static constexpr int Inset = 12;
 
-    Card(Icon icon, const QString& title, const QString& words, QWidget* parent = nullptr);
+    Card(Icon icon, const QString& title, const QString& description, QWidget* parent = nullptr);
 
     /// The layout below the heading.
     QVBoxLayout& body() { return *m_column; }
@@ -28,7 +28,7 @@ public:
     /// Adds a widget at the right of the heading and of the line below it.
     void addBeside(QWidget* widget);
     /// Shows another line below the heading.
-    void setWords(const QString& words);
+    void setDescription(const QString& description);
     /// `below`: padding at the lower edge.
     void setPadding(int pixels, int below);
 
@@ -41,7 +41,7 @@ private:
     QHBoxLayout* m_head;  ///< heading and words, and at their right what was added
     QLabel* m_title;
     QLabel* m_aside;
-    QLabel* m_words;
+    QLabel* m_description;
 };
 
 /// A label of one line in muted colour.

@@ -9,8 +9,8 @@
 
 namespace qs::app {
 
-EnsembleButton::EnsembleButton(const QString& words, int voters, QWidget* parent)
-    : PageButton(words, parent), m_voters(voters) {}
+EnsembleButton::EnsembleButton(const QString& label, int voters, QWidget* parent)
+    : PageButton(label, parent), m_voters(voters) {}
 
 void EnsembleButton::paintPicture(QPainter& painter, const QRectF& place) const {
     constexpr qreal Least = 32;  // in less room the nodes run together

@@ -13,7 +13,7 @@ public:
     static constexpr int ThreeRoles = -1;
 
     /// `voters`: number of nodes in the picture. 0: the picture shows settings; ThreeRoles: three columns of nodes.
-    EnsembleButton(const QString& words, int voters, QWidget* parent = nullptr);
+    EnsembleButton(const QString& label, int voters, QWidget* parent = nullptr);
 
 protected:
     void paintPicture(QPainter& painter, const QRectF& place) const override;

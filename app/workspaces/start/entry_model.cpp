@@ -22,8 +22,8 @@ bool hasWord(const QString& text, const QString& word) {
 void EntryModel::setContent(const StartContent& content) {
     m_all.clear();
     for (const StartQuestion& each : content.questions)
-        m_all.append({each.words, each.name, each.file, false, each.topics.split(u' ', Qt::SkipEmptyParts), each.steps,
-                      each.progress, each.isDone});
+        m_all.append({each.question, each.name, each.file, false, each.topics.split(u' ', Qt::SkipEmptyParts),
+                      each.steps, each.progress, each.isDone});
     for (const StartFile& each : content.files)
         m_all.append({each.name, each.note, each.path, true});
     search({});
@@ -31,9 +31,9 @@ void EntryModel::setContent(const StartContent& content) {
 
 /// Whether each word of the search is in the text of the entry or, with `byNote`, in its note or its topics.
 bool EntryModel::fits(const Entry& entry, bool byNote) const {
-    return std::all_of(m_words.begin(), m_words.end(), [&](const QString& word) {
+    return std::all_of(m_searchTerms.begin(), m_searchTerms.end(), [&](const QString& word) {
         const auto isTopic = [&word](const QString& topic) { return topic.startsWith(word, Qt::CaseInsensitive); };
-        return hasWord(entry.words, word) ||
+        return hasWord(entry.title, word) ||
                (byNote && (hasWord(entry.note, word) || std::ranges::any_of(entry.topics, isTopic)));
     });
 }
@@ -58,10 +58,10 @@ int EntryModel::films() const {
 
 void EntryModel::search(const QString& text) {
     beginResetModel();
-    m_words = text.split(u' ', Qt::SkipEmptyParts);
+    m_searchTerms = text.split(u' ', Qt::SkipEmptyParts);
     m_shown.clear();
     const auto belongs = [this](const Entry& entry) {
-        if (m_words.isEmpty()) return !entry.isFile && (entry.steps == 0) == m_showsFilms;
+        if (m_searchTerms.isEmpty()) return !entry.isFile && (entry.steps == 0) == m_showsFilms;
         return fits(entry, !entry.isFile);
     };
     std::ranges::copy_if(m_all, std::back_inserter(m_shown), belongs);
@@ -73,7 +73,7 @@ void EntryModel::search(const QString& text) {
 /// progress in it; among the results of a search, a film is named as one.
 QString EntryModel::noteOf(const Entry& entry) const {
     if (entry.isFile || !fits(entry, false)) return entry.note;
-    if (entry.steps == 0) return m_words.isEmpty() ? QString() : tr("demo");
+    if (entry.steps == 0) return m_searchTerms.isEmpty() ? QString() : tr("demo");
     return entry.progress.isEmpty() ? tr("%n step(s)", nullptr, entry.steps) : entry.progress;
 }
 
@@ -86,9 +86,9 @@ QVariant EntryModel::data(const QModelIndex& index, int role) const {
     const Entry& entry = m_shown.at(index.row());
     switch (role) {
         case Qt::DisplayRole:
-            return entry.words;
+            return entry.title;
         case Qt::ToolTipRole:
-            return entry.isFile ? QDir::toNativeSeparators(entry.path) : entry.words + u'\n' + entry.note;
+            return entry.isFile ? QDir::toNativeSeparators(entry.path) : entry.title + u'\n' + entry.note;
         case Qt::AccessibleDescriptionRole:
         case NoteRole:
             return noteOf(entry);

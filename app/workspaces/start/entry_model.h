@@ -39,7 +39,7 @@ public:
 
 private:
     struct Entry {
-        QString words;
+        QString title;
         QString note;
         QString path;
         bool isFile = false;
@@ -53,7 +53,7 @@ private:
     QString noteOf(const Entry& entry) const;
 
     QList<Entry> m_all;
-    QStringList m_words;  ///< words of the search
+    QStringList m_searchTerms;  ///< words of the search
     QList<Entry> m_shown;
     bool m_showsFilms = false;
 };

@@ -17,8 +17,8 @@ public:
     NewEnsemble value;
     QString problem;  ///< text that names the first invalid field; empty if all are valid
 
-    void refuse(const QString& words) {
-        if (problem.isEmpty()) problem = words;
+    void refuse(const QString& message) {
+        if (problem.isEmpty()) problem = message;
     }
     template <class T>
     void readNumber(const QLineEdit& field, const sim::Bounds<T>& may, T& to) {
@@ -34,9 +34,9 @@ public:
         const auto time = field.value();
         to = time.value_or(to);
         if (time) return;
-        const auto words = [](VirtualTime t) { return QString::fromStdString(formatDuration(t)); };
+        const auto format = [](VirtualTime t) { return QString::fromStdString(formatDuration(t)); };
         refuse(tr("%1: enter a duration from %2 to %3, such as 10ms or 2s.")
-                   .arg(field.accessibleName(), words(field.bounds().least), words(field.bounds().most)));
+                   .arg(field.accessibleName(), format(field.bounds().least), format(field.bounds().most)));
     }
 };
 

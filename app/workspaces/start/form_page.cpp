@@ -13,10 +13,10 @@ namespace qs::app {
 
 namespace {
 
-void name(QWidget& field, const FormPage::Words& words) {
-    field.setObjectName(words.name);
-    field.setToolTip(words.tip);
-    field.setAccessibleName(QString(words.label).remove(u'&'));
+void name(QWidget& field, const FormPage::FieldSpec& spec) {
+    field.setObjectName(spec.name);
+    field.setToolTip(spec.tip);
+    field.setAccessibleName(QString(spec.label).remove(u'&'));
 }
 
 }  // namespace
@@ -29,71 +29,72 @@ FormPage::FormPage(QWidget* parent) : QWidget(parent), m_columns{new QFormLayout
         column->setVerticalSpacing(4);
 }
 
-void FormPage::addRow(Column column, const Words& words, QWidget* field) {
-    name(*field, words);
-    m_columns[column]->addRow(words.label, field);
+void FormPage::addRow(Column column, const FieldSpec& spec, QWidget* field) {
+    name(*field, spec);
+    m_columns[column]->addRow(spec.label, field);
 }
 
-QSpinBox* FormPage::makeNumber(const Words& words, const sim::Bounds<int>& may) {
+QSpinBox* FormPage::makeNumber(const FieldSpec& spec, const sim::Bounds<int>& may) {
     auto* box = new QSpinBox(this);
     box->setRange(may.least, may.most);
-    name(*box, words);
+    name(*box, spec);
     connect(box, &QSpinBox::valueChanged, this, &FormPage::changed);
     return box;
 }
 
-QSpinBox* FormPage::addNumber(Column column, const Words& words, const sim::Bounds<int>& may, const QString& suffix) {
-    QSpinBox* box = makeNumber(words, may);
+QSpinBox* FormPage::addNumber(Column column, const FieldSpec& spec, const sim::Bounds<int>& may,
+                              const QString& suffix) {
+    QSpinBox* box = makeNumber(spec, may);
     box->setSuffix(suffix);
-    addRow(column, words, box);
+    addRow(column, spec, box);
     return box;
 }
 
-DurationBox* FormPage::addDuration(Column column, const Words& words, const sim::Bounds<VirtualTime>& may) {
+DurationBox* FormPage::addDuration(Column column, const FieldSpec& spec, const sim::Bounds<VirtualTime>& may) {
     auto* box = new DurationBox(may, this);
     connect(box, &DurationBox::changed, this, &FormPage::changed);
-    addRow(column, words, box);
+    addRow(column, spec, box);
     return box;
 }
 
-QLineEdit* FormPage::addLine(Column column, const Words& words, const QString& hint, QWidget* button) {
+QLineEdit* FormPage::addLine(Column column, const FieldSpec& spec, const QString& hint, QWidget* button) {
     auto* line = new QLineEdit(this);
     line->setPlaceholderText(hint);
-    name(*line, words);
+    name(*line, spec);
     connect(line, &QLineEdit::textChanged, this, &FormPage::changed);
     auto* row = new QHBoxLayout;
     row->addWidget(line, 1);
     if (button) row->addWidget(button);
-    auto* label = new Label(words.label, this);
+    auto* label = new Label(spec.label, this);
     label->setBuddy(line);
     m_columns[column]->addRow(label, row);
     return line;
 }
 
-QCheckBox* FormPage::makeCheck(const Words& words) {
-    auto* box = new QCheckBox(words.label, this);
-    name(*box, words);
+QCheckBox* FormPage::makeCheck(const FieldSpec& spec) {
+    auto* box = new QCheckBox(spec.label, this);
+    name(*box, spec);
     connect(box, &QCheckBox::toggled, this, &FormPage::changed);
     return box;
 }
 
-QCheckBox* FormPage::addCheck(Column column, const Words& words) {
-    QCheckBox* box = makeCheck(words);
+QCheckBox* FormPage::addCheck(Column column, const FieldSpec& spec) {
+    QCheckBox* box = makeCheck(spec);
     m_columns[column]->addRow(box);
     return box;
 }
 
-QComboBox* FormPage::addChoice(Column column, const Words& words,
+QComboBox* FormPage::addChoice(Column column, const FieldSpec& spec,
                                std::initializer_list<std::pair<QString, int>> choices) {
     auto* box = new QComboBox(this);
     for (const auto& [text, value] : choices)
         box->addItem(text, value);
     connect(box, &QComboBox::currentIndexChanged, this, &FormPage::changed);
-    addRow(column, words, box);
+    addRow(column, spec, box);
     return box;
 }
 
-FormPage::SwitchedNumber FormPage::addSwitchedNumber(Column column, const Words& isOn, const Words& number,
+FormPage::SwitchedNumber FormPage::addSwitchedNumber(Column column, const FieldSpec& isOn, const FieldSpec& number,
                                                      const sim::Bounds<int>& may) {
     QCheckBox* box = makeCheck(isOn);
     QSpinBox* field = makeNumber(number, may);

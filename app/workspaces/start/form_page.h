@@ -21,7 +21,7 @@ class FormPage : public QWidget {
     Q_OBJECT
 public:
     enum Column { Left, Right };
-    struct Words {
+    struct FieldSpec {
         QString label;
         QString name;  ///< object name
         QString tip = {};
@@ -35,24 +35,24 @@ public:
     explicit FormPage(QWidget* parent = nullptr);
 
     // Each adds a row to the column, below those that it has.
-    QSpinBox* addNumber(Column column, const Words& words, const sim::Bounds<int>& may, const QString& suffix = {});
-    DurationBox* addDuration(Column column, const Words& words, const sim::Bounds<VirtualTime>& may);
+    QSpinBox* addNumber(Column column, const FieldSpec& spec, const sim::Bounds<int>& may, const QString& suffix = {});
+    DurationBox* addDuration(Column column, const FieldSpec& spec, const sim::Bounds<VirtualTime>& may);
     /// `hint`: stands in the empty field. `button`: stands beside the field; null: none.
-    QLineEdit* addLine(Column column, const Words& words, const QString& hint = {}, QWidget* button = nullptr);
-    QCheckBox* addCheck(Column column, const Words& words);
+    QLineEdit* addLine(Column column, const FieldSpec& spec, const QString& hint = {}, QWidget* button = nullptr);
+    QCheckBox* addCheck(Column column, const FieldSpec& spec);
     /// `choices`: the words of each choice, and its data.
-    QComboBox* addChoice(Column column, const Words& words, std::initializer_list<std::pair<QString, int>> choices);
+    QComboBox* addChoice(Column column, const FieldSpec& spec, std::initializer_list<std::pair<QString, int>> choices);
     /// `isOn`: the words of the switch.
-    SwitchedNumber addSwitchedNumber(Column column, const Words& isOn, const Words& number,
+    SwitchedNumber addSwitchedNumber(Column column, const FieldSpec& isOn, const FieldSpec& number,
                                      const sim::Bounds<int>& may);
 
 signals:
     void changed();
 
 private:
-    QSpinBox* makeNumber(const Words& words, const sim::Bounds<int>& may);
-    QCheckBox* makeCheck(const Words& words);
-    void addRow(Column column, const Words& words, QWidget* field);
+    QSpinBox* makeNumber(const FieldSpec& spec, const sim::Bounds<int>& may);
+    QCheckBox* makeCheck(const FieldSpec& spec);
+    void addRow(Column column, const FieldSpec& spec, QWidget* field);
 
     std::array<QFormLayout*, 2> m_columns;
 };

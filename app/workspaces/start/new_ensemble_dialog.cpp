@@ -64,11 +64,11 @@ QPlainTextEdit* NewEnsembleDialog::addText(QFormLayout& form, const QString& lab
 
 QWidget* NewEnsembleDialog::makeWarning() {
     auto* warning = named(new QWidget(this), u"newWarning"_s);
-    auto* words = new Label(tr("The current run will be lost."), warning);
+    auto* label = new Label(tr("The current run will be lost."), warning);
     auto* save = named(new QPushButton(tr("Sa&ve run..."), warning), u"newSaveRun"_s);
     save->setAutoDefault(false);
     connect(save, &QPushButton::clicked, this, &NewEnsembleDialog::saveAsked);
-    hbox(warning, NoMargins, {{words, 1}, save});
+    hbox(warning, NoMargins, {{label, 1}, save});
     return warning;
 }
 

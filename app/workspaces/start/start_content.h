@@ -8,8 +8,8 @@ namespace qs::app {
 
 /// A scenario that comes with the program.
 struct StartQuestion {
-    QString words;  ///< question that the scenario answers
-    QString name;   ///< name of the scenario
+    QString question;  ///< question that the scenario answers
+    QString name;      ///< name of the scenario
     QString file;
     QString topics = {};    ///< further words by which a search finds it, with blanks between them
     int steps = 0;          ///< number of questions that the scenario asks as a lesson; 0: it is a film, which plays

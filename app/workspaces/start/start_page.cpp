@@ -246,9 +246,9 @@ void StartPage::showKind() {
     const bool searching = !m_search->line().text().trimmed().isEmpty();
     Card& card = *m_cards.first();
     card.aside().setText(searching ? tr("%1 found").arg(count) : QString());
-    card.setWords(searching                 ? tr("A question mark is a lesson; a triangle is a demo.")
-                  : m_entries->showsFilms() ? tr("Watch a simulation of the answer.")
-                                            : tr("Predict, try it, and learn why."));
+    card.setDescription(searching                 ? tr("A question mark is a lesson; a triangle is a demo.")
+                        : m_entries->showsFilms() ? tr("Watch a simulation of the answer.")
+                                                  : tr("Predict, try it, and learn why."));
     const int lessons = m_entries->lessons();
     const int done = m_entries->lessonsDone();
     m_kinds.first()->setText(done > 0 ? tr("%1 of %n lesson(s) done", nullptr, lessons).arg(done)

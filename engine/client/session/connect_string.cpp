@@ -9,8 +9,8 @@ namespace qs::client {
 
 namespace {
 
-Error problem(std::string_view text, Text words) {
-    return {"\"" + std::string(text) + "\"", std::move(words)};
+Error problem(std::string_view text, Text message) {
+    return {"\"" + std::string(text) + "\"", std::move(message)};
 }
 
 std::string_view trimmed(std::string_view text) {

@@ -67,7 +67,7 @@ void Acceptor::start(Core& core, Effects& out) const {
     if (m_chosen && !learns) core.emitEvent(trace::ValueLearned{m_chosen->ballot, {}}, out, m_chosen->value);
 }
 
-void Acceptor::appendState(StateWords& out) const {
+void Acceptor::appendState(StateEncoding& out) const {
     out.add(m_promised);
     paxos::appendState(m_accepted, out);
     out.add(m_isFaulty);

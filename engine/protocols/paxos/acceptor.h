@@ -24,7 +24,7 @@ public:
     const std::optional<Proposal>& accepted() const { return m_accepted; }
 
     /// Appends the state to `out`, for tools that compare states. Requires: all persists are durable.
-    void appendState(StateWords& out) const;
+    void appendState(StateEncoding& out) const;
 
 private:
     void tellAccepted(Core& core, NodeId proposer, Effects& out);

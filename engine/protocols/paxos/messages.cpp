@@ -66,17 +66,17 @@ Message messageOf(const trace::MessageSent& sent, const Value& value) {
     }
 }
 
-void appendState(const Proposal& proposal, StateWords& out) {
+void appendState(const Proposal& proposal, StateEncoding& out) {
     out.add(proposal.ballot);
     out.addText(proposal.value);
 }
 
-void appendState(const std::optional<Proposal>& proposal, StateWords& out) {
+void appendState(const std::optional<Proposal>& proposal, StateEncoding& out) {
     out.add(proposal.has_value());
     if (proposal) appendState(*proposal, out);
 }
 
-void appendState(const Message& message, StateWords& out) {
+void appendState(const Message& message, StateEncoding& out) {
     out.add(message.index());
     std::visit(overload{
                    [&](const Prepare& m) { out.add(m.ballot); },

@@ -8,7 +8,7 @@
 #include <variant>
 
 #include "engine/base/ballot.h"
-#include "engine/base/state_words.h"
+#include "engine/base/state_encoding.h"
 #include "engine/trace/record/emitted.h"
 
 namespace qs::paxos {
@@ -67,8 +67,8 @@ trace::Emitted describe(const Message& message);
 Message messageOf(const trace::MessageSent& sent, const Value& value);
 
 /// Appends the content of `message`, for tools that compare states.
-void appendState(const Message& message, StateWords& out);
-void appendState(const Proposal& proposal, StateWords& out);
-void appendState(const std::optional<Proposal>& proposal, StateWords& out);
+void appendState(const Message& message, StateEncoding& out);
+void appendState(const Proposal& proposal, StateEncoding& out);
+void appendState(const std::optional<Proposal>& proposal, StateEncoding& out);
 
 }  // namespace qs::paxos

@@ -124,7 +124,7 @@ void Proposer::send(Core& core, Effects& out) {
     out.push_back(SetTimer{TimerKind::Repeat, core.config().retry});
 }
 
-void Proposer::appendState(StateWords& out) const {
+void Proposer::appendState(StateEncoding& out) const {
     out.add(m_phase, m_round, m_ballot);
     out.addText(m_own.value_or(Value()));
     out.add(m_knows);

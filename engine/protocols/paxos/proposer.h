@@ -41,7 +41,7 @@ public:
 
     /// Appends the state to `out`, for tools that compare states. Leaves out answered(), and whom the proposer still
     /// has to tell what is chosen. Requires: all persists are durable.
-    void appendState(StateWords& out) const;
+    void appendState(StateEncoding& out) const;
 
 private:
     void offerWhenReady(Core& core, Effects& out);

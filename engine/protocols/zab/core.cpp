@@ -279,7 +279,7 @@ SnapshotPtr Core::snapshotNow() const {
     return std::make_shared<const Snapshot>(Snapshot{m_tree, m_applied});
 }
 
-void Core::appendState(StateWords& out) const {
+void Core::appendState(StateEncoding& out) const {
     out.add(m_acceptedEpoch, m_currentEpoch);
     zab::appendState(m_history.base().last, out);
     zab::appendState(m_history.base().tree, out);

@@ -180,11 +180,11 @@ public:
     /// A copy of the tree with every logged transaction applied, committed or not.
     tree::Tree treeOfLog() const;
 
-    /// Appends everything that decides the further behaviour to `out`, for tools that compare states (StateWords).
+    /// Appends everything that decides the further behaviour to `out`, for tools that compare states (StateEncoding).
     /// Persist ids are written relative to the last durable one, and trees as digests. Leaves out constant
     /// configuration, the id of the ensemble, the state of mark(), differences between trees, m_readAgainFrom and
     /// m_beforeAlone.
-    void appendState(StateWords& out) const;
+    void appendState(StateEncoding& out) const;
     /// Number of persists that must still become durable until `persist` is; 0: it is durable.
     std::uint64_t behind(std::uint64_t persist) const { return persist > m_durable ? persist - m_durable : 0; }
 

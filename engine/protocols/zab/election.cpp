@@ -194,7 +194,7 @@ void Election::finish(const Vote& vote, Effects& out) {
     out.push_back(CancelTimer{TimerKind::Notification});
 }
 
-void Election::appendVotes(const Votes& votes, StateWords& out) {
+void Election::appendVotes(const Votes& votes, StateEncoding& out) {
     out.add(votes.size());
     for (const auto& [node, heard] : votes) {
         out.add(node);
@@ -202,7 +202,7 @@ void Election::appendVotes(const Votes& votes, StateWords& out) {
     }
 }
 
-void Election::appendState(StateWords& out) const {
+void Election::appendState(StateEncoding& out) const {
     out.add(m_round);
     zab::appendState(m_vote, out);
     appendVotes(m_received, out);

@@ -37,10 +37,10 @@ public:
     const Vote& vote() const { return m_vote; }
     std::uint32_t round() const { return m_round; }
 
-    /// Appends the state to `out`, for tools that compare states (StateWords). Leaves out the resend interval, which
+    /// Appends the state to `out`, for tools that compare states (StateEncoding). Leaves out the resend interval, which
     /// affects only timing, and the successor, which only a reconfiguration names. Rounds are written as they are,
     /// because peers compare them.
-    void appendState(StateWords& out) const;
+    void appendState(StateEncoding& out) const;
 
 private:
     struct Heard {
@@ -50,7 +50,7 @@ private:
     };
     using Votes = std::map<NodeId, Heard>;
 
-    static void appendVotes(const Votes& votes, StateWords& out);
+    static void appendVotes(const Votes& votes, StateEncoding& out);
     void onLookingVote(const Core& core, NodeId from, const Notification& n, Effects& out);
     void onSettledVote(const Core& core, NodeId from, const Notification& n, Effects& out);
     void broadcast(const Core& core, Effects& out);

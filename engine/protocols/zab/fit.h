@@ -6,7 +6,7 @@
 
 #include <cstdint>
 
-#include "engine/base/state_words.h"
+#include "engine/base/state_encoding.h"
 
 namespace qs::zab {
 
@@ -38,7 +38,7 @@ public:
     /// Whether a quorum has all transactions up to the base of the history.
     bool isCommitted() const { return m_isCommitted; }
 
-    void appendState(StateWords& out) const { out.add(m_asks, m_isCommitted); }
+    void appendState(StateEncoding& out) const { out.add(m_asks, m_isCommitted); }
 
 private:
     /// Number of transactions in a row with another digest that show other data. A few are no sign: Apache's leader

@@ -561,7 +561,7 @@ void Leader::stop(Effects& out) {
 
 // --- State ---------------------------------------------------------------------------------------------------------
 
-void Leader::appendState(const Core& core, StateWords& out) const {
+void Leader::appendState(const Core& core, StateEncoding& out) const {
     out.add(m_stage, m_learners.size());
     for (const auto& [node, learner] : m_learners) {
         out.add(node, learner.stage, learner.observer, learner.lastZxid);

@@ -47,10 +47,10 @@ public:
     NodeSet synced() const;
     NodeSet syncedFollowers() const;
 
-    /// Appends the state to `out`, for tools that compare states (StateWords). Leaves out times, ids of ensembles,
+    /// Appends the state to `out`, for tools that compare states (StateEncoding). Leaves out times, ids of ensembles,
     /// connection numbers (a learner has one connection), and m_ends and m_successor, which only a reconfiguration
     /// needs. Of the tick count it appends only the parity, because every second tick checks the quorum.
-    void appendState(const Core& core, StateWords& out) const;
+    void appendState(const Core& core, StateEncoding& out) const;
 
 private:
     enum class Stage : std::uint8_t { CollectInfos, CollectAckEpochs, CollectNewLeaderAcks, Broadcast };

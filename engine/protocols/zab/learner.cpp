@@ -317,7 +317,7 @@ void Learner::deliverCommitted(Core& core, Effects& out) {
     heedFit(core);
 }
 
-void Learner::appendState(const Core& core, StateWords& out) const {
+void Learner::appendState(const Core& core, StateEncoding& out) const {
     out.add(m_leader, m_dials, m_stage, m_epoch, m_committed, m_unacked.size());
     for (const auto& [zxid, persist] : m_unacked) {
         out.add(zxid, core.behind(persist));

@@ -34,10 +34,10 @@ public:
     bool serving() const { return m_stage == Stage::Broadcast; }
     Epoch epoch() const { return m_epoch; }
 
-    /// Appends the state to `out`, for tools that compare states (StateWords). Leaves out the number of the connection:
-    /// a learner has at most one, and the stage tells whether it has one. Leaves out m_hidesHistory, the reason of a
-    /// failure, and ids and configurations of ensembles, too.
-    void appendState(const Core& core, StateWords& out) const;
+    /// Appends the state to `out`, for tools that compare states (StateEncoding). Leaves out the number of the
+    /// connection: a learner has at most one, and the stage tells whether it has one. Leaves out m_hidesHistory, the
+    /// reason of a failure, and ids and configurations of ensembles, too.
+    void appendState(const Core& core, StateEncoding& out) const;
 
 private:
     enum class Stage : std::uint8_t { Dialing, Discovery, Promised, Synchronization, AwaitUpToDate, Broadcast };

@@ -92,19 +92,19 @@ trace::MessageKind kindOf(const PeerMessage& message) {
 
 // --- State ---------------------------------------------------------------------------------------------------------
 
-void appendState(const tree::TxnPtr& txn, StateWords& out) {
+void appendState(const tree::TxnPtr& txn, StateEncoding& out) {
     out.add(txn ? txn->zxid : Zxid{}, txn ? tree::contentHash(*txn) : 0);
 }
 
-void appendState(const tree::Tree& tree, StateWords& out) {
+void appendState(const tree::Tree& tree, StateEncoding& out) {
     out.add(tree.digest(), tree.lastZxid(), tree.sessions().size());
 }
 
-void appendState(const Vote& vote, StateWords& out) {
+void appendState(const Vote& vote, StateEncoding& out) {
     out.add(vote.leader, vote.zxid, vote.peerEpoch);
 }
 
-void appendState(const Notification& n, StateWords& out) {
+void appendState(const Notification& n, StateEncoding& out) {
     out.add(n.state);
     appendState(n.vote, out);
     out.add(n.round);
@@ -112,7 +112,7 @@ void appendState(const Notification& n, StateWords& out) {
 
 namespace {
 
-void appendPacket(const QuorumPacket& packet, StateWords& out) {
+void appendPacket(const QuorumPacket& packet, StateEncoding& out) {
     out.add(packet.index());
     std::visit(
         overload{
@@ -145,7 +145,7 @@ void appendPacket(const QuorumPacket& packet, StateWords& out) {
 
 }  // namespace
 
-void appendState(const PeerMessage& message, StateWords& out) {
+void appendState(const PeerMessage& message, StateEncoding& out) {
     out.add(message.index());
     std::visit(overload{[&](const Notification& n) { appendState(n, out); },
                         [&](const QuorumPacket& p) { appendPacket(p, out); }},

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "engine/base/ids.h"
-#include "engine/base/state_words.h"
+#include "engine/base/state_encoding.h"
 #include "engine/protocols/zab/ensemble.h"
 #include "engine/protocols/zab/ensemble_id.h"
 #include "engine/trace/record/emitted.h"
@@ -141,13 +141,13 @@ bool opensSession(const QuorumPacket& packet, const trace::Interner& known);
 
 /// Appends the content of `message`, for tools that compare states. Those tools run ZAB peers without replicas around
 /// them, without reconfiguration and without ids of ensembles, so most fields that serve only these are left out.
-void appendState(const PeerMessage& message, StateWords& out);
+void appendState(const PeerMessage& message, StateEncoding& out);
 /// Appends the zxid and a hash of the transaction's content.
-void appendState(const tree::TxnPtr& txn, StateWords& out);
-void appendState(const Vote& vote, StateWords& out);
-void appendState(const Notification& n, StateWords& out);
+void appendState(const tree::TxnPtr& txn, StateEncoding& out);
+void appendState(const Vote& vote, StateEncoding& out);
+void appendState(const Notification& n, StateEncoding& out);
 /// Appends digest, last zxid and number of sessions. The rest of the tree follows from the transactions that were
 /// applied to it.
-void appendState(const tree::Tree& tree, StateWords& out);
+void appendState(const tree::Tree& tree, StateEncoding& out);
 
 }  // namespace qs::zab

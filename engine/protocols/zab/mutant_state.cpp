@@ -35,7 +35,7 @@ bool MutantState::inWindow(Zxid zxid) const {
     return std::ranges::find(m_outOfWindow, zxid) == m_outOfWindow.end();
 }
 
-void MutantState::appendState(StateWords& out) const {
+void MutantState::appendState(StateEncoding& out) const {
     out.add(m_holdingBack, m_heldBack.size(), m_outOfWindow.size(), m_deaf);
 }
 

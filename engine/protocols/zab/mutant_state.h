@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "engine/base/state_words.h"
+#include "engine/base/state_encoding.h"
 #include "engine/protocols/zab/effects.h"
 
 namespace qs::zab {
@@ -32,7 +32,7 @@ public:
     /// Whether the peer ignores all notifications.
     bool deaf() const { return m_deaf; }
 
-    void appendState(StateWords& out) const;
+    void appendState(StateEncoding& out) const;
 
 private:
     bool m_holdingBack = false;
@@ -54,7 +54,7 @@ public:
     bool inWindow(Zxid) const { return true; }
     void deafen() {}
     bool deaf() const { return false; }
-    void appendState(StateWords&) const {}
+    void appendState(StateEncoding&) const {}
 };
 
 #endif

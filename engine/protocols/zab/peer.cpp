@@ -298,7 +298,7 @@ Epoch Peer::epoch() const {
     return m_core.currentEpoch();
 }
 
-void Peer::appendState(StateWords& out) const {
+void Peer::appendState(StateEncoding& out) const {
     m_core.appendState(out);
     out.add(m_role.index());
     std::visit(overload{[](const Draining&) {}, [&](const Election& r) { r.appendState(out); },

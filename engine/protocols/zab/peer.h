@@ -47,9 +47,9 @@ public:
     const Leader* asLeader() const { return std::get_if<Leader>(&m_role); }
 
     /// Appends everything that decides the peer's further behaviour to `out`, for tools that compare states
-    /// (StateWords). Leaves out pauses (Config::pausesInVain), strangers, m_successor, and what appendState() of Core,
-    /// Election, Learner and Leader leaves out.
-    void appendState(StateWords& out) const;
+    /// (StateEncoding). Leaves out pauses (Config::pausesInVain), strangers, m_successor, and what appendState() of
+    /// Core, Election, Learner and Leader leaves out.
+    void appendState(StateEncoding& out) const;
 
 private:
     /// State of a peer that waits for its disk, or for the end of a pause, before the next election.

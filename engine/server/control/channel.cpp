@@ -10,8 +10,8 @@ namespace qs::control {
 
 namespace {
 
-constexpr std::string_view DoneWord = "DONE ";
-constexpr std::string_view TraceWord = "TRACE ";
+constexpr std::string_view DonePrefix = "DONE ";
+constexpr std::string_view TracePrefix = "TRACE ";
 
 /// Parses a number from 0 to `most`. `what`: name of the number in the error message.
 Result<std::uint64_t> parseNumber(std::string_view text, std::uint64_t most, const char* what) {
@@ -22,11 +22,11 @@ Result<std::uint64_t> parseNumber(std::string_view text, std::uint64_t most, con
 }  // namespace
 
 std::string doneLine(std::uint64_t orders) {
-    return fmt::format("{}{}", DoneWord, orders);
+    return fmt::format("{}{}", DonePrefix, orders);
 }
 
 std::string traceFrame(std::string_view sections) {
-    std::string out = fmt::format("{}{}\n", TraceWord, sections.size());
+    std::string out = fmt::format("{}{}\n", TracePrefix, sections.size());
     out += sections;
     return out;
 }
@@ -40,20 +40,20 @@ Result<std::optional<ChannelReader::Said>> ChannelReader::next() {
         return std::optional<Said>();
     }
     const std::string_view line = in.substr(0, end);
-    if (line.starts_with(DoneWord)) {
+    if (line.starts_with(DonePrefix)) {
         const auto orders =
-            parseNumber(line.substr(DoneWord.size()), std::numeric_limits<std::uint64_t>::max(), "a command count");
+            parseNumber(line.substr(DonePrefix.size()), std::numeric_limits<std::uint64_t>::max(), "a command count");
         if (!orders) return orders.error();
         m_at += end + 1;
         return std::optional<Said>(Done{*orders});
     }
-    if (!line.starts_with(TraceWord)) {
+    if (!line.starts_with(TracePrefix)) {
         const auto status = parseStatus(line);
         if (!status) return status.error();
         m_at += end + 1;
         return std::optional<Said>(*status);
     }
-    const auto length = parseNumber(line.substr(TraceWord.size()), LongestFrame, "a trace frame length");
+    const auto length = parseNumber(line.substr(TracePrefix.size()), LongestFrame, "a trace frame length");
     if (!length) return length.error();
     if (in.size() - end - 1 < *length) {
         m_in.erase(0, std::exchange(m_at, 0));

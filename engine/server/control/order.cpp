@@ -18,8 +18,8 @@ constexpr std::array DiskStates{DiskState::Ok, DiskState::Full, DiskState::NoFil
 constexpr std::int64_t LongestDelayUs = 3'600'000'000;
 constexpr std::int64_t LargestFactor = 1000;
 
-struct Words {
-    explicit Words(std::string_view line) : in(std::string(line)) {}
+struct CommandReader {
+    explicit CommandReader(std::string_view line) : in(std::string(line)) {}
 
     std::string word() {
         std::string out;
@@ -66,16 +66,17 @@ struct Words {
     std::string problem;
 };
 
-Order read(Words& words) {
-    const std::string verb = words.word();
-    if (verb == "cut" || verb == "heal") return CutLink{words.peer(), words.either("in", "out") == "in", verb == "cut"};
-    if (verb == "delay") return DelayLink{words.peer(), words.delay()};
-    if (verb == "reset") return ResetLink{words.peer()};
-    if (verb == "expire") return ExpireSession{words.session()};
-    if (verb == "drop") return DropClient{words.session()};
-    if (verb == "client") return ChangeClient{words.session(), words.either("open", "cut") == "cut", words.delay()};
-    if (verb == "disk") return words.disk();
-    words.refuse("a control command", verb);
+Order read(CommandReader& reader) {
+    const std::string verb = reader.word();
+    if (verb == "cut" || verb == "heal")
+        return CutLink{reader.peer(), reader.either("in", "out") == "in", verb == "cut"};
+    if (verb == "delay") return DelayLink{reader.peer(), reader.delay()};
+    if (verb == "reset") return ResetLink{reader.peer()};
+    if (verb == "expire") return ExpireSession{reader.session()};
+    if (verb == "drop") return DropClient{reader.session()};
+    if (verb == "client") return ChangeClient{reader.session(), reader.either("open", "cut") == "cut", reader.delay()};
+    if (verb == "disk") return reader.disk();
+    reader.refuse("a control command", verb);
     return {};
 }
 
@@ -103,10 +104,10 @@ std::string lineOf(const Order& order) {
 }
 
 Result<Order> parseOrder(std::string_view line) {
-    Words words(line);
-    const Order out = read(words);
-    if (const std::string more = words.word(); !more.empty()) words.refuse("end of line", more);
-    if (!words.problem.empty()) return Error{{}, words.problem};
+    CommandReader reader(line);
+    const Order out = read(reader);
+    if (const std::string more = reader.word(); !more.empty()) reader.refuse("end of line", more);
+    if (!reader.problem.empty()) return Error{{}, reader.problem};
     return out;
 }
 

@@ -31,9 +31,9 @@ std::string lineOf(const Status& s) {
 }
 
 Result<Status> parseStatus(std::string_view line) {
-    std::istringstream words{std::string(line)};
+    std::istringstream fields{std::string(line)};
     std::string role, phase, leader, epoch, zxid, serving, more;
-    words >> role >> phase >> leader >> epoch >> zxid >> serving;
+    fields >> role >> phase >> leader >> epoch >> zxid >> serving;
     const auto wrong = [](const char* what, const std::string& word) {
         return Error{{}, fmt::format("expected {}, found \"{}\"", what, word)};
     };
@@ -48,7 +48,7 @@ Result<Status> parseStatus(std::string_view line) {
     const auto asZxid = parseZxid(zxid);
     if (!asZxid) return wrong("a zxid", zxid);
     if (serving != "serving" && serving != "waiting") return wrong("serving or waiting", serving);
-    if (words >> more) return wrong("end of line", more);
+    if (fields >> more) return wrong("end of line", more);
     return Status{*asRole, *asPhase, *asLeader, Epoch{*asEpoch}, *asZxid, serving == "serving"};
 }
 

@@ -20,7 +20,7 @@ std::optional<std::string_view> nextFrame(std::string_view& rest) {
     return out;
 }
 
-std::string words(const node::Input& input) {
+std::string toText(const node::Input& input) {
     const overload ofPeers{
         [](const zab::ConnectionUp& e) { return fmt::format("a new connection to {}", e.peer); },
         [](const zab::ConnectionDown& e) { return fmt::format("a closed connection to {}", e.peer); },
@@ -46,7 +46,7 @@ std::string words(const node::Input& input) {
     return std::visit(describe, input);
 }
 
-std::string words(const node::Effects& effects) {
+std::string toText(const node::Effects& effects) {
     std::string out;
     const auto add = [&out](const std::string& what) { out += (out.empty() ? "" : ", ") + what; };
     const overload describe{
@@ -85,7 +85,7 @@ Result<Outcome> replay(std::string_view log) {
     node::Effects effects;
     replica.start(effects);
     if (fingerprintOf(effects, begin->config.zab) != begin->fingerprint) {
-        out.difference = "at startup, the replica now " + words(effects);
+        out.difference = "at startup, the replica now " + toText(effects);
         return out;
     }
     while (const auto frame = nextFrame(rest)) {
@@ -96,7 +96,7 @@ Result<Outcome> replay(std::string_view log) {
         replica.step(step->input, step->at, effects);
         if (fingerprintOf(effects, begin->config.zab) != step->fingerprint) {
             out.difference = fmt::format("step {} at {}: after {}, the replica now {}", out.steps + 1, step->at,
-                                         words(step->input), words(effects));
+                                         toText(step->input), toText(effects));
             return out;
         }
         ++out.steps;

@@ -1,7 +1,7 @@
 #include "engine/server/storage/record_index.h"
 
 #include "engine/base/check.h"
-#include "engine/base/state_words.h"
+#include "engine/base/state_encoding.h"
 #include "engine/zookeeper/codec/txn_log.h"
 
 namespace qs::storage {
@@ -25,7 +25,7 @@ void RecordIndex::cut(Zxid zxid) {
     m_sizes.truncate(keep);
 }
 
-void RecordIndex::appendState(StateWords& out) const {
+void RecordIndex::appendState(StateEncoding& out) const {
     out.add(m_runs.size());
     for (const Run& run : m_runs) {
         out.add(run.first);

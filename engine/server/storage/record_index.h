@@ -9,7 +9,7 @@
 #include "engine/base/persistent_vector.h"
 
 namespace qs {
-class StateWords;
+class StateEncoding;
 }
 
 namespace qs::storage {
@@ -30,7 +30,7 @@ public:
     /// Removes all records above `zxid`.
     void cut(Zxid zxid);
 
-    void appendState(StateWords& out) const;
+    void appendState(StateEncoding& out) const;
 
 private:
     /// Records with consecutive zxids.

@@ -238,7 +238,7 @@ void Store::forgetRecords() {
         m_segments[i].records = {};
 }
 
-void Store::appendState(StateWords& out) const {
+void Store::appendState(StateEncoding& out) const {
     out.add(m_segments.size());
     for (const Segment& segment : m_segments) {
         out.add(segment.first);

@@ -72,7 +72,7 @@ public:
     Steps rollTo(Zxid zxid);
 
     /// Appends the index to `out`, for tools that compare states.
-    void appendState(StateWords& out) const;
+    void appendState(StateEncoding& out) const;
 
 private:
     bool keepsInMemory(const tree::Txn& txn) const;

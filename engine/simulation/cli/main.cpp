@@ -97,7 +97,7 @@ int runOne(const RunOptions& options, const scenario::Scenario& s, std::string& 
     }
     transcript += printableLines(runner.transcript());
     if (!writeTrace(options, runner)) return BadInput;
-    std::cout << scenario::inWords(s, runner.report());
+    std::cout << scenario::toText(s, runner.report());
     return runner.report().exitCode();
 }
 
@@ -379,13 +379,14 @@ int list(const std::string& what, const std::string& folder) {
         const campaign::MetaChecks meta;
         checks.insert(checks.end(), meta.statuses().begin(), meta.statuses().end());
         for (const auto& c : checks)
-            std::cout << c.id << "  " << c.name << ": " << c.words << "\n";
+            std::cout << c.id << "  " << c.name << ": " << c.description << "\n";
         for (const auto& promise : campaign::Promises)
-            std::cout << promise.id << "  " << promise.words << "\n";
+            std::cout << promise.id << "  " << promise.description << "\n";
         return 0;
     }
     for (const auto& m : mutants()) {
-        std::cout << m.name << "  " << m.killedBy << "  " << (m.museum.empty() ? "-" : m.museum) << "  " << m.words;
+        std::cout << m.name << "  " << m.killedBy << "  " << (m.museum.empty() ? "-" : m.museum) << "  "
+                  << m.description;
         if (!m.equivalent.empty()) std::cout << " (equivalent " << m.equivalent << ")";
         std::cout << "\n";
     }

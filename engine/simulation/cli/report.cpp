@@ -58,9 +58,9 @@ std::string goalsText(const GoalCounts& counts, int voters, Protocol protocol) {
         if (count > 0) {
             reached += fmt::format(" {}={}", idOf(goal), count);
         } else if (why.empty()) {
-            missed += fmt::format("  {} not reached: {}\n", idOf(goal), goal.words);
+            missed += fmt::format("  {} not reached: {}\n", idOf(goal), goal.description);
         } else {
-            missed += fmt::format("  {} unreachable: {} ({})\n", idOf(goal), goal.words, why);
+            missed += fmt::format("  {} unreachable: {} ({})\n", idOf(goal), goal.description, why);
         }
     }
     return "  goals reached:" + reached + "\n" + missed;
@@ -109,7 +109,7 @@ std::string describe(const SwarmResult& r, const std::string& replay) {
     out += totalsText(t, r.protocol);
     for (const trace::CheckStatus& c : allChecks(r))
         out += fmt::format("  {} {}: {} (evaluated {}, premise true {}, violations {})\n", c.id, c.name,
-                           scenario::stateWord(c), c.evaluated, c.premiseTrue, c.violations);
+                           scenario::statusText(c), c.evaluated, c.premiseTrue, c.violations);
     if (r.protocol == Protocol::Zab)
         out += fmt::format("  register histories: {} checked, {} inconclusive\n", t.registers, t.undecidedRegisters);
     if (r.protocol != Protocol::Eventual) out += goalsText(t.goals, r.replicas, r.protocol);
@@ -181,11 +181,12 @@ std::string describe(const OperatorsResult& r, const std::string& replay) {
         const std::uint64_t count = r.totals.exercised[i];
         const bool broken = std::ranges::count(r.failures, std::string(Promises[i].id), &OperatorsSeed::violated) > 0;
         const char* state = broken ? "VIOLATED" : count == 0 ? "not exercised" : "holds";
-        out += fmt::format("  {}, {}: {} (exercised {})\n", Promises[i].id, Promises[i].words, state, count);
+        out += fmt::format("  {}, {}: {} (exercised {})\n", Promises[i].id, Promises[i].description, state, count);
     }
-    for (std::size_t i = 0; i < ActWords.size(); ++i) {
+    for (std::size_t i = 0; i < OperatorEventDescriptions.size(); ++i) {
         const std::uint64_t count = r.totals.acts[i];
-        out += fmt::format("  {}: {}\n", count == 0 ? "not exercised" : fmt::format("{} times", count), ActWords[i]);
+        out += fmt::format("  {}: {}\n", count == 0 ? "not exercised" : fmt::format("{} times", count),
+                           OperatorEventDescriptions[i]);
     }
     return out + failuresText(r.failures, replay);
 }
@@ -195,8 +196,8 @@ std::string toJson(const OperatorsResult& r, const std::string& replay, double c
     for (std::size_t i = 0; i < Promises.size(); ++i)
         promises[Promises[i].id] = r.totals.exercised[i];
     nlohmann::json acts = nlohmann::json::object();
-    for (std::size_t i = 0; i < ActWords.size(); ++i)
-        acts[ActWords[i]] = r.totals.acts[i];
+    for (std::size_t i = 0; i < OperatorEventDescriptions.size(); ++i)
+        acts[OperatorEventDescriptions[i]] = r.totals.acts[i];
     nlohmann::json failures = nlohmann::json::array();
     for (const OperatorsSeed& f : r.failures)
         failures.push_back(

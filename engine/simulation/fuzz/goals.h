@@ -18,7 +18,7 @@ namespace qs::campaign {
 
 struct Goal {
     int number;  ///< number in the id: 1 stands for W-01
-    std::string_view words;
+    std::string_view description;
     std::string_view outOfReach;  ///< reason why no run can reach the goal; empty: it can be reached
     int voters = 0;               ///< number of voters that the goal needs; 0: any number from 3 on
     Protocol protocol = Protocol::Zab;

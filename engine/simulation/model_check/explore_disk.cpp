@@ -8,7 +8,7 @@ namespace qs::explorer {
 
 namespace {
 
-void appendOp(const storage::FileOp& op, StateWords& out) {
+void appendOp(const storage::FileOp& op, StateEncoding& out) {
     out.add(op.index());
     std::visit(overload{
                    [&](const storage::Create& o) { out.addText(o.name); },
@@ -31,7 +31,7 @@ void appendOp(const storage::FileOp& op, StateWords& out) {
                op);
 }
 
-void appendPersist(const zab::Persist& persist, std::uint64_t durable, StateWords& out) {
+void appendPersist(const zab::Persist& persist, std::uint64_t durable, StateEncoding& out) {
     out.add(persist.id - durable);
     out.add(persist.op.index());
     std::visit(overload{
@@ -200,7 +200,7 @@ std::uint64_t ExploreDisk::finishSync() {
     return durable;
 }
 
-void ExploreDisk::appendState(std::uint64_t durable, StateWords& out) const {
+void ExploreDisk::appendState(std::uint64_t durable, StateEncoding& out) const {
     const storage::Files files = m_files.read();
     out.add(files.size());
     for (const auto& [name, bytes] : files) {

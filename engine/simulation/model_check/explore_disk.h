@@ -52,7 +52,7 @@ public:
 
     /// Adds the state of the disk to `out`. Omits which bytes are synced, since the power never fails here. Writes the
     /// ids of persists relative to `durable`, the id of the last durable persist.
-    void appendState(std::uint64_t durable, StateWords& out) const;
+    void appendState(std::uint64_t durable, StateEncoding& out) const;
 
 private:
     void become(const zab::DurableOp& op);

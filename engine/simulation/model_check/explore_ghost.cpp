@@ -117,7 +117,7 @@ void ExploreGhost::commit(TxnName end, const Histories& histories) {
     if (end != 0) m_tail = end;
 }
 
-void ExploreGhost::appendState(StateWords& out) const {
+void ExploreGhost::appendState(StateEncoding& out) const {
     for (const auto* epochs : {&m_initial, &m_committed}) {
         out.add(epochs->size());
         for (const auto& [epoch, txn] : *epochs) {

@@ -28,7 +28,7 @@ public:
                  const Membership& membership, const Histories& histories);
     /// The first property that was broken on the way; none: all hold.
     const std::optional<Broken>& broken() const { return m_broken; }
-    void appendState(StateWords& out) const;
+    void appendState(StateEncoding& out) const;
 
 private:
     void onBegan(NodeId node, const EpochBegan& e, const Histories& histories);

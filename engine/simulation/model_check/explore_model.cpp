@@ -10,7 +10,7 @@ namespace {
 
 template <class T>
 Fingerprint computeFingerprint(const T& value) {
-    StateWords words;
+    StateEncoding words;
     if constexpr (std::is_same_v<T, zab::PeerMessage>)
         zab::appendState(value, words);
     else
@@ -327,7 +327,7 @@ Fingerprint ZabModel::fingerprintOfQueue(std::uint32_t queue) const {
 }
 
 Fingerprint ZabModel::fingerprintOfMessages(const Queue& queue) const {
-    StateWords words;
+    StateEncoding words;
     for (const std::uint32_t message : queue)
         append(fingerprintOfMessage(message), words);
     return fingerprintOf(words);
@@ -375,8 +375,8 @@ std::string ZabModel::status(const State& state) const {
     for (const NodeId id : m_ids) {
         if (!out.empty()) out += "; ";
         const zab::Peer* peer = node(state, id).peer();
-        out += peer ? trace::standingWords(id, peer->role(), peer->epoch(), peer->core().history().lastZxid(),
-                                           peer->serving(), false)
+        out += peer ? trace::formatNodeStatus(id, peer->role(), peer->epoch(), peer->core().history().lastZxid(),
+                                              peer->serving(), false)
                     : toString(id) + " down";
     }
     return out;

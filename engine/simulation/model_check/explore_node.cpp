@@ -214,7 +214,7 @@ void ExploreNode::observe(const trace::Emitted& emitted, NodeOutputs& out) {
     }
 }
 
-void ExploreNode::appendState(StateWords& out) const {
+void ExploreNode::appendState(StateEncoding& out) const {
     out.add(m_config.self);
     out.add(alive());
     if (m_peer) m_peer->appendState(out);

@@ -118,7 +118,7 @@ public:
 
     /// Adds the state of the node to `out`. Omits the numbers of connections, since there is at most one open end to
     /// each peer.
-    void appendState(StateWords& out) const;
+    void appendState(StateEncoding& out) const;
 
 private:
     struct End {

@@ -82,7 +82,7 @@ paxos::Config PaxosModel::configOf(NodeId self) const {
 // --- Tables --------------------------------------------------------------------------------------------------------
 
 std::uint32_t PaxosModel::numberOf(SentMessage message) {
-    StateWords words;
+    StateEncoding words;
     words.add(message.from);
     appendState(message.message, words);
     const std::uint32_t out = m_messages.number(std::move(message), fingerprintOf(words));
@@ -98,7 +98,7 @@ std::uint32_t PaxosModel::numberOf(SentMessage message) {
 
 std::uint16_t PaxosModel::numberOf(paxos::Node node, const paxos::Durable& disk) {
     paxos::Node restarted(node.config(), disk);
-    StateWords words;
+    StateEncoding words;
     words.add(node.config().self);
     node.acceptor()->appendState(words);
     restarted.acceptor()->appendState(words);
@@ -206,7 +206,7 @@ std::vector<std::uint32_t> PaxosModel::promisesIn(const State& state, const Even
 
 std::uint32_t PaxosModel::proposedIn(const State& state, const Event& event) {
     const std::vector<std::uint32_t> promises = promisesIn(state, event);
-    StateWords key;
+    StateEncoding key;
     key.add(event.value);
     for (const std::uint32_t promise : promises)
         key.add(promise);

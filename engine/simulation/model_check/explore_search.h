@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "engine/base/check.h"
-#include "engine/base/state_words.h"
+#include "engine/base/state_encoding.h"
 
 namespace qs::explorer {
 

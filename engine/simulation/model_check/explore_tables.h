@@ -7,7 +7,7 @@
 #include <deque>
 #include <unordered_map>
 
-#include "engine/base/state_words.h"
+#include "engine/base/state_encoding.h"
 
 namespace qs::explorer {
 
@@ -15,7 +15,7 @@ struct FingerprintHash {
     std::size_t operator()(const Fingerprint& f) const { return f.high; }
 };
 
-inline void append(const Fingerprint& fingerprint, StateWords& out) {
+inline void append(const Fingerprint& fingerprint, StateEncoding& out) {
     out.add(fingerprint.high);
     out.add(fingerprint.low);
 }

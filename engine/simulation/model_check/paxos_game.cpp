@@ -38,7 +38,7 @@ PaxosGame::PaxosGame(const PaxosRules& rules) : m_rules(rules), m_begin(start())
 }
 
 std::shared_ptr<const PaxosGame::Member> PaxosGame::sealed(Member member) {
-    StateWords words;
+    StateEncoding words;
     words.add(member.isRunning);
     if (const auto& proposer = member.node.proposer()) proposer->appendState(words);
     if (const auto& acceptor = member.node.acceptor()) acceptor->appendState(words);
@@ -51,7 +51,7 @@ std::shared_ptr<const PaxosGame::Member> PaxosGame::sealed(Member member) {
 }
 
 std::shared_ptr<const PaxosGame::Letter> PaxosGame::sealed(Letter letter) {
-    StateWords words;
+    StateEncoding words;
     appendState(letter.message, words);
     letter.fingerprint = fingerprintOf(words);
     return std::make_shared<const Letter>(std::move(letter));
@@ -82,7 +82,7 @@ PaxosGame::Outcome PaxosGame::outcomeOf(const Member& member, const paxos::Input
 }
 
 const PaxosGame::Outcome& PaxosGame::delivered(const Member& member, const Letter& letter) {
-    StateWords key;
+    StateEncoding key;
     key.add(letter.from);
     append(member.identity, key);
     append(letter.fingerprint, key);
@@ -233,7 +233,7 @@ PaxosGame::State PaxosGame::apply(const State& state, const Event& event) {
 }
 
 Fingerprint PaxosGame::fingerprint(const State& state) const {
-    StateWords whole;
+    StateEncoding whole;
     std::vector<Fingerprint> acceptors;
     for (const auto& member : state.members) {
         if (member->node.proposer()) {
@@ -241,7 +241,7 @@ Fingerprint PaxosGame::fingerprint(const State& state) const {
             continue;
         }
         const NodeId acceptor = member->node.config().self;
-        StateWords words;
+        StateEncoding words;
         append(member->fingerprint, words);
         for (const auto& other : state.members)
             if (const auto& proposer = other->node.proposer()) words.add(proposer->answered().contains(acceptor));

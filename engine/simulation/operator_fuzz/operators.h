@@ -34,7 +34,7 @@ enum class Act : std::uint8_t {
     TookBack,
     ReadAgain,
 };
-inline constexpr std::array<const char*, 19> ActWords{
+inline constexpr std::array<const char*, 19> OperatorEventDescriptions{
     "a standalone server with its own writes joined the ensemble",
     "the members started from ZooKeeper data directories",
     "a member ran standalone and rejoined",
@@ -55,7 +55,7 @@ inline constexpr std::array<const char*, 19> ActWords{
     "a server restored its data from before it ran standalone",
     "a server reloaded its full log in order to truncate it",
 };
-using ActCounts = std::array<std::uint64_t, ActWords.size()>;
+using ActCounts = std::array<std::uint64_t, OperatorEventDescriptions.size()>;
 
 struct OperatorsSeed {
     std::uint64_t seed = 1;

@@ -11,11 +11,11 @@ namespace qs::campaign {
 
 /// The promises that the campaign judges. Promises has their words, in the same order.
 enum class Promise : std::uint8_t { Kept, Agreed, Whole, Serves, Starts, Noticed };
-struct PromiseWords {
+struct InvariantInfo {
     const char* id;
-    const char* words;
+    const char* description;
 };
-inline constexpr std::array<PromiseWords, 6> Promises{{
+inline constexpr std::array<InvariantInfo, 6> Promises{{
     {"O-01", "every new leader has all committed writes"},
     {"O-02", "all serving servers have the same transaction and tree at each zxid"},
     {"O-03", "every member eventually has all committed writes"},

@@ -1,8 +1,8 @@
 #include "engine/base/format.h"
 #include "engine/base/overload.h"
 #include "engine/simulation/scenario/ensemble_line.h"
+#include "engine/simulation/scenario/keywords.h"
 #include "engine/simulation/scenario/scenario.h"
-#include "engine/simulation/scenario/words.h"
 #include "engine/trace/command/tokens.h"
 
 namespace qs::scenario {
@@ -35,7 +35,7 @@ std::string data(const std::optional<std::string>& d) {
 std::string text(const On& s) {
     const std::string kind = s.kind ? fmt::format(" {}", *s.kind) : "";
     const std::string peer = s.peer.empty() ? "" : (s.what == On::What::Sent ? " to " : " from ") + s.peer;
-    return "on " + s.node + " " + wordFor(EventWords, s.what) + kind + peer + path(s.path) +
+    return "on " + s.node + " " + keywordFor(EventKeywords, s.what) + kind + peer + path(s.path) +
            (s.zxid ? option("zxid", toString(*s.zxid)) : "") + within(s.within);
 }
 
@@ -47,14 +47,14 @@ std::string text(const ExpectLeader& s) {
 std::string lines(const Ask& s, const std::string& indent) {
     std::string out = "ask " + quoted(s.question);
     for (const Choice& each : s.choices) {
-        out += "\n" + indent + (each.isRight() ? "right " : "wrong ") + quoted(each.words);
+        out += "\n" + indent + (each.isRight() ? "right " : "wrong ") + quoted(each.label);
         if (!each.isRight()) out += " because " + quoted(each.because);
     }
     return out;
 }
 
 std::string lines(const Task& s, const std::string& indent) {
-    std::string out = "task " + quoted(s.words);
+    std::string out = "task " + quoted(s.text);
     for (const std::string& each : s.commands)
         out += fmt::format("\n{}{}", indent, each);
     return out;
@@ -70,11 +70,11 @@ std::string text(const Action& action, const std::string& indent) {
                 if (s.events == 0) return std::string("settle");
                 return s.events == 1 ? std::string("step") : "step " + std::to_string(s.events);
             },
-            [](const By& s) { return std::string("by ") + wordFor(SourceWords, s.source); },
-            [](const Say& s) { return "say " + quoted(s.words); },
+            [](const By& s) { return std::string("by ") + keywordFor(SourceKeywords, s.source); },
+            [](const Say& s) { return "say " + quoted(s.text); },
             [&](const Ask& s) { return lines(s, indent); },
             [&](const Task& s) { return lines(s, indent); },
-            [](const Explain& s) { return "explain " + quoted(s.words); },
+            [](const Explain& s) { return "explain " + quoted(s.text); },
             [](const On& s) { return text(s); },
             [](const ExpectLeader& s) { return text(s); },
             [](const ExpectCommitted& s) { return "expect committed" + path(s.path) + within(s.within); },
@@ -83,14 +83,14 @@ std::string text(const Action& action, const std::string& indent) {
             },
             [](const ExpectAnswers& s) { return "expect responses " + s.client + " " + s.answer + within(s.within); },
             [](const ExpectRole& s) {
-                return "expect role " + s.node + " " + wordFor(RoleWords, s.role) + within(s.within);
+                return "expect role " + s.node + " " + keywordFor(RoleKeywords, s.role) + within(s.within);
             },
             [](const ExpectZnode& s) {
                 return std::string(s.present ? "expect present" : "expect absent") + path(s.path) + data(s.data) +
                        " on " + s.node + within(s.within);
             },
             [](const ExpectSync& s) {
-                return "expect sync " + s.node + " " + wordFor(SyncWords, s.mode) + within(s.within);
+                return "expect sync " + s.node + " " + keywordFor(SyncKeywords, s.mode) + within(s.within);
             },
             [](const ExpectFired& s) {
                 return fmt::format("expect fired{} {}{}", path(s.path), s.times, within(s.within));
@@ -120,8 +120,8 @@ std::string format(const Action& action) {
     return text(action, "  ");
 }
 
-std::string quoted(const BilingualText& words) {
-    return sentence(words.text) + (words.chinese.empty() ? "" : " zh_CN " + sentence(words.chinese));
+std::string quoted(const BilingualText& bilingual) {
+    return sentence(bilingual.text) + (bilingual.chinese.empty() ? "" : " zh_CN " + sentence(bilingual.chinese));
 }
 
 std::string format(const Scenario& s) {

@@ -5,13 +5,13 @@
 
 #include "engine/base/format.h"
 #include "engine/base/overload.h"
-#include "engine/simulation/scenario/words.h"
+#include "engine/simulation/scenario/keywords.h"
 
 namespace qs::scenario {
 
 namespace {
 
-std::string answerWord(const client::NamedAnswer& a) {
+std::string resultName(const client::NamedAnswer& a) {
     if (a.connectionLoss) return "ConnectionLoss";
     if (a.withdrawn) return "refused";
     return a.error == tree::ErrorCode::Ok ? "ok" : tree::toString(a.error);
@@ -23,7 +23,7 @@ concept Deed = std::same_as<S, Delay> || std::same_as<S, Do> || std::same_as<S, 
     std::same_as<S, Say> || std::same_as<S, Ask> || std::same_as<S, Task> || std::same_as<S, Explain>;
 
 std::string answerText(const client::NamedAnswer& a) {
-    return fmt::format("client {} received {} for request {}", a.client, answerWord(a), a.request);
+    return fmt::format("client {} received {} for request {}", a.client, resultName(a), a.request);
 }
 
 }  // namespace
@@ -33,8 +33,8 @@ void Judge::take(const std::vector<trace::Record>& records, const trace::Tables&
     m_fresh = records;
 }
 
-std::vector<NodeId> Judge::nodesOf(const std::string& words, const Witness& witness) const {
-    const auto selection = command::parseSelection(words, m_names);
+std::vector<NodeId> Judge::nodesOf(const std::string& selector, const Witness& witness) const {
+    const auto selection = command::parseSelection(selector, m_names);
     return selection ? witness.nodes(*selection) : std::vector<NodeId>();
 }
 
@@ -174,7 +174,7 @@ public:
         if (answers.empty()) return false;
         const client::NamedAnswer answer = answers.front();
         answers.pop_front();
-        if (answerWord(answer) != s.answer) return failed(answerText(answer) + ", expected " + s.answer);
+        if (resultName(answer) != s.answer) return failed(answerText(answer) + ", expected " + s.answer);
         if (!s.path.empty() && answer.path != s.path)
             return failed(fmt::format(R"({} with path "{}", expected "{}")", answerText(answer), answer.path, s.path));
         if (s.data && answer.data != *s.data)
@@ -186,7 +186,7 @@ public:
         if (!m_judge.m_observed.hasAsked(s.client)) return failed("client " + s.client + " has not sent any requests");
         auto& answers = m_judge.m_observed.answers(s.client);
         for (; !answers.empty(); answers.pop_front()) {
-            if (answerWord(answers.front()) != s.answer)
+            if (resultName(answers.front()) != s.answer)
                 return failed(answerText(answers.front()) + ", expected " + s.answer);
         }
         return m_judge.m_observed.pending(s.client) == 0;
@@ -257,7 +257,7 @@ public:
 private:
     static Error failed(std::string text) { return {{}, std::move(text)}; }
     /// The nodes that a selection means at this moment; with `any`, all nodes of the set.
-    std::vector<NodeId> nodesOf(const std::string& words) const { return m_judge.nodesOf(words, m_witness); }
+    std::vector<NodeId> nodesOf(const std::string& selector) const { return m_judge.nodesOf(selector, m_witness); }
     /// Returns false if the selection is empty.
     template <class Predicate>
     bool holdsForAll(const std::string& selection, Predicate holds) const {
@@ -294,7 +294,7 @@ std::string Judge::missing(const Action& action, const Witness& witness) const {
         [](const Verify&) { return std::string(); },
         [](const On& s) {
             const std::string about = s.kind ? std::string(toString(*s.kind)) : s.path;
-            return fmt::format("no `{}` event{} on node {}", wordFor(EventWords, s.what),
+            return fmt::format("no `{}` event{} on node {}", keywordFor(EventKeywords, s.what),
                                about.empty() ? "" : " for " + about, s.node);
         },
         [](const ExpectLeader& s) {
@@ -305,7 +305,7 @@ std::string Judge::missing(const Action& action, const Witness& witness) const {
         [&](const ExpectAnswers& s) {
             return fmt::format("client {} still has {} pending requests", s.client, m_observed.pending(s.client));
         },
-        [](const ExpectRole& s) { return fmt::format("node {} is not {}", s.node, wordFor(RoleWords, s.role)); },
+        [](const ExpectRole& s) { return fmt::format("node {} is not {}", s.node, keywordFor(RoleKeywords, s.role)); },
         [](const ExpectZnode& s) {
             if (!s.present)
                 return fmt::format("{} still exists on node {}, or the node is not serving", s.path, s.node);
@@ -313,7 +313,7 @@ std::string Judge::missing(const Action& action, const Witness& witness) const {
             return fmt::format("{} does not exist on node {}", s.path, s.node);
         },
         [](const ExpectSync& s) {
-            return fmt::format("node {} did not sync with {}", s.node, wordFor(SyncWords, s.mode));
+            return fmt::format("node {} did not sync with {}", s.node, keywordFor(SyncKeywords, s.mode));
         },
         [&](const ExpectFired& s) {
             return fmt::format("{} watches fired on {} instead of {}", m_observed.fired(s.path), s.path, s.times);

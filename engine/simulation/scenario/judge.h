@@ -41,7 +41,7 @@ public:
 
 private:
     class Trial;
-    std::vector<NodeId> nodesOf(const std::string& words, const Witness& witness) const;
+    std::vector<NodeId> nodesOf(const std::string& selector, const Witness& witness) const;
 
     Observed m_observed;
     command::Bindings m_names;

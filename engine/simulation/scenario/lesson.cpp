@@ -71,9 +71,9 @@ std::vector<LessonPage> lessonPages(const Scenario& scenario) {
         if (const auto* ask = std::get_if<Ask>(&step.action)) {
             pages.push_back({ask->question, ask->choices, {}, {}});
         } else if (const auto* task = std::get_if<Task>(&step.action)) {
-            pages.back().task = task->words;
+            pages.back().task = task->text;
         } else if (const auto* explain = std::get_if<Explain>(&step.action)) {
-            pages.back().explanation = explain->words;
+            pages.back().explanation = explain->text;
         }
     }
     return pages;

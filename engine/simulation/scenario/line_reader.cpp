@@ -176,18 +176,19 @@ std::uint64_t LineReader::number(const std::string& expected, std::uint64_t low,
     return n.value_or(low);
 }
 
-void LineReader::expectKnown(command::WordKind kind, const Token& word) {
+void LineReader::expectKnown(command::KeywordKind kind, const Token& word) {
     if (!m_ensemble) return;
-    const auto foreign = command::foreignWord(m_ensemble->protocol, kind, word.text.substr(0, word.text.find('=')));
+    const auto foreign =
+        command::findUnsupportedKeyword(m_ensemble->protocol, kind, word.text.substr(0, word.text.find('=')));
     if (foreign) fail(word, foreign->problem.english);
 }
 
 /// Fails at the foreign word, which stands in one of the words from the index `from` on, perhaps as a part of it.
-void LineReader::expectKnown(const std::optional<command::ForeignWord>& foreign, std::size_t from) {
+void LineReader::expectKnown(const std::optional<command::UnsupportedKeyword>& foreign, std::size_t from) {
     if (!foreign) return;
     const auto begin = m_tokens.begin() + static_cast<std::ptrdiff_t>(from);
     const auto at = std::find_if(begin, m_tokens.end(), [&](const Token& t) {
-        return !t.quoted && t.text.find(foreign->word) != std::string::npos;
+        return !t.quoted && t.text.find(foreign->keyword) != std::string::npos;
     });
     fail(at == m_tokens.end() ? *begin : *at, foreign->problem.english);
 }
@@ -195,41 +196,41 @@ void LineReader::expectKnown(const std::optional<command::ForeignWord>& foreign,
 std::string LineReader::nodes() {
     const Token first = peek();
     const std::size_t from = m_at;
-    std::string words;
+    std::string selector;
     const auto more = [&](const std::string& expected) {
-        words += (words.empty() ? "" : " ") + command::quoteIfNeeded(next(expected).text);
+        selector += (selector.empty() ? "" : " ") + command::quoteIfNeeded(next(expected).text);
     };
     const bool any = take("any");
-    if (any) words = "any";
+    if (any) selector = "any";
     const auto isSet = [&](const Token& t) { return command::parseSelection(t.text, m_names).ok(); };
     if (!any || (!atEnd() && !peek().quoted && peek().text != "not" && isSet(peek()))) more("a node");
     if (take("not")) {
-        words += " not";
+        selector += " not";
         more("the nodes to exclude");
     }
-    if (error()) return words;
-    const auto parsed = command::parseSelection(words, m_names);
+    if (error()) return selector;
+    const auto parsed = command::parseSelection(selector, m_names);
     if (!parsed) {
         failExpected(first, "nodes (1 to 63, leader, followers, all, any or a bound name)");
     } else if (m_ensemble) {
-        expectKnown(command::foreignWord(m_ensemble->protocol, *parsed), from);
+        expectKnown(command::findUnsupportedKeyword(m_ensemble->protocol, *parsed), from);
         if (const std::string problem = missingNode(*m_ensemble, *parsed); !problem.empty()) fail(first, problem);
     }
-    return words;
+    return selector;
 }
 
 MessageKind LineReader::messageKind() {
     const Token t = next("a message type such as PROPOSAL");
     const auto kind = parseMessageKind(t.text);
     if (!kind || *kind == MessageKind::End) failExpected(t, "a message type such as PROPOSAL");
-    expectKnown(command::WordKind::Message, t);
+    expectKnown(command::KeywordKind::Message, t);
     return kind.value_or(MessageKind::Proposal);
 }
 
 std::string LineReader::name() {
     const Token t = next("a name");
     const bool good = !t.text.empty() && isLetter(t.text.front()) && t.text != "any" && t.text != "not" &&
-                      !command::isSetWord(t.text) && std::all_of(t.text.begin(), t.text.end(), isNameChar);
+                      !command::isRoleKeyword(t.text) && std::all_of(t.text.begin(), t.text.end(), isNameChar);
     if (!good) failExpected(t, "a name such as A");
     return t.text;
 }
@@ -241,9 +242,9 @@ std::string LineReader::client() {
 }
 
 std::string LineReader::answer() {
-    constexpr const char* Words = "ok, ConnectionLoss, refused or an error name such as NoNode";
-    const Token t = next(Words);
-    if (t.text != "ConnectionLoss" && t.text != "refused" && !tree::errorNamed(t.text)) failExpected(t, Words);
+    constexpr const char* Expected = "ok, ConnectionLoss, refused or an error name such as NoNode";
+    const Token t = next(Expected);
+    if (t.text != "ConnectionLoss" && t.text != "refused" && !tree::errorNamed(t.text)) failExpected(t, Expected);
     return t.text;
 }
 
@@ -270,7 +271,7 @@ std::string LineReader::commandText() {
         const bool beyond = column > static_cast<int>(text.size());
         failAt(beyond ? m_endColumn : m_tokens[first + word].column, parsed.error().text.english);
     } else if (m_ensemble) {
-        expectKnown(command::foreignWord(m_ensemble->protocol, *parsed), first);
+        expectKnown(command::findUnsupportedKeyword(m_ensemble->protocol, *parsed), first);
     }
     return text;
 }

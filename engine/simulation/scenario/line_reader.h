@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/simulation/scenario/words.h"
-#include "engine/trace/command/protocol_words.h"
+#include "engine/simulation/scenario/keywords.h"
+#include "engine/trace/command/protocol_keywords.h"
 #include "engine/trace/command/tokens.h"
 
 namespace qs::scenario {
@@ -73,15 +73,15 @@ public:
     /// known only during the run.
     std::string commandText();
     /// Fails at `word` if the protocol does not know it. Of a word KEY=VALUE only the key counts.
-    void expectKnown(command::WordKind kind, const command::Token& word);
+    void expectKnown(command::KeywordKind kind, const command::Token& word);
     template <class T, std::size_t N>
-    T word(const Words<T, N>& words) {
-        const command::Token t = next(choices(words));
-        for (const auto& [text, value] : words) {
+    T keyword(const Words<T, N>& keywords) {
+        const command::Token t = next(choices(keywords));
+        for (const auto& [text, value] : keywords) {
             if (t.text == text) return value;
         }
-        failExpected(t, choices(words));
-        return words.front().second;
+        failExpected(t, choices(keywords));
+        return keywords.front().second;
     }
 
     // The functions below read words of the form KEY=VALUE.
@@ -96,7 +96,7 @@ public:
 private:
     void replaceParameters(command::Token& token, const std::vector<Parameter>& parameters);
     void failAt(int column, std::string text);
-    void expectKnown(const std::optional<command::ForeignWord>& foreign, std::size_t from);
+    void expectKnown(const std::optional<command::UnsupportedKeyword>& foreign, std::size_t from);
 
     int m_number;
     const command::Bindings& m_names;

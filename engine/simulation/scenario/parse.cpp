@@ -5,9 +5,9 @@
 #include "engine/base/phrases.h"
 #include "engine/invariants/check.h"
 #include "engine/simulation/scenario/ensemble_line.h"
+#include "engine/simulation/scenario/keywords.h"
 #include "engine/simulation/scenario/line_reader.h"
 #include "engine/simulation/scenario/scenario.h"
-#include "engine/simulation/scenario/words.h"
 
 namespace qs::scenario {
 
@@ -104,7 +104,7 @@ private:
             return add(in, HandleEvents{in.atEnd() ? 1 : in.number("a number of events", 1, MostEvents)});
         }
         if (verb.text == "settle") return add(in, HandleEvents{0});
-        if (verb.text == "by") return add(in, By{in.word(SourceWords)});
+        if (verb.text == "by") return add(in, By{in.keyword(SourceKeywords)});
         if (verb.text == "verify") return verify(in);
         if (verb.text == "expect") return expect(in);
         if (verb.text == "on") return on(in);
@@ -157,7 +157,7 @@ private:
     }
 
     /// Reads a text and, after the word zh_CN, its translation.
-    static BilingualText words(LineReader& in, const std::string& expected) {
+    static BilingualText bilingualText(LineReader& in, const std::string& expected) {
         BilingualText out{in.next(expected).text};
         if (in.take("zh_CN")) out.chinese = in.next(expected).text;
         return out;
@@ -166,7 +166,7 @@ private:
     /// The same for a text that must not be empty.
     static BilingualText sentence(LineReader& in, const std::string& expected) {
         const Token first = in.peek();
-        BilingualText out = words(in, expected);
+        BilingualText out = bilingualText(in, expected);
         if (out.text.empty()) in.fail(first, "expected " + expected + ", found an empty string");
         return out;
     }
@@ -175,12 +175,12 @@ private:
 
     void header(LineReader& in, const Token& verb) {
         if (!m_out.name.text.empty()) return in.fail(verb, "a scenario can have only one name");
-        m_out.name = words(in, "a name in quotes");
+        m_out.name = bilingualText(in, "a name in quotes");
     }
 
     void question(LineReader& in, const Token& verb) {
         if (!m_out.question.text.empty()) return in.fail(verb, "a scenario can have only one question");
-        m_out.question = words(in, "a question in quotes");
+        m_out.question = bilingualText(in, "a question in quotes");
     }
 
     void ensemble(LineReader& in, const Token& verb) {
@@ -211,7 +211,7 @@ private:
 
     void branch(LineReader& in, const Token& verb) {
         const Token first = in.peek();
-        const BilingualText name = words(in, "a branch name");
+        const BilingualText name = bilingualText(in, "a branch name");
         if (!m_blocks.empty()) return in.fail(verb, "`branch` must not be indented");
         if (std::ranges::count(m_out.branches, name.text, &BilingualText::text) > 0)
             return in.fail(first, "branch " + command::quote(name.text) + " is already defined");
@@ -230,8 +230,8 @@ private:
     void on(LineReader& in) {
         On out;
         out.node = in.nodes();
-        in.expectKnown(command::WordKind::Event, in.peek());
-        out.what = in.word(EventWords);
+        in.expectKnown(command::KeywordKind::Event, in.peek());
+        out.what = in.keyword(EventKeywords);
         const bool sent = out.what == On::What::Sent;
         if (sent || out.what == On::What::Received) {
             if (in.nextIsMessageKind()) out.kind = in.messageKind();
@@ -247,7 +247,7 @@ private:
     }
 
     static void aboutTxn(LineReader& in, On& out) {
-        if (in.nextHasKey("path") || in.nextHasKey("zxid")) in.expectKnown(command::WordKind::Content, in.peek());
+        if (in.nextHasKey("path") || in.nextHasKey("zxid")) in.expectKnown(command::KeywordKind::Content, in.peek());
         if (in.nextHasKey("path")) out.path = in.valueOf("path");
         if (in.nextHasKey("zxid")) {
             const Token t = in.peek();
@@ -286,7 +286,7 @@ private:
     void expect(LineReader& in) {
         const Token what = in.next("a condition");
         const bool isNegative = what.text == "no" || what.text == "nothing";
-        in.expectKnown(command::WordKind::Expectation, isNegative ? in.peek() : what);
+        in.expectKnown(command::KeywordKind::Expectation, isNegative ? in.peek() : what);
         if (what.text == "leader" || what.text == "no") return expectLeader(in, what.text == "no");
         if (what.text == "chosen" || what.text == "nothing" || what.text == "learned" || what.text == "ballots")
             return expectPaxos(in, what.text);
@@ -295,13 +295,13 @@ private:
         // The arguments of a braced initializer are evaluated from left to right.
         if (what.text == "committed") return add(in, ExpectCommitted{in.valueOf("path"), within(in)});
         if (what.text == "responses") return add(in, ExpectAnswers{in.client(), in.answer(), within(in)});
-        if (what.text == "sync") return add(in, ExpectSync{in.nodes(), in.word(SyncWords), within(in)});
+        if (what.text == "sync") return add(in, ExpectSync{in.nodes(), in.keyword(SyncKeywords), within(in)});
         if (what.text == "converged") return add(in, ExpectConverged{within(in)});
         if (what.text == "violation") return add(in, ExpectViolation{checkId(in), within(in)});
         if (what.text == "role") {
             const std::string node = in.nodes();
-            in.expectKnown(command::WordKind::Role, in.peek());
-            add(in, ExpectRole{node, in.word(RoleWords), within(in)});
+            in.expectKnown(command::KeywordKind::Role, in.peek());
+            add(in, ExpectRole{node, in.keyword(RoleKeywords), within(in)});
         } else if (what.text == "fired") {
             add(in,
                 ExpectFired{in.valueOf("path"), static_cast<int>(in.number("a count", 0, MostRepeats)), within(in)});

@@ -68,15 +68,15 @@ std::string withoutPassword(const std::string& command) {
     return request && request->verb == command::ClientVerb::Auth ? command::recordText(*parsed) : command;
 }
 
-std::string stateWord(const trace::CheckStatus& c) {
+std::string statusText(const trace::CheckStatus& c) {
     return c.violations > 0 ? "VIOLATED" : c.premiseTrue == 0 ? "not exercised" : "holds";
 }
 
 std::string lampLine(const trace::CheckStatus& c) {
-    return fmt::format("{} {}: {} (premise true {})", c.id, c.name, stateWord(c), c.premiseTrue);
+    return fmt::format("{} {}: {} (premise true {})", c.id, c.name, statusText(c), c.premiseTrue);
 }
 
-std::string inWords(const Scenario& scenario, const Report& report) {
+std::string toText(const Scenario& scenario, const Report& report) {
     std::string out;
     // The reason comes first, because test programs show the first line of what they caught.
     if (report.failure) out += printable(report.failure->message()) + "\n";

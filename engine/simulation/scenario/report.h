@@ -24,11 +24,11 @@ struct Report {
 /// A command of a scenario as reports quote it: as it is written, but with the hash of a password in its place.
 std::string withoutPassword(const std::string& command);
 /// "holds", "VIOLATED" or "not exercised".
-std::string stateWord(const trace::CheckStatus& check);
+std::string statusText(const trace::CheckStatus& check);
 /// One line for a check: "Z-03 Agreement: holds (premise true 12)".
 std::string lampLine(const trace::CheckStatus& check);
 /// A line for the failure, one for each check, and the verdict. After a failure only broken checks have a line.
-std::string inWords(const Scenario& scenario, const Report& report);
+std::string toText(const Scenario& scenario, const Report& report);
 
 /// A scenario without branches that was played, and how it has ended.
 struct Played {

@@ -118,7 +118,7 @@ void Runner::waitForReaders(bool on) {
 }
 
 const BilingualText* Runner::unread() const {
-    return m_unread ? &std::get<Say>(m_scenario.steps[*m_unread].action).words : nullptr;
+    return m_unread ? &std::get<Say>(m_scenario.steps[*m_unread].action).text : nullptr;
 }
 
 bool Runner::stands() const {
@@ -216,10 +216,10 @@ Runner::Progress Runner::fail(std::string text) {
 }
 
 /// Shows the words to the audience.
-void Runner::tell(const BilingualText& words) {
-    m_pending.sayings.push_back({m_simulator.now(), m_lastSeq, words});
+void Runner::tell(const BilingualText& text) {
+    m_pending.sayings.push_back({m_simulator.now(), m_lastSeq, text});
     m_commands.push_back(placed(m_simulator, command::HealAll{}, m_source));
-    m_commands.back().saying = words;
+    m_commands.back().saying = text;
 }
 
 // --- Steps ---------------------------------------------------------------------------------------------------------
@@ -278,8 +278,8 @@ Runner::Progress Runner::attempt(const By& s) {
 }
 
 Runner::Progress Runner::attempt(const Say& s) {
-    tell(s.words);
-    m_transcript.line(m_simulator.now(), "narration: " + s.words.text);
+    tell(s.text);
+    m_transcript.line(m_simulator.now(), "narration: " + s.text.text);
     return Progress::Done;
 }
 
@@ -317,12 +317,12 @@ Runner::Progress Runner::attempt(const Ask& s) {
     if (const auto* task = remaining().size() > 1 ? std::get_if<Task>(&remaining()[1].action) : nullptr)
         m_lesson.resolveTask(*task, m_judge.names(), m_simulator);
     m_transcript.line(m_simulator.now(), "question: " + s.question.text);
-    m_transcript.line(m_simulator.now(), "answer: " + std::ranges::find_if(s.choices, &Choice::isRight)->words.text);
+    m_transcript.line(m_simulator.now(), "answer: " + std::ranges::find_if(s.choices, &Choice::isRight)->label.text);
     return m_lesson.waitAt(LessonPlace::Stage::Asked) ? Progress::Waiting : Progress::Done;
 }
 
 Runner::Progress Runner::attempt(const Task& s) {
-    m_transcript.line(m_simulator.now(), "task: " + s.words.text);
+    m_transcript.line(m_simulator.now(), "task: " + s.text.text);
     if (const auto error = m_lesson.resolveTask(s, m_judge.names(), m_simulator)) return fail(error->message());
     if (m_lesson.hasStudent()) return m_lesson.waitForTask(m_simulator) ? Progress::Waiting : Progress::Done;
     const bool done = std::ranges::all_of(s.commands, [this](const std::string& text) { return execute(text); });
@@ -331,7 +331,7 @@ Runner::Progress Runner::attempt(const Task& s) {
 }
 
 Runner::Progress Runner::attempt(const Explain& s) {
-    m_transcript.line(m_simulator.now(), "explanation: " + s.words.text);
+    m_transcript.line(m_simulator.now(), "explanation: " + s.text.text);
     return m_lesson.waitAt(LessonPlace::Stage::Explained) ? Progress::Waiting : Progress::Done;
 }
 

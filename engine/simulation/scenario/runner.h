@@ -122,7 +122,7 @@ private:
     void stepSimulator();
     /// Ends the run with a failure of the current step. Always returns Progress::Done.
     Progress fail(std::string text);
-    void tell(const BilingualText& words);
+    void tell(const BilingualText& text);
     VirtualTime deadlineOf(const Action& action) const;
     bool execute(const std::string& text);
     void note(const command::Command& done);

@@ -42,7 +42,7 @@ struct By {
     bool operator==(const By&) const = default;
 };
 struct Say {
-    BilingualText words;
+    BilingualText text;
     bool operator==(const Say&) const = default;
 };
 /// `ask TEXT`: a question of a lesson. Begins a page, which ends with the next Explain. A run with a pupil waits for a
@@ -54,13 +54,13 @@ struct Ask {
 };
 /// `task TEXT`: executes the commands. A run with a pupil waits until the pupil has done the same in some way.
 struct Task {
-    BilingualText words;
+    BilingualText text;
     std::vector<std::string> commands;  ///< as written, with bound names
     bool operator==(const Task&) const = default;
 };
 /// `explain TEXT`: ends a page. A run with a pupil waits until the text is read.
 struct Explain {
-    BilingualText words;
+    BilingualText text;
     bool operator==(const Explain&) const = default;
 };
 /// Whether `on NODES sent` can find a message of the kind by a path: it carries a transaction, or the zxid of one.
@@ -306,7 +306,7 @@ std::vector<LessonPage> lessonPages(const Scenario& scenario);
 /// Its place is "line:column".
 std::optional<Error> lessonProblem(const Scenario& scenario);
 /// TEXT of the grammar: the words in quotes, with their translation if there is one.
-std::string quoted(const BilingualText& words);
+std::string quoted(const BilingualText& bilingual);
 /// One scenario for each branch, to run from the start; the scenario itself if it has no branches.
 std::vector<Scenario> futures(const Scenario& scenario);
 

@@ -4,7 +4,7 @@
 
 #include "engine/base/phrases.h"
 #include "engine/simulation/executor/executor.h"
-#include "engine/trace/command/protocol_words.h"
+#include "engine/trace/command/protocol_keywords.h"
 
 namespace qs::sim {
 
@@ -315,7 +315,7 @@ private:
 }  // namespace
 
 Result<Text> executeCommand(Simulation& simulation, const command::Command& command, trace::CommandSource source) {
-    if (const auto foreign = command::foreignWord(simulation.nodes.config().protocol, command))
+    if (const auto foreign = command::findUnsupportedKeyword(simulation.nodes.config().protocol, command))
         return Error{{}, foreign->problem};
     // A saved run contains no passwords. Clients always send the hash, so that a replay produces the same trace.
     const auto* request = std::get_if<command::ClientRequest>(&command);

@@ -53,14 +53,16 @@ Machine makeMachine(const SimulatorConfig& config, NodeId self, VirtualTime wall
 }
 
 std::string describePaxos(const paxos::Node& node) {
-    const auto words = [](const std::optional<paxos::Proposal>& p) { return p ? "\"" + p->value + "\"" : "nothing"; };
+    const auto quotedValue = [](const std::optional<paxos::Proposal>& p) {
+        return p ? "\"" + p->value + "\"" : "nothing";
+    };
     std::string out = node.config().rules.nameOf(node.config().self);
     if (const auto& proposer = node.proposer()) out += " ballot " + toString(proposer->ballot());
     if (const auto& acceptor = node.acceptor()) {
-        out += " promised " + toString(acceptor->promised()) + " accepted " + words(acceptor->accepted());
+        out += " promised " + toString(acceptor->promised()) + " accepted " + quotedValue(acceptor->accepted());
         if (acceptor->accepted()) out += " in " + toString(acceptor->accepted()->ballot);
     }
-    if (const auto& learner = node.learner()) out += " learned " + words(learner->learned());
+    if (const auto& learner = node.learner()) out += " learned " + quotedValue(learner->learned());
     return out;
 }
 
@@ -132,7 +134,8 @@ std::string Process::describe(bool frozen) const {
         return fmt::format("{} serving {} versions{}", store()->config().self, store()->versions().size(), suffix);
     if (!replica()) return describePaxos(std::get<paxos::Node>(m_machine)) + suffix;
     const Status s = status();
-    return trace::standingWords(replica()->peer().core().config.self, s.role, s.epoch, s.lastZxid, s.serving, frozen);
+    return trace::formatNodeStatus(replica()->peer().core().config.self, s.role, s.epoch, s.lastZxid, s.serving,
+                                   frozen);
 }
 
 const tree::Tree* Process::tree() const {

@@ -491,7 +491,7 @@ ClientRequest withoutPassword(ClientRequest request);
 /// Parses a selection of nodes alone, as scenario steps contain it.
 Result<Selection> parseSelection(std::string_view text, const Bindings& bindings = {});
 /// Whether the word selects nodes by role, as "leader" or "followers" do. Such a word cannot be bound to a node.
-bool isSetWord(std::string_view word);
+bool isRoleKeyword(std::string_view word);
 /// Whether the word can name a client: letters, digits, _ and -, at least one.
 bool isClientName(std::string_view word);
 

@@ -2,8 +2,8 @@
 #include "engine/base/enum_names.h"
 #include "engine/base/overload.h"
 #include "engine/trace/command/command.h"
+#include "engine/trace/command/keywords.h"
 #include "engine/trace/command/tokens.h"
-#include "engine/trace/command/words.h"
 #include "engine/zookeeper/tree/acl.h"
 
 namespace qs::command {
@@ -31,7 +31,7 @@ std::string hex(std::string_view bytes) {
     return out;
 }
 
-std::string_view word(ClientVerb verb) {
+std::string_view verbKeyword(ClientVerb verb) {
     for (const auto& [text, known] : ClientVerbs)
         if (known == verb) return text;
     return "?";
@@ -54,7 +54,7 @@ std::string operands(const R& r) {
 std::string partsText(const ClientRequest& r) {
     std::string out;
     for (const ClientPart& p : r.parts) {
-        out += (out.empty() ? " " : "; ") + std::string(word(p.verb));
+        out += (out.empty() ? " " : "; ") + std::string(verbKeyword(p.verb));
         if (p.ephemeral) out += " -e";
         if (p.sequential) out += " -s";
         out += operands(p);
@@ -64,7 +64,7 @@ std::string partsText(const ClientRequest& r) {
 }
 
 std::string requestText(const ClientRequest& r) {
-    std::string out = fmt::format("client {}: {}", r.client, word(r.verb));
+    std::string out = fmt::format("client {}: {}", r.client, verbKeyword(r.verb));
     if (r.verb == ClientVerb::Close) return out;
     if (r.verb == ClientVerb::Multi) return out + partsText(r);
     if (r.verb == ClientVerb::Auth) return out + (r.hashed ? " hashed " : " digest ") + quote(r.data);
@@ -234,8 +234,8 @@ std::string toString(const NodeSelector& s) {
     if (s.kind == NodeSelector::Kind::Node) return toString(s.node);
     for (const auto& [letter, kind] : RoleLetters)
         if (s.kind == kind && s.node) return letter + toString(s.node);
-    for (const auto& [word, kind] : SetWords)
-        if (s.kind == kind) return std::string(word);
+    for (const auto& [keyword, kind] : RoleKeywords)
+        if (s.kind == kind) return std::string(keyword);
     return "?";
 }
 

@@ -1,8 +1,8 @@
 #include <algorithm>
 
 #include "engine/base/enum_names.h"
+#include "engine/trace/command/keywords.h"
 #include "engine/trace/command/parser.h"
-#include "engine/trace/command/words.h"
 
 namespace qs::command {
 
@@ -81,20 +81,20 @@ Selection Parser::nodes() {
     return out;
 }
 
-std::vector<NodeSelector> Parser::set(std::string_view words, const Token& token) {
+std::vector<NodeSelector> Parser::set(std::string_view list, const Token& token) {
     std::vector<NodeSelector> out;
     while (!m_failed) {
-        const auto comma = words.find(',');
-        out.push_back(selector(words.substr(0, comma), token));
+        const auto comma = list.find(',');
+        out.push_back(selector(list.substr(0, comma), token));
         if (comma == std::string_view::npos) break;
-        words.remove_prefix(comma + 1);
+        list.remove_prefix(comma + 1);
     }
     return out;
 }
 
 NodeSelector Parser::selector(std::string_view word, const Token& token) {
     if (word == "*") return NodeSelector::all();
-    for (const auto& [text, kind] : SetWords) {
+    for (const auto& [text, kind] : RoleKeywords) {
         if (word == text) return {kind, {}};
     }
     const auto bound = m_bindings.find(word);
@@ -192,8 +192,8 @@ Result<Command> parse(std::string_view text, const Bindings& bindings) {
     return Parser(std::move(tokens).value(), static_cast<int>(text.size()) + 1, bindings).parseCommand();
 }
 
-bool isSetWord(std::string_view word) {
-    return std::any_of(SetWords.begin(), SetWords.end(), [&](const auto& w) { return w.first == word; });
+bool isRoleKeyword(std::string_view word) {
+    return std::any_of(RoleKeywords.begin(), RoleKeywords.end(), [&](const auto& w) { return w.first == word; });
 }
 
 Result<Selection> parseSelection(std::string_view text, const Bindings& bindings) {

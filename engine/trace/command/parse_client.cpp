@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <array>
 
+#include "engine/trace/command/keywords.h"
 #include "engine/trace/command/parser.h"
-#include "engine/trace/command/words.h"
 #include "engine/zookeeper/tree/acl.h"
 #include "engine/zookeeper/tree/acl_text.h"
 #include "engine/zookeeper/tree/tree.h"
@@ -113,16 +113,16 @@ void Parser::acl(ClientRequest& out) {
 
 /// Parses the parts of a multi. A semicolon separates them, as a word of its own or at the end of an unquoted word.
 void Parser::multi(ClientRequest& out) {
-    std::vector<Token> words(m_tokens.begin(), m_tokens.begin() + static_cast<std::ptrdiff_t>(m_at));
+    std::vector<Token> tokens(m_tokens.begin(), m_tokens.begin() + static_cast<std::ptrdiff_t>(m_at));
     for (std::size_t i = m_at; i < m_tokens.size(); ++i) {
         Token t = m_tokens[i];
         const bool ends = !t.quoted && t.text.size() > 1 && t.text.back() == ';';
         if (ends) t.text.pop_back();
         const int column = t.column + static_cast<int>(t.text.size());
-        words.push_back(std::move(t));
-        if (ends) words.push_back({";", column, false});
+        tokens.push_back(std::move(t));
+        if (ends) tokens.push_back({";", column, false});
     }
-    m_tokens = std::move(words);
+    m_tokens = std::move(tokens);
     do {
         const Token word = keyword(Phrase::APartVerb);
         const auto verb = verbOf(word.text);

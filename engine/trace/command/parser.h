@@ -98,7 +98,7 @@ private:
     static Text textOf(const char* word) { return word; }
 
     Selection nodes();
-    std::vector<NodeSelector> set(std::string_view words, const Token& token);
+    std::vector<NodeSelector> set(std::string_view list, const Token& token);
     NodeSelector selector(std::string_view word, const Token& token);
     ConnectionId connectionId();
     std::string hexBytes(const Token& token);

@@ -23,14 +23,14 @@ struct Finding {
 struct Saying {
     VirtualTime at;
     std::uint64_t after = 0;  ///< seq of the last record before the saying; 0: none
-    BilingualText words;
+    BilingualText message;
 };
 
 /// Result of one check so far; the window shows it as a lamp.
 struct CheckStatus {
     std::string_view id;            ///< id, such as "Z-03"; points to a literal, as do `name` and `words`
     std::string_view name;          ///< name, such as "Agreement"
-    std::string_view words;         ///< the property in one sentence
+    std::string_view description;   ///< the property in one sentence
     std::uint64_t evaluated = 0;    ///< number of evaluations
     std::uint64_t premiseTrue = 0;  ///< evaluations whose premise was true; 0 means "not exercised", never "holds"
     std::uint64_t violations = 0;

@@ -15,7 +15,7 @@ std::string_view toString(Role v) {
     return enumName(v, Names);
 }
 
-std::string standingWords(NodeId node, Role role, Epoch epoch, Zxid lastZxid, bool serving, bool frozen) {
+std::string formatNodeStatus(NodeId node, Role role, Epoch epoch, Zxid lastZxid, bool serving, bool frozen) {
     std::string out = toString(node) + ' ';
     for (const char c : toString(role))
         out += static_cast<char>(c | 0x20);

@@ -649,7 +649,7 @@ Phrase phraseOf(Refusal v);  ///< the reason in words; Phrase{}: the value is no
 std::string_view toString(GivenUp v);
 std::string_view toString(ClientState v);  ///< "running", "frozen", "dead"
 /// State of one replica as the command `status` prints it: "2 following epoch 1 zxid 1:5 serving frozen"; "2 down".
-std::string standingWords(NodeId node, Role role, Epoch epoch, Zxid lastZxid, bool serving, bool frozen);
+std::string formatNodeStatus(NodeId node, Role role, Epoch epoch, Zxid lastZxid, bool serving, bool frozen);
 /// Name of the event's type, such as "MessageSent".
 std::string_view eventName(const Event& event);
 

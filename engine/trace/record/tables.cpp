@@ -28,7 +28,7 @@ const TxnEntry& Tables::pastEntry(TxnRef ref) const {
 
 int Interner::TextLess::order(const Text& a, const Text& b) {
     if (a.english.size() != b.english.size()) return a.english.size() < b.english.size() ? -1 : 1;
-    if (const int words = a.english.compare(b.english); words != 0) return words;
+    if (const int comparison = a.english.compare(b.english); comparison != 0) return comparison;
     return a == b ? 0 : a < b ? -1 : 1;
 }
 

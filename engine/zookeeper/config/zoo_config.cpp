@@ -64,7 +64,7 @@ constexpr HashName PasswordHashes[] = {
 };
 
 /// The words that a switch takes.
-enum class Words : std::uint8_t {
+enum class BoolSyntax : std::uint8_t {
     TrueOrFalse,  ///< true or false, in any case; others are refused
     OnlyTrue,     ///< true, in any case, turns it on, and all else off
     OnlyYes,      ///< yes turns it on, and all else off
@@ -72,24 +72,24 @@ enum class Words : std::uint8_t {
 };
 struct Switch {
     std::string_view key;
-    Words words;
+    BoolSyntax syntax;
     bool ZooConfig::*place;
 };
 constexpr Switch Switches[] = {
-    {"quorumListenOnAllIPs", Words::TrueOrFalse, &ZooConfig::listenOnAllAddresses},
-    {"standaloneEnabled", Words::TrueOrFalse, &ZooConfig::standaloneEnabled},
-    {"reconfigEnabled", Words::TrueOrFalse, &ZooConfig::reconfigEnabled},
-    {"readonlymode.enabled", Words::OnlyTrue, &ZooConfig::readOnlyMode},
-    {"extendedTypesEnabled", Words::OnlyTrue, &ZooConfig::extendedTypes},
-    {"enforceQuota", Words::OnlyTrue, &ZooConfig::enforceQuota},
-    {"snapshot.trust.empty", Words::OnlyTrue, &ZooConfig::readsLogsAlone},
-    {"skipACL", Words::OnlyYes, &ZooConfig::skipAcl},
-    {"forceSync", Words::OnlyNo, &ZooConfig::forceSync},
-    {"leaderServes", Words::OnlyNo, &ZooConfig::leaderServes},
+    {"quorumListenOnAllIPs", BoolSyntax::TrueOrFalse, &ZooConfig::listenOnAllAddresses},
+    {"standaloneEnabled", BoolSyntax::TrueOrFalse, &ZooConfig::standaloneEnabled},
+    {"reconfigEnabled", BoolSyntax::TrueOrFalse, &ZooConfig::reconfigEnabled},
+    {"readonlymode.enabled", BoolSyntax::OnlyTrue, &ZooConfig::readOnlyMode},
+    {"extendedTypesEnabled", BoolSyntax::OnlyTrue, &ZooConfig::extendedTypes},
+    {"enforceQuota", BoolSyntax::OnlyTrue, &ZooConfig::enforceQuota},
+    {"snapshot.trust.empty", BoolSyntax::OnlyTrue, &ZooConfig::readsLogsAlone},
+    {"skipACL", BoolSyntax::OnlyYes, &ZooConfig::skipAcl},
+    {"forceSync", BoolSyntax::OnlyNo, &ZooConfig::forceSync},
+    {"leaderServes", BoolSyntax::OnlyNo, &ZooConfig::leaderServes},
 };
 
 /// The four-letter words in a list that is separated by commas; nullopt: the list has a *, which stands for all.
-std::optional<WordSet> wordsIn(std::string_view list) {
+std::optional<WordSet> parseWhitelist(std::string_view list) {
     WordSet out{"srvr"};  // Apache answers it always, because zkServer.sh asks it
     while (!list.empty()) {
         const std::size_t end = std::min(list.find(','), list.size());
@@ -284,7 +284,7 @@ private:
             m_out.globalOutstandingLimit =
                 static_cast<std::size_t>(std::max<std::int64_t>(0, numberOr(usual, decoded(p.value), p)));
         } else if (key == "4lw.commands.whitelist") {
-            m_out.fourLetterWords = wordsIn(p.value);
+            m_out.fourLetterWords = parseWhitelist(p.value);
         } else if (key == "DigestAuthenticationProvider.superDigest") {
             m_out.superDigest = p.value;
         } else if (key == "sessionSecret") {
@@ -311,24 +311,24 @@ private:
         const bool isTrue = word == "true";
         const bool isFalse = word == "false";
         bool& on = m_out.*known->place;
-        switch (known->words) {
-            case Words::TrueOrFalse:
+        switch (known->syntax) {
+            case BoolSyntax::TrueOrFalse:
                 if (!isTrue && !isFalse) failValue(p, "true or false");
                 on = isTrue;
                 return true;
-            case Words::OnlyTrue:
+            case BoolSyntax::OnlyTrue:
                 on = isTrue;
                 break;
-            case Words::OnlyYes:
+            case BoolSyntax::OnlyYes:
                 on = p.value == "yes";
                 break;
-            case Words::OnlyNo:
+            case BoolSyntax::OnlyNo:
                 on = p.value != "no";
                 break;
         }
         const bool asMeant = on ? isTrue || word == "yes" : isFalse || word == "no";
-        const char* const offBut =
-            known->words == Words::OnlyYes ? "disabled; only \"yes\" enables it" : "disabled; only \"true\" enables it";
+        const char* const offBut = known->syntax == BoolSyntax::OnlyYes ? "disabled; only \"yes\" enables it"
+                                                                        : "disabled; only \"true\" enables it";
         if (!asMeant)
             warn(fmt::format("{}: \"{}\" leaves it {}", p.key, p.value,
                              on ? "enabled; only \"no\" disables it" : offBut));

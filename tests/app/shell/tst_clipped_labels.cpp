@@ -48,7 +48,7 @@ std::unique_ptr<StillWindow> at4s(const QString& language, const QString& scenar
 class TestClippedLabels : public QObject {
     Q_OBJECT
 private slots:
-    void everyWordFits_data() {
+    void allTextFits_data() {
         QTest::addColumn<QString>("language");
         QTest::addColumn<QString>("scenario");
         QTest::addColumn<QSize>("size");
@@ -63,7 +63,7 @@ private slots:
             }
         }
     }
-    void everyWordFits() {
+    void allTextFits() {
         QFETCH(QString, language);
         QFETCH(QString, scenario);
         QFETCH(QSize, size);
@@ -221,8 +221,8 @@ private slots:
                      ++row) {
                     const QString text = table->model()->index(row, EventLogModel::What).data().toString();
                     const QRect room(0, 0, table->columnWidth(EventLogModel::What) - 12, 1000);
-                    const int words = table->fontMetrics().boundingRect(room, Qt::TextWordWrap, text).height();
-                    QVERIFY2(table->rowHeight(row) >= words, qPrintable(text));
+                    const int textHeight = table->fontMetrics().boundingRect(room, Qt::TextWordWrap, text).height();
+                    QVERIFY2(table->rowHeight(row) >= textHeight, qPrintable(text));
                     wrapped += table->rowHeight(row) > table->verticalHeader()->defaultSectionSize();
                 }
             }

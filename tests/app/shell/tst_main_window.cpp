@@ -747,8 +747,8 @@ private slots:
         QCOMPARE(stepped.count(), 1);
         QTest::keyClick(m_window.get(), Qt::Key_L);
         emit m_live->refreshAsked();
-        const auto* words = m_window->findChild<QLabel*>(u"rowWords"_s);
-        QVERIFY2(words->isVisible() && words->text().startsWith(u"Armed: "_s), qPrintable(words->text()));
+        const auto* status = m_window->findChild<QLabel*>(u"rowWords"_s);
+        QVERIFY2(status->isVisible() && status->text().startsWith(u"Armed: "_s), qPrintable(status->text()));
         QTest::keyClick(m_window.get(), Qt::Key_D);
         QVERIFY(m_live->trap().isEmpty());
         QTest::keyClick(m_window.get(), Qt::Key_Escape);
@@ -879,8 +879,8 @@ private slots:
             QString text = entry->text();
             text.remove(QRegularExpression(u"\\(&.\\)"_s)).remove(u'…').remove(QRegularExpression(u"^&\\d  "_s));
             // A speed, like "1/20x", is no word.
-            static const QRegularExpression words(u"^(?=.*[A-Za-z]{2})[\\x20-\\x7e]{3,}$"_s);
-            if (words.match(text).hasMatch()) left << text;
+            static const QRegularExpression englishText(u"^(?=.*[A-Za-z]{2})[\\x20-\\x7e]{3,}$"_s);
+            if (englishText.match(text).hasMatch()) left << text;
         }
         for (const QString& named : {u"&English"_s, u"ACL"_s, u"znode"_s})
             left.removeAll(named);

@@ -15,12 +15,12 @@
 #include "app/backend/net/program_names.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "app/backend/simulator/simulator_run.h"
-#include "app/model/text/caption_words.h"
+#include "app/model/text/caption_text.h"
 #include "app/shell/main_window.h"
 #include "app/shell/still_window.h"
 #include "app/ui/frame/window_frame.h"
 #include "app/views/history/timeline/time_band.h"
-#include "app/views/topology/scene_words.h"
+#include "app/views/topology/scene_text.h"
 #include "app/views/znodes/browser/znode_panel.h"
 #include "app/workspaces/recipes/recipe_canvas.h"
 #include "engine/zookeeper/codec/client_protocol.h"
@@ -70,7 +70,7 @@ void addDebug(MainWindow& window, Places& out) {
     out[u"fault button"_s] << window.findChild<QAbstractButton*>(u"faultCutAll"_s)->toolTip();
     const auto* band = window.findChild<TimeBand*>();
     for (const BandStop& stop : band->band().stops())
-        out[u"marks"_s] << band->wordsOf(stop);
+        out[u"marks"_s] << band->labelOf(stop);
 }
 
 Places placesOf(MainWindow& window, const Run& run, LiveFacts& live) {
@@ -89,7 +89,7 @@ Places placesOf(MainWindow& window, const Run& run, LiveFacts& live) {
     for (const RecipeCard& card : lock.cards)
         out[u"lock"_s] << lock.rule << card.who << card.state << card.data << card.tip;
     for (const HolderBar& bar : window.findChild<TimeBand*>()->holders())
-        out[u"bars"_s] << bar.words;
+        out[u"bars"_s] << bar.label;
     window.frame().open(u"explore"_s);
     PanelColumn& panels = window.frame().panels();
     for (const QString& name : {u"clients"_s, u"faults"_s, u"inbox"_s, u"events"_s}) {
@@ -97,9 +97,9 @@ Places placesOf(MainWindow& window, const Run& run, LiveFacts& live) {
         settle();
         out[name] = textsIn(*panels.panel(name));
     }
-    out[u"topology"_s] << SceneWords::all(run.index, run.clients.requests);
+    out[u"topology"_s] << SceneText::all(run.index, run.clients.requests);
     for (const Caption& caption : run.index.captions().captions())
-        out[u"captions"_s] << wordsOf(caption, run.index, run.clients.requests).title;
+        out[u"captions"_s] << captionText(caption, run.index, run.clients.requests).title;
     return out;
 }
 
@@ -257,7 +257,7 @@ private slots:
         const auto& stops = band->band().stops();
         const auto lost = std::ranges::find(stops, BandStop::Kind::Expired, &BandStop::kind);
         QVERIFY(lost != stops.end());
-        QCOMPARE(band->wordsOf(*lost, true), u"worker"_s);
+        QCOMPARE(band->labelOf(*lost, true), u"worker"_s);
     }
 
     void aNameCanBeTypedSlowlyWhileTheListChanges() {

@@ -77,7 +77,7 @@ private slots:
         QCOMPARE(opened.count(), 0);
         const auto offered = m_window->findChild<QDialog*>(u"chooseFuture"_s)->findChildren<PageButton*>();
         QCOMPARE(offered.size(), 2);
-        QCOMPARE(offered[1]->words(), u"frozen"_s);
+        QCOMPARE(offered[1]->plainText(), u"frozen"_s);
         offered[1]->click();
         QCOMPARE(opened.count(), 1);
         const auto what = opened.takeFirst().at(0).value<Opening>();

@@ -6,7 +6,7 @@
 #include <QTranslator>
 
 #include "app/model/run/run.h"
-#include "app/model/text/caption_words.h"
+#include "app/model/text/caption_text.h"
 #include "app/ui/frame/sentence_bar.h"
 #include "app/ui/style/type.h"
 #include "engine/simulation/scenario/runner.h"
@@ -51,7 +51,7 @@ private:
     void measure(Run& run, const Room& room) {
         for (const Caption& caption : run.index.captions().captions()) {
             run.index.showRecord(caption.record.seq);
-            const QString line = room.tooLong(wordsOf(caption, run.index, run.clients.requests));
+            const QString line = room.tooLong(captionText(caption, run.index, run.clients.requests));
             if (!line.isEmpty()) m_long << line;
         }
     }

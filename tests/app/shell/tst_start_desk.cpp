@@ -42,14 +42,14 @@ private slots:
         m_preferences.reset();
     }
 
-    void everyWordFits_data() {
+    void allTextFits_data() {
         QTest::addColumn<QString>("language");
         QTest::addColumn<QSize>("size");
         for (const char* language : {"en", "zh_CN"})
             for (const QSize& size : {QSize(1024, 568), QSize(1280, 648), QSize(1440, 828), QSize(1920, 1008)})
                 QTest::addRow("%s %d", language, size.width()) << QString::fromLatin1(language) << size;
     }
-    void everyWordFits() {
+    void allTextFits() {
         QFETCH(QString, language);
         QFETCH(QSize, size);
         const LanguageChoice choice(language);
@@ -90,7 +90,7 @@ private slots:
     }
 
     /// People look for their own words, in their own language.
-    void aSearchKnowsOtherWords() {
+    void searchMatchesKeywords() {
         make();
         const auto* list = m_page->findChild<QAbstractItemView*>(u"startQuestions"_s);
         for (const QString& word : {u"lock"_s, u"\u9501"_s, u"expire"_s, u"session"_s, u"split brain"_s}) {
@@ -137,7 +137,7 @@ private slots:
         QStringList said;
         for (int i = 1; i <= 3; ++i) {
             const auto* file = button(u"startFile%1"_s.arg(i));
-            said << file->words() + u": "_s + file->note();
+            said << file->plainText() + u": "_s + file->note();
         }
         QCOMPARE(said, QStringList({u"mine: scenario"_s, u"short: run, 40 s"_s, u"long: run, 2 min"_s}));
     }
@@ -147,7 +147,7 @@ private slots:
         make();
         QVERIFY(!button(u"startFile1"_s));
         m_files->remember(u"/runs/mine.scenario"_s, false);
-        QCOMPARE(button(u"startFile1"_s)->words(), u"mine"_s);
+        QCOMPARE(button(u"startFile1"_s)->plainText(), u"mine"_s);
     }
 
 private:

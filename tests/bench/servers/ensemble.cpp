@@ -116,11 +116,11 @@ void Ensemble::startAll() {
 
 void Ensemble::start(int server) {
     const std::string data = folderOf(server);
-    std::vector<std::string> words = m_options.program;
-    words.push_back(data + "/zoo.cfg");
+    std::vector<std::string> arguments = m_options.program;
+    arguments.push_back(data + "/zoo.cfg");
     std::vector<char*> argv;
-    for (std::string& word : words)
-        argv.push_back(word.data());
+    for (std::string& argument : arguments)
+        argv.push_back(argument.data());
     argv.push_back(nullptr);
     const std::string log = data + "/log.txt";
     const pid_t pid = ::fork();

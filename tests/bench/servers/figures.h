@@ -13,7 +13,7 @@ namespace qs::bench {
 /// One line of the table, and the result that quorumscope-replica has to reach.
 struct Figure {
     const char* key;
-    const char* words;
+    const char* description;
     const char* unit;
     bool moreIsBetter;
     double bar;       ///< required advantage over Apache ZooKeeper, as a factor; 0: `most` applies instead
@@ -34,7 +34,7 @@ struct Effort {
 /// Figures that are measured on the same ensemble. `measure` throws std::runtime_error if a server fails.
 struct Group {
     const char* name;
-    const char* words;
+    const char* description;
     std::function<Measured(const EnsembleOptions&, const Effort&)> measure;
 };
 const std::vector<Group>& allGroups();

@@ -67,7 +67,7 @@ void print(const Samples& ours, const Samples& apache) {
             if (value > 0 && with > 0) ratio = number(f.moreIsBetter ? value / with : with / value) + "x";
         }
         const std::string bar = f.bar > 0 ? "at least " + number(f.bar) + "x" : "at most " + number(f.most);
-        std::printf("| %s | %s | %s | %s | %s | %s |\n", f.words, f.unit, number(value).c_str(), other.c_str(),
+        std::printf("| %s | %s | %s | %s | %s | %s |\n", f.description, f.unit, number(value).c_str(), other.c_str(),
                     ratio.c_str(), bar.c_str());
     }
 }
@@ -83,7 +83,7 @@ int measure(const Options& options) {
             try {
                 return take(apacheServer, group, options, apache);
             } catch (const std::runtime_error& problem) {
-                broken.push_back(std::string(group.words) + ": " + problem.what());
+                broken.push_back(std::string(group.description) + ": " + problem.what());
                 std::fprintf(stderr, "retrying the Apache measurement: %s\n", problem.what());
                 if (broken.size() > MostBroken) throw;
             }
@@ -93,7 +93,7 @@ int measure(const Options& options) {
         const auto& wanted = options.groups;
         if (!wanted.empty() && std::find(wanted.begin(), wanted.end(), group.name) == wanted.end()) continue;
         for (int pair = 0; pair < options.pairs; ++pair) {
-            std::fprintf(stderr, "%s, pair %d of %d\n", group.words, pair + 1, options.pairs);
+            std::fprintf(stderr, "%s, pair %d of %d\n", group.description, pair + 1, options.pairs);
             take({options.replica}, group, options, ours);
             if (apacheServer.empty()) {
                 ++skipped;

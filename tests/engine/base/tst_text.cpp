@@ -41,7 +41,7 @@ private slots:
         QCOMPARE(say<Phrase::ClientHasSeenMore>(Zxid::of(Epoch{1}, 7)).english,
                  std::string("the client has seen zxid 1:7, which is ahead of this server"));
     }
-    void aTextIsMoreThanItsWords() {
+    void phraseDiffersFromEqualLiteralText() {
         const Text closed = say<Phrase::ClientClosed>();
         QVERIFY(closed == say<Phrase::ClientClosed>());
         QVERIFY(!(closed == Text(closed.english)));
@@ -54,7 +54,7 @@ private slots:
         QVERIFY(!phraseNamed(""));
         QVERIFY(!phraseNamed("clientclosed"));
     }
-    void noTwoPhrasesHaveTheSameWords() {
+    void phraseTextsAreUnique() {
         std::set<std::string_view> seen;
         for (const PhraseEntry& each : Phrases)
             QVERIFY2(seen.insert(each.english).second, each.name);

@@ -21,7 +21,7 @@ public:
     trace::TxnRef intern(const tree::Txn& t, trace::TxnRef previous) {
         return m_tables.intern(std::make_shared<const tree::Txn>(t), previous);
     }
-    trace::TextRef text(std::string_view words) { return m_tables.intern(words); }
+    trace::TextRef text(std::string_view value) { return m_tables.intern(value); }
     Zxid zxid(trace::TxnRef ref) const { return m_tables.zxid(ref); }
 
     /// Adds a record of node `n`; 0: of no node. Returns its seq.

@@ -167,11 +167,11 @@ private slots:
             QCOMPARE(b.findings[0].text.english.find("(outside the fault model") != std::string::npos, outside);
         }
     }
-    void everyCheckHasAnIdAWordAndASentence() {
+    void everyCheckerHasIdNameAndDescription() {
         for (const auto& c : Suite(trace::Setting{Membership::ofSize(3, 0)}).statuses()) {
             QVERIFY(c.id.starts_with("Z-") || c.id.starts_with("S-"));
             QVERIFY(!c.name.empty());
-            QVERIFY(c.words.ends_with('.'));
+            QVERIFY(c.description.ends_with('.'));
         }
     }
 };

@@ -36,7 +36,7 @@ struct Story {
         const auto id = h.say(from, sent);
         h.say(n, trace::MessageReceived{id, node(from), MessageKind::Notification, trace::Channel::Election}, id);
     }
-    void command(const char* words) { h.say(0, trace::CommandIssued{trace::CommandSource::Scenario, h.text(words)}); }
+    void command(const char* line) { h.say(0, trace::CommandIssued{trace::CommandSource::Scenario, h.text(line)}); }
     void tick() { h.say(1, trace::TimerFired{trace::TimerKind::LeaderTick}); }
     void allStart() {
         for (const int n : {1, 2, 3})

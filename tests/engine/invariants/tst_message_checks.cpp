@@ -207,7 +207,7 @@ private slots:
         t.receive(3, 1, MessageKind::Proposal, a);
         QCOMPARE(t.order(), std::size_t{1});
     }
-    void aDeadSendersLastWordsArrive() {
+    void allowsDeliveryAfterSenderCloses() {
         Talk t;
         const auto a = t.send(3, 1, MessageKind::Proposal);
         const auto b = t.send(3, 1, MessageKind::Commit);

@@ -64,7 +64,7 @@ QList<Curve> curvesOfNodes(const Activity& activity, const std::vector<Bucket>& 
     QList<Curve> out;
     for (std::size_t i = 0; i < activity.nodes().size(); ++i) {
         const NodeId node = activity.nodes()[i];
-        out.append({ChartWords::nodeName(node),
+        out.append({ChartText::nodeName(node),
                     QString::number(node.value),
                     {CurveLook::Of::Node, node.value},
                     pointsOf(buckets, [&](const Bucket& bucket) { return double(bucket.nodes[i].*value); })});
@@ -87,8 +87,8 @@ ChartContent queues(const Activity& activity, const TimeSpan& span, VirtualTime 
     const std::vector<Bucket> buckets = finished(activity, span, now, BucketWidth);
     ChartContent out;
     out.curves = curvesOfNodes(activity, buckets, &NodeActivity::inFlight);
-    out.curves.append({ChartWords::openProposals(),
-                       ChartWords::openProposals(),
+    out.curves.append({ChartText::openProposals(),
+                       ChartText::openProposals(),
                        {CurveLook::Of::Open, 0},
                        pointsOf(buckets, [](const Bucket& bucket) { return double(bucket.open); })});
     out.empty = allZero(out.curves);

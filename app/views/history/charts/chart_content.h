@@ -46,7 +46,7 @@ struct ChartContent {
     QList<Curve> curves;
     QList<ServiceLane> lanes;  ///< rows of the replicas; only for ChartKind::Availability
     QList<double> marks;       ///< times at which a vertical line marks an election, in virtual seconds
-    bool empty = true;         ///< no value differs from 0: the chart shows ChartWords::empty()
+    bool empty = true;         ///< no value differs from 0: the chart shows ChartText::empty()
 };
 
 /// A fault, shown as a band in every chart.
@@ -71,8 +71,8 @@ struct ChartTopic {
     QString text(double value) const;
 };
 
-class ChartWords {
-    Q_DECLARE_TR_FUNCTIONS(ChartWords)
+class ChartText {
+    Q_DECLARE_TR_FUNCTIONS(ChartText)
 public:
     static ChartTopic topic(ChartKind kind);
     static QString title(ChartKind kind);

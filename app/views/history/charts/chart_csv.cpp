@@ -20,7 +20,7 @@ QByteArray secondsCell(VirtualTime t) {
     return number(inSeconds(t));
 }
 
-QByteArray word(FaultKind kind) {
+QByteArray faultName(FaultKind kind) {
     switch (kind) {
         case FaultKind::Dead:
             return "dead";
@@ -44,10 +44,10 @@ QByteArray word(FaultKind kind) {
     return "clock";
 }
 
-QByteArray faultWords(const Activity& activity, const Bucket& bucket) {
+QByteArray faultsCell(const Activity& activity, const Bucket& bucket) {
     QByteArrayList out;
     for (const Fault& fault : activity.faults().between(bucket.begin, bucket.end())) {
-        QByteArray text = word(fault.key.kind) + ' ' + QByteArray::number(fault.key.from.value);
+        QByteArray text = faultName(fault.key.kind) + ' ' + QByteArray::number(fault.key.from.value);
         if (fault.key.to) text += "->" + QByteArray::number(fault.key.to.value);
         if (!out.contains(text)) out << text;
     }
@@ -97,7 +97,7 @@ QByteArray csvOf(const Activity& activity, VirtualTime now) {
                   << number(servedPart(outages, activity.nodes()[i], bucket));
         }
         // The names of faults contain no comma and no quote, so the cell needs no escaping.
-        cells << faultWords(activity, bucket);
+        cells << faultsCell(activity, bucket);
         out += cells.join(',') + "\r\n";
     }
     return out;

@@ -53,9 +53,9 @@ QWidget* ChartsBar::makeChips() {
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(4);
     for (const ChartKind kind : ChartKinds) {
-        auto* action = new QAction(ChartWords::title(kind), this);
+        auto* action = new QAction(ChartText::title(kind), this);
         action->setCheckable(true);
-        action->setToolTip(ChartWords::meaning(kind));
+        action->setToolTip(ChartText::meaning(kind));
         connect(action, &QAction::triggered, this, [this, kind](bool on) { emit toggled(kind, on); });
         m_choices.emplace(kind, action);
         auto* chip = new QToolButton(chips);

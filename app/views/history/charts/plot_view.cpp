@@ -29,14 +29,14 @@ QFont smallFont(const QFont& base) {
 
 }  // namespace
 
-QString faultWords(const QList<FaultBand>& faults) {
-    if (faults.size() == 1) return ChartWords::fault(faults.first());
+QString faultSummary(const QList<FaultBand>& faults) {
+    if (faults.size() == 1) return ChartText::fault(faults.first());
     std::set<double> cuts;
     QStringList names;
     for (const FaultBand& fault : faults) {
         if (fault.kind == FaultKind::Cut) {
             cuts.insert(fault.begin);
-        } else if (const QString name = ChartWords::fault(fault); !names.contains(name)) {
+        } else if (const QString name = ChartText::fault(fault); !names.contains(name)) {
             names << name;
         }
     }
@@ -75,10 +75,10 @@ void PlotView::setSpan(double from, double to) {
     m_to = to;
 }
 
-void PlotView::setContent(const ChartContent& content, const QList<FaultBand>& faults, const QString& emptyWords) {
+void PlotView::setContent(const ChartContent& content, const QList<FaultBand>& faults, const QString& placeholder) {
     m_content = content;
     m_faults = stretchesOf(faults);
-    m_emptyWords = emptyWords;
+    m_placeholder = placeholder;
     viewport()->update();
 }
 
@@ -110,7 +110,7 @@ void PlotView::drawBackground(QPainter* p, const QRectF& rect) {
 }
 
 /// The height of the line at the top of the plot in which the words on faults stand.
-double PlotView::faultWordsHeight() const {
+double PlotView::faultLabelHeight() const {
     return 1.3 * QFontMetricsF(smallFont(font())).height();
 }
 
@@ -128,16 +128,16 @@ void PlotView::paintFaults(QPainter& p, const QRectF& plot) const {
                        QPointF(std::max(xOf(fault.end), xOf(fault.begin) + 1), plot.top()));
         }
         const QRectF room = where.intersected(plot).adjusted(3, 2, -3, 0);
-        const QString words = faultWords(stretch.faults);
-        if (room.width() < p.fontMetrics().horizontalAdvance(words)) continue;
+        const QString text = faultSummary(stretch.faults);
+        if (room.width() < p.fontMetrics().horizontalAdvance(text)) continue;
         p.setPen(m_theme.muted);
-        p.drawText(room, Qt::AlignTop | Qt::AlignLeft, words);
+        p.drawText(room, Qt::AlignTop | Qt::AlignLeft, text);
     }
 }
 
 void PlotView::paintLanes(QPainter& p, const QRectF& plot) const {
     p.setFont(smallFont(font()));
-    const double top = plot.top() + faultWordsHeight();  // the words on faults stand above the lanes
+    const double top = plot.top() + faultLabelHeight();  // the words on faults stand above the lanes
     const double height = (plot.bottom() - top) / static_cast<double>(m_content.lanes.size());
     const auto every = static_cast<qsizetype>(std::ceil(p.fontMetrics().ascent() / height));  // lanes with a number
     for (qsizetype i = 0; i < m_content.lanes.size(); ++i) {
@@ -184,16 +184,16 @@ void PlotView::drawForeground(QPainter* p, const QRectF& rect) {
         p->setBrush(Qt::NoBrush);
     }
     if (m_content.empty) {
-        const QRectF room = plot.adjusted(8, faultWordsHeight(), -8, -2);
+        const QRectF room = plot.adjusted(8, faultLabelHeight(), -8, -2);
         const int wrapped = Qt::AlignCenter | Qt::TextWordWrap;
-        const bool fits = p->boundingRect(room, wrapped, m_emptyWords).height() <= room.height();
+        const bool fits = p->boundingRect(room, wrapped, m_placeholder).height() <= room.height();
         const int flags = fits ? wrapped : Qt::AlignCenter;
-        const QString words =
-            fits ? m_emptyWords
-                 : p->fontMetrics().elidedText(m_emptyWords, Qt::ElideRight, static_cast<int>(room.width()));
-        p->fillRect(p->boundingRect(room, flags, words).adjusted(-4, 0, 4, 0), palette().window());
+        const QString text =
+            fits ? m_placeholder
+                 : p->fontMetrics().elidedText(m_placeholder, Qt::ElideRight, static_cast<int>(room.width()));
+        p->fillRect(p->boundingRect(room, flags, text).adjusted(-4, 0, 4, 0), palette().window());
         p->setPen(m_theme.muted);
-        p->drawText(room, flags, words);
+        p->drawText(room, flags, text);
     }
     paintDrag(*p, plot);
     if (hasFocus()) {
@@ -261,12 +261,12 @@ void PlotView::keyPressEvent(QKeyEvent* event) {
     }
 }
 
-QString PlotView::wordsAt(double second) const {
+QString PlotView::toolTipAtTime(double second) const {
     QStringList lines{tr("At %1 s").arg(QLocale::c().toString(second, 'f', 2))};
     for (const ServiceLane& lane : m_content.lanes) {
         for (const ServiceLane::Stretch& stretch : lane.stretches) {
             if (second < stretch.from || second >= stretch.to) continue;
-            lines << tr("%1: %2").arg(ChartWords::nodeName(lane.node), ChartWords::service(stretch.service));
+            lines << tr("%1: %2").arg(ChartText::nodeName(lane.node), ChartText::service(stretch.service));
         }
     }
     for (const Curve& curve : m_content.curves) {
@@ -278,7 +278,7 @@ QString PlotView::wordsAt(double second) const {
     }
     for (const FaultStretch& stretch : m_faults) {
         for (const FaultBand& fault : stretch.faults) {
-            if (second >= fault.begin && second < fault.end) lines << ChartWords::fault(fault);
+            if (second >= fault.begin && second < fault.end) lines << ChartText::fault(fault);
         }
     }
     return lines.join(u'\n');
@@ -287,7 +287,7 @@ QString PlotView::wordsAt(double second) const {
 bool PlotView::viewportEvent(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QChartView::viewportEvent(event);
     const auto* help = static_cast<QHelpEvent*>(event);
-    QToolTip::showText(help->globalPos(), wordsAt(secondAt(help->pos())), this);
+    QToolTip::showText(help->globalPos(), toolTipAtTime(secondAt(help->pos())), this);
     return true;
 }
 

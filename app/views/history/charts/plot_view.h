@@ -18,7 +18,7 @@ struct FaultStretch {
 };
 QList<FaultStretch> stretchesOf(QList<FaultBand> bands);
 /// The faults in a few words. Links that were cut by one command, as in a split, are one fault.
-QString faultWords(const QList<FaultBand>& faults);
+QString faultSummary(const QList<FaultBand>& faults);
 
 class PlotView : public QChartView {
     Q_OBJECT
@@ -28,7 +28,7 @@ public:
     void setTheme(const Theme& theme);
     /// Sets the virtual seconds at the left and the right edge of the plot.
     void setSpan(double from, double to);
-    void setContent(const ChartContent& content, const QList<FaultBand>& faults, const QString& emptyWords);
+    void setContent(const ChartContent& content, const QList<FaultBand>& faults, const QString& placeholder);
     /// Marks the shown moment with a vertical line. None: no line, because the newest moment is shown.
     void setMoment(std::optional<double> second);
 
@@ -55,18 +55,18 @@ protected:
     bool viewportEvent(QEvent* event) override;
 
 private:
-    double faultWordsHeight() const;
+    double faultLabelHeight() const;
     void paintFaults(QPainter& p, const QRectF& plot) const;
     void paintLanes(QPainter& p, const QRectF& plot) const;
     void paintDrag(QPainter& p, const QRectF& plot) const;
-    QString wordsAt(double second) const;
+    QString toolTipAtTime(double second) const;
 
     Theme m_theme = lightTheme();
     double m_from = 0;
     double m_to = 1;
     ChartContent m_content;
     QList<FaultStretch> m_faults;
-    QString m_emptyWords;
+    QString m_placeholder;
     std::optional<double> m_moment;
     std::optional<int> m_pressedAt;  ///< x at which the left button was pressed; none: the button is up
     int m_draggedTo = 0;

@@ -109,20 +109,20 @@ void TimeChart::setContent(const ChartContent& content, const QList<FaultBand>& 
 
 /// Shortens the legend if the heading would otherwise take too much height from the plot.
 void TimeChart::sayHeading() {
-    const std::pair sized{headingWords(false, true), size()};
+    const std::pair sized{headingText(false, true), size()};
     if (std::exchange(m_sized, sized) != sized) {
         for (const bool brief : {false, true}) {
-            m_heading->setWords(headingWords(brief, true));
+            m_heading->setWrappedText(headingText(brief, true));
             m_brief = brief;
             m_headingRoom = headingHeight();
             if (m_headingRoom <= height() / MostOfHeading) break;
         }
     }
-    m_heading->setWords(headingWords(m_brief, false));
+    m_heading->setWrappedText(headingText(m_brief, false));
     m_heading->setMinimumHeight(m_headingRoom);
 }
 
-QString TimeChart::headingWords(bool brief, bool widest) const {
+QString TimeChart::headingText(bool brief, bool widest) const {
     return u"<b>%1</b> %2 %3"_s.arg(m_topic.title, m_topic.unit, legend(brief, widest));
 }
 
@@ -173,7 +173,7 @@ QString TimeChart::legend(bool brief, bool widest) const {
         });
         if (!occurs) continue;
         parts << u"<nobr>%1 %2</nobr>"_s.arg(coloured(colourOf(service, m_theme), glyphOf(service)),
-                                             ChartWords::service(service));
+                                             ChartText::service(service));
     }
     return parts.join(u"&nbsp; "_s);
 }

@@ -20,7 +20,7 @@ class TimeChart : public QWidget {
     Q_OBJECT
 public:
     explicit TimeChart(const ChartTopic& topic, QWidget* parent = nullptr);
-    explicit TimeChart(ChartKind kind, QWidget* parent = nullptr) : TimeChart(ChartWords::topic(kind), parent) {}
+    explicit TimeChart(ChartKind kind, QWidget* parent = nullptr) : TimeChart(ChartText::topic(kind), parent) {}
 
     void setTheme(const Theme& theme);
     void setContent(const ChartContent& content, const QList<FaultBand>& faults, const TimeSpan& span);
@@ -41,7 +41,7 @@ private:
     void scaleTime(const TimeSpan& span);
     void sayHeading();
     /// `widest`: every number stands in its widest form.
-    QString headingWords(bool brief, bool widest) const;
+    QString headingText(bool brief, bool widest) const;
     QString legend(bool brief, bool widest) const;
 
     const ChartTopic m_topic;

@@ -74,8 +74,8 @@ CommandConsole::CommandConsole(const TraceIndex& index, CommandSink& sink, LiveF
       m_answer(new Label(this)),
       m_log(new LongLineEdit(this)),
       m_more(new QToolButton(this)),
-      m_words(new QStringListModel(this)),
-      m_completer(new QCompleter(m_words, this)),
+      m_candidates(new QStringListModel(this)),
+      m_completer(new QCompleter(m_candidates, this)),
       m_history(storedHistory()),
       m_at(m_history.size()) {
     makeLog();
@@ -175,7 +175,7 @@ void CommandConsole::run() {
         return emit m_live.sayAsked(text.mid(4).remove(u'"').trimmed());
     }
     if (text == u"help") return tell(m_line->toolTip());
-    if (text == u"status") return tell(statusWords());
+    if (text == u"status") return tell(statusText());
     const auto command = command::parse(text.toStdString());
     if (!command) return explain(inWindowLanguage(command.error()));
     m_line->clear();
@@ -192,11 +192,11 @@ void CommandConsole::tell(const QString& answer) {
 }
 
 /// The state of every node at the moment that the window shows, a line each.
-QString CommandConsole::statusWords() const {
+QString CommandConsole::statusText() const {
     QStringList out;
     for (const auto& [id, node] : m_index.nodes()) {
         out << QString::fromStdString(
-            trace::standingWords(id, node.zab.role, node.zab.epoch, node.logged, node.serving, node.frozen));
+            trace::formatNodeStatus(id, node.zab.role, node.zab.epoch, node.logged, node.serving, node.frozen));
     }
     return out.join(u'\n');
 }
@@ -250,31 +250,31 @@ bool CommandConsole::walk(int key) {
 }
 
 void CommandConsole::complete() {
-    Vocabulary words;
-    words.protocol = m_index.setting().protocol;
+    Vocabulary vocabulary;
+    vocabulary.protocol = m_index.setting().protocol;
     for (const auto& [id, node] : m_index.nodes())
-        words.nodes.append(QString::fromStdString(toString(id)));
+        vocabulary.nodes.append(QString::fromStdString(toString(id)));
     for (const QString& line : m_history) {
         const QStringList parts = line.split(u' ', Qt::SkipEmptyParts);
         if (parts.size() < 2 || parts.first() != u"client") continue;
         const QString name = parts.at(1).endsWith(u':') ? parts.at(1).chopped(1) : parts.at(1);
-        if (!words.clients.contains(name)) words.clients.append(name);
+        if (!vocabulary.clients.contains(name)) vocabulary.clients.append(name);
     }
     if (m_requests) {
         for (const PlacedClient& client : clientsAt(m_index.live(), *m_requests))
-            if (command::isClientName(client.name)) words.clients.append(QString::fromStdString(client.name));
+            if (command::isClientName(client.name)) vocabulary.clients.append(QString::fromStdString(client.name));
     }
     for (const auto& [name, fault] : m_index.live().clientFaults())
-        words.clients.append(QString::fromStdString(name));
-    words.clients.removeDuplicates();
+        vocabulary.clients.append(QString::fromStdString(name));
+    vocabulary.clients.removeDuplicates();
     const NodeId shown = m_index.leader() ? m_index.leader() : m_index.nodes().begin()->first;
-    addPaths(m_index.node(shown).tree, "/", words.paths);
-    const Completions found = completionsOf(m_line->text(), m_line->cursorPosition(), words);
+    addPaths(m_index.node(shown).tree, "/", vocabulary.paths);
+    const Completions found = completionsOf(m_line->text(), m_line->cursorPosition(), vocabulary);
     m_completedFrom = found.from;
     m_completer->popup()->hide();
-    if (found.words.isEmpty()) return;
-    if (found.words.size() == 1) return takeCompletion(found.words.first());
-    m_words->setStringList(found.words);
+    if (found.candidates.isEmpty()) return;
+    if (found.candidates.size() == 1) return takeCompletion(found.candidates.first());
+    m_candidates->setStringList(found.candidates);
     m_completer->popup()->setCurrentIndex(m_completer->completionModel()->index(0, 0));
     m_completer->complete();
 }

@@ -43,7 +43,7 @@ private:
     void run();
     void writeLines();
     void tell(const QString& answer);
-    QString statusWords() const;
+    QString statusText() const;
     void explain(const QString& problem);
     bool walk(int key);
     bool leaveLine();
@@ -60,7 +60,7 @@ private:
     QLabel* m_answer;
     LongLineEdit* m_log;
     QToolButton* m_more;
-    QStringListModel* m_words;
+    QStringListModel* m_candidates;
     QCompleter* m_completer;
     qsizetype m_completedFrom = 0;
     quint64 m_written = 0;  ///< number of lines of LiveFacts::linesTold() that the log shows or has dropped

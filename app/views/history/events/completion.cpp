@@ -3,7 +3,7 @@
 #include "app/model/store/text.h"
 #include "engine/base/message_kind.h"
 #include "engine/base/timer_kind.h"
-#include "engine/trace/command/protocol_words.h"
+#include "engine/trace/command/protocol_keywords.h"
 
 namespace qs::app {
 
@@ -47,7 +47,7 @@ public:
         : m_before(before), m_begun(begun), m_vocabulary(vocabulary) {}
 
     QStringList candidates() const {
-        if (m_before.isEmpty()) return known(command::WordKind::Verb, verbs());
+        if (m_before.isEmpty()) return known(command::KeywordKind::Verb, verbs());
         const QString& verb = m_before.first();
         if (verb == u"recipe") return recipe();
         if (isOneOf(verb, {u"kill"_s, u"freeze"_s, u"thaw"_s}) && m_before.size() > 1 && m_before.at(1) == u"client")
@@ -63,7 +63,7 @@ public:
                               u"nofiles"_s, u"crash"_s, u"poweroff"_s, u"rot"_s, u"garbage"_s, u"misdirected"_s,
                               u"lying"_s, u"tail"_s, u"vanish"_s, u"wipe"_s, u"swap"_s});
         }
-        if (verb == u"fire") return m_before.size() == 1 ? known(command::WordKind::Timer, timerKinds()) : nodes();
+        if (verb == u"fire") return m_before.size() == 1 ? known(command::KeywordKind::Timer, timerKinds()) : nodes();
         if (isOneOf(verb, {u"cut"_s, u"heal"_s, u"delay"_s, u"drop"_s}) && m_before.value(1) == u"client")
             return ofClient(verb);
         if (verb == u"heal") return QStringList{u"all"_s, u"client"_s} + links();
@@ -77,12 +77,12 @@ public:
 
 private:
     /// The words that the ensemble knows.
-    QStringList known(command::WordKind kind, QStringList words) const {
+    QStringList known(command::KeywordKind kind, QStringList words) const {
         words.removeIf(
             [&](const QString& word) { return !command::knows(m_vocabulary.protocol, kind, word.toStdString()); });
         return words;
     }
-    QStringList nodes() const { return known(command::WordKind::Nodes, sets()) + m_vocabulary.nodes; }
+    QStringList nodes() const { return known(command::KeywordKind::Nodes, sets()) + m_vocabulary.nodes; }
     QStringList nodesThen(const QStringList& then) const { return m_before.size() == 1 ? nodes() : then; }
 
     /// The words, if they can stand in the place of nodes.
@@ -127,7 +127,7 @@ private:
     }
     QStringList messages(const QString& verb) const {
         if (m_before.size() == 1) {
-            QStringList out = known(command::WordKind::Message, messageKinds());
+            QStringList out = known(command::KeywordKind::Message, messageKinds());
             if (verb == u"release") out = QStringList{u"all"_s, u"lock"_s, u"client"_s} + out;
             if (verb == u"drop") out.append(u"client"_s);
             if (verb == u"hold" || verb == u"release") out.append(u"timers"_s);
@@ -180,7 +180,7 @@ Completions completionsOf(const QString& line, qsizetype cursor, const Vocabular
     const QString begun = upTo.mid(out.from);
     const QStringList before = upTo.left(out.from).split(u' ', Qt::SkipEmptyParts);
     for (const QString& word : Completer(before, begun, vocabulary).candidates())
-        if (word.startsWith(begun, Qt::CaseInsensitive) && word != begun) out.words.append(word);
+        if (word.startsWith(begun, Qt::CaseInsensitive) && word != begun) out.candidates.append(word);
     return out;
 }
 

@@ -16,8 +16,8 @@ struct Vocabulary {
 };
 
 struct Completions {
-    qsizetype from = 0;  ///< index in the line of the first character of the completed word
-    QStringList words;   ///< candidates that begin like that word
+    qsizetype from = 0;      ///< index in the line of the first character of the completed word
+    QStringList candidates;  ///< candidates that begin like that word
 };
 /// Completions of the word that ends at `cursor`.
 Completions completionsOf(const QString& line, qsizetype cursor, const Vocabulary& vocabulary);

@@ -195,9 +195,9 @@ void EventList::fitRows() {
     const auto fit = [&](int row) {
         m_fitted.insert(row);
         const QString text = m_model.index(row, EventLogModel::What).data().toString();
-        const int words = m_view->fontMetrics().boundingRect(room, Qt::TextWordWrap, text).height();
-        const bool isLong = words * 10 > line * 17;  // a line of Chinese is higher than one of English
-        const int height = isLong ? std::min(words, room.height()) + RowAir : one;
+        const int textHeight = m_view->fontMetrics().boundingRect(room, Qt::TextWordWrap, text).height();
+        const bool isLong = textHeight * 10 > line * 17;  // a line of Chinese is higher than one of English
+        const int height = isLong ? std::min(textHeight, room.height()) + RowAir : one;
         if (rows.sectionSize(row) == height) return false;
         rows.resizeSection(row, height);
         return true;

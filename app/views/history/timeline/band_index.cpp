@@ -11,9 +11,9 @@ namespace qs::app {
 
 namespace {
 
-constexpr double LeastGap = 26;   ///< least distance of two stops at different moments: room for a symbol
-constexpr double WordsRoom = 92;  ///< least room for the words of a mark, and of a time without a leader
-constexpr double StepRoom = 124;  ///< room for the words of a mark after which the user goes on by hand
+constexpr double LeastGap = 26;    ///< least distance of two stops at different moments: room for a symbol
+constexpr double LabelWidth = 92;  ///< least room for the words of a mark, and of a time without a leader
+constexpr double StepRoom = 124;   ///< room for the words of a mark after which the user goes on by hand
 constexpr VirtualTime Together = VirtualTime::ofMs(25);      ///< decisions, and faults, closer than this share a stop
 constexpr VirtualTime Succession = VirtualTime::ofMs(1000);  ///< decisions closer than this follow each other quickly
 constexpr int MostInARow = 4;
@@ -109,10 +109,10 @@ double BandIndex::distance(std::size_t last, const BandStop& next) const {
     const BandStop& from = m_stops[last];
     const auto later = std::ranges::upper_bound(m_reigns, last, {}, &Reign::stop);
     const bool nobodyLed = from.kind == BandStop::Kind::Leader && !std::prev(later)->leader;
-    const bool hasWords = from.isMark() && next.isMark() && (from.at != next.at || next.isStep);
-    const double least = nobodyLed || hasWords ? WordsRoom : next.isStep ? LeastGap : 0;
-    const double words = next.isStep && next.isMark() ? StepRoom - sinceMark(m_stops, last) : 0;
-    return std::max({widthOf(next.at - from.at), least, words});
+    const bool needsLabel = from.isMark() && next.isMark() && (from.at != next.at || next.isStep);
+    const double least = nobodyLed || needsLabel ? LabelWidth : next.isStep ? LeastGap : 0;
+    const double stepDistance = next.isStep && next.isMark() ? StepRoom - sinceMark(m_stops, last) : 0;
+    return std::max({widthOf(next.at - from.at), least, stepDistance});
 }
 
 /// By hand no time passes, so the present is as near to the newest mark as the words of both allow.

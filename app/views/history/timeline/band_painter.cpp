@@ -137,7 +137,7 @@ void BandPainter::paintHolders(QPainter& p, const std::vector<HolderBar>& bars) 
     for (const HolderBar& bar : bars)
         paintThinBar(p, bar.lane, m_geometry.toView(bar.left), m_geometry.toView(bar.right),
                      bar.isWrong ? m_theme.looking : m_theme.good,
-                     bar.isWrong ? fillOf(m_theme.looking, m_theme) : m_theme.goodSoft, {bar.words, bar.who});
+                     bar.isWrong ? fillOf(m_theme.looking, m_theme) : m_theme.goodSoft, {bar.label, bar.who});
     paintThinFolds(p);
     p.restore();
 }
@@ -216,13 +216,13 @@ void BandPainter::paintMarks(QPainter& p) const {
         const QFontMetricsF metrics(p.font());
         const double from = x + (stop->kind == BandStop::Kind::Decided ? scaled(Diamond) : half) + scaled(5);
         const bool isBrief = metrics.horizontalAdvance(m_text.mark(*stop)) > limit - from;
-        const QString words = metrics.elidedText(m_text.mark(*stop, isBrief), Qt::ElideMiddle, limit - from);
+        const QString label = metrics.elidedText(m_text.mark(*stop, isBrief), Qt::ElideMiddle, limit - from);
         if (x < m_geometry.size.width() + half) {
             paintSymbol(p, *stop, x);
             p.setPen(newest ? m_theme.text : m_theme.muted);
             if (limit - from > scaled(24))
                 p.drawText(QRectF(from, m_geometry.marksY() - half, limit - from + 1, 2 * half), Qt::AlignVCenter,
-                           words);
+                           label);
         }
         limit = x - half - scaled(4);
         newest = false;

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "app/model/store/text.h"
-#include "app/model/store/txn_words.h"
-#include "app/model/text/paxos_words.h"
+#include "app/model/store/txn_text.h"
+#include "app/model/text/paxos_text.h"
 
 namespace qs::app {
 
@@ -18,7 +18,7 @@ QString BandText::decision(const BandStop& stop) const {
     const auto* created = std::get_if<tree::CreateTxn>(&body);
     const auto* changed = std::get_if<tree::SetDataTxn>(&body);
     if (std::holds_alternative<tree::DeleteTxn>(body)) return tr("%1 deleted").arg(path);
-    if (path.isEmpty()) return TxnWords::describe(body);
+    if (path.isEmpty()) return TxnText::describe(body);
     const std::string_view value = created ? *created->data : changed ? *changed->data : std::string_view();
     const bool isShort = !value.empty() && value.size() <= MaxDataLength &&
                          std::ranges::all_of(value, [](char c) { return c > ' ' && c <= '~'; });

@@ -17,7 +17,7 @@ struct HolderBars {
     Q_DECLARE_TR_FUNCTIONS(HolderBars)
 };
 
-QString holdsInWords(const QString& who, Zxid token) {
+QString holderLabel(const QString& who, Zxid token) {
     return HolderBars::tr("held by %1, token %2", "the argument is a lock client").arg(who, spelt(token));
 }
 
@@ -28,7 +28,7 @@ void addOwnBars(std::vector<HolderBar>& out, const BandIndex& band, const TraceI
     for (auto each = holdings.begin(); each != holdings.end(); ++each) {
         const QString who = spelt(index.tables().text(each->client));
         const auto next = std::next(each);
-        out.push_back({who, holdsInWords(who, each->token), each->token, band.placeOf(each->from, end, each->first),
+        out.push_back({who, holderLabel(who, each->token), each->token, band.placeOf(each->from, end, each->first),
                        each->last == 0 ? band.length() : band.placeOf(each->until, end, each->last),
                        next != holdings.end() && next->from < each->until});
     }
@@ -43,13 +43,13 @@ void addOtherBars(std::vector<HolderBar>& out, const std::string& path, const Ba
     for (auto each = tenures.rbegin(); each != tenures.rend() && out.size() < most; ++each) {
         if (each->path != path || index.live().recipes().clientOf(each->session)) continue;
         const QString who = holderOf(*each, clients.requests);
-        out.push_back({who, holdsInWords(who, each->token), each->token, placeOf(each->from), placeOf(each->until)});
+        out.push_back({who, holderLabel(who, each->token), each->token, placeOf(each->from), placeOf(each->until)});
         if (!each->isLost) continue;
         const VirtualTime over = std::min(workEndOf(*each, clients), each->until + ExpiryLedger::AwaitedFor);
         if (over <= each->until) continue;
-        const QString words =
+        const QString label =
             HolderBars::tr("%1 may be unaware", "the argument is a client that has lost the lock").arg(who);
-        out.push_back({who, words, each->token, placeOf(each->until), placeOf(over), true});
+        out.push_back({who, label, each->token, placeOf(each->until), placeOf(over), true});
     }
 }
 

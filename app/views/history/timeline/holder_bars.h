@@ -13,7 +13,7 @@ namespace qs::app {
 
 struct HolderBar {
     QString who;
-    QString words;
+    QString label;
     Zxid token;
     double left = 0;  ///< place of its begin, as BandIndex::placeOf() has it
     double right = 0;

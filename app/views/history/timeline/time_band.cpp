@@ -184,7 +184,7 @@ void TimeBand::keyPressEvent(QKeyEvent* event) {
 QString TimeBand::toolTipAt(QPointF point) const {
     const BandGeometry geometry = bandGeometry();
     if (const BandStop* mark = geometry.markAt(point.x()); mark && point.y() < geometry.barRow().top())
-        return tr("%1 at %2").arg(wordsOf(*mark), spelt(mark->at));
+        return tr("%1 at %2").arg(labelOf(*mark), spelt(mark->at));
     if (!holders().empty())
         return tr("Clients that believed they held the lock. Where two bars overlap, one client was wrong.");
     const Reign* reign = geometry.reignAt(point);

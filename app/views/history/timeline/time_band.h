@@ -27,7 +27,7 @@ public:
     /// setClients().
     void showHolders(bool on);
     /// The words beside the symbol of a mark.
-    QString wordsOf(const BandStop& stop, bool isBrief = false) const { return text().mark(stop, isBrief); }
+    QString labelOf(const BandStop& stop, bool isBrief = false) const { return text().mark(stop, isBrief); }
     /// The bars of the holders, in the order of their tokens; empty: the band shows none.
     std::vector<HolderBar> holders() const;
     /// Horizontal position of the moment in the widget; may lie outside of it.

@@ -9,7 +9,7 @@
 #include <map>
 
 #include "app/model/store/text.h"
-#include "app/model/text/record_words.h"
+#include "app/model/text/record_text.h"
 #include "app/ui/style/type.h"
 #include "app/views/common/look.h"
 #include "app/views/history/timeline/timeline_view.h"
@@ -131,7 +131,7 @@ void TimelineView::paintLabels(QPainter& p) const {
     const QFont small = resized(font(), 0.85);
     const QFontMetricsF metrics(small);
     p.setFont(small);
-    const auto wordsOf = [](const Stretch& s) {
+    const auto labelOf = [](const Stretch& s) {
         return s.frozen ? tr("frozen") : tr("%1 · epoch %2").arg(latin(trace::toString(s.role))).arg(s.epoch.value);
     };
     // Measuring text is slow, and most stretches are too narrow for their text. A cached lower bound of the text's
@@ -142,7 +142,7 @@ void TimelineView::paintLabels(QPainter& p) const {
         if (fresh) {
             Stretch shortest = s;
             shortest.epoch = Epoch{1};
-            it->second = metrics.horizontalAdvance(wordsOf(shortest));
+            it->second = metrics.horizontalAdvance(labelOf(shortest));
         }
         return it->second;
     };
@@ -160,7 +160,7 @@ void TimelineView::paintLabels(QPainter& p) const {
             const double from = std::max(left, pixel(*it)) + 3;
             const double to = std::next(it) == all.end() ? std::min(right, m_axis.length()) : pixel(*std::next(it));
             if (leastWidth(*it) > to - from - 3) continue;
-            const QString text = wordsOf(*it);
+            const QString text = labelOf(*it);
             const double width = metrics.horizontalAdvance(text);
             if (width > to - from - 3) continue;
             const double y = m_layout.y[m_timeline.laneOf(lane.node)] - verticalScrollBar()->value();
@@ -212,7 +212,7 @@ void TimelineView::paintCursor(QPainter& p) const {
 QString TimelineView::explain(quint64 seq) const {
     const RecordStore& records = m_index.records();
     const trace::Record& r = records.at(seq);
-    QString out = RecordWords::line(r, records.tables(), m_clients);
+    QString out = RecordText::line(r, records.tables(), m_clients);
     if (const std::uint64_t end = m_timeline.endOf(seq); end != 0) {
         out += u'\n' + tr("%1 after %2")
                            .arg(trace::as<trace::MessageDropped>(records.at(end)) ? tr("dropped") : tr("received"),
@@ -241,9 +241,9 @@ bool TimelineView::viewportEvent(QEvent* event) {
     if (event->type() == QEvent::ToolTip) {
         auto* help = static_cast<QHelpEvent*>(event);
         const quint64 hit = recordAt(help->pos());
-        const QString words = hit != 0 ? explain(hit) : explainLane(help->pos());
-        if (!words.isEmpty()) {
-            QToolTip::showText(help->globalPos(), words, viewport());
+        const QString tip = hit != 0 ? explain(hit) : explainLane(help->pos());
+        if (!tip.isEmpty()) {
+            QToolTip::showText(help->globalPos(), tip, viewport());
         } else {
             QToolTip::hideText();
         }

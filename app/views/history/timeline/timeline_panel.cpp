@@ -6,7 +6,7 @@
 #include <QVBoxLayout>
 
 #include "app/model/store/text.h"
-#include "app/model/text/record_words.h"
+#include "app/model/text/record_text.h"
 #include "app/ui/widgets/elided_label.h"
 #include "app/views/history/timeline/overview_strip.h"
 #include "app/views/history/timeline/timeline_view.h"
@@ -140,7 +140,7 @@ void TimelinePanel::showSelected() {
     const bool any = records.contains(seq);
     m_cause->setEnabled(any && records.at(seq).cause != 0);
     m_effect->setEnabled(any && !records.effectsOf(seq).empty());
-    const QString text = any ? RecordWords::line(records.at(seq), records.tables(), m_clients)
+    const QString text = any ? RecordText::line(records.at(seq), records.tables(), m_clients)
                              : tr("Click an event to see what caused it.");
     m_selected->setText(text);
 }

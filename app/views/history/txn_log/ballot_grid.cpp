@@ -12,8 +12,8 @@ namespace qs::app {
 using namespace Qt::StringLiterals;
 
 BallotGrid::BallotGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
-    : QWidget(parent), m_table(index), m_words(new WrappedLabel(this)), m_view(new QTableView(this)) {
-    m_words->setForegroundRole(QPalette::PlaceholderText);
+    : QWidget(parent), m_table(index), m_description(new WrappedLabel(this)), m_view(new QTableView(this)) {
+    m_description->setForegroundRole(QPalette::PlaceholderText);
     m_view->setObjectName(u"ballotGrid"_s);
     m_view->setAccessibleName(tr("Acceptor votes by ballot"));
     m_view->setModel(&m_table);
@@ -28,7 +28,7 @@ BallotGrid::BallotGrid(const TraceIndex& index, ViewState& state, QWidget* paren
     setFocusProxy(m_view);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(16, 0, 16, 16);
-    column->addWidget(m_words);
+    column->addWidget(m_description);
     column->addWidget(m_view, 1);
     connect(&index, &TraceIndex::updated, this, [this] {
         if (isVisible()) refresh();
@@ -53,8 +53,9 @@ void BallotGrid::refresh() {
     const int before = m_table.columnCount();
     m_table.refresh();
     const int count = m_table.columnCount();
-    m_words->setWords(count == 0 ? tr("No ballots yet. Each ballot will be a column, and each acceptor a row.")
-                                 : tr("Rows are acceptors, and columns are ballots."));
+    m_description->setWrappedText(count == 0
+                                      ? tr("No ballots yet. Each ballot will be a column, and each acceptor a row.")
+                                      : tr("Rows are acceptors, and columns are ballots."));
     m_view->setVisible(count > 0);
     if (count > before) m_view->scrollTo(m_table.index(0, count - 1));
 }

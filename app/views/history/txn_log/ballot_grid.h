@@ -27,7 +27,7 @@ private:
     void refresh();
 
     BallotTable m_table;
-    WrappedLabel* m_words;
+    WrappedLabel* m_description;
     QTableView* m_view;
 };
 

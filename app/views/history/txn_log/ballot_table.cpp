@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "app/model/store/text.h"
-#include "app/model/text/paxos_words.h"
+#include "app/model/text/paxos_text.h"
 #include "app/ui/style/type.h"
 
 namespace qs::app {
@@ -81,7 +81,7 @@ QVariant BallotTable::mark(const Column& column) const {
     return out;
 }
 
-QString BallotTable::wordsOf(const Column& column, NodeId acceptor) const {
+QString BallotTable::cellText(const Column& column, NodeId acceptor) const {
     if (column.votes.accepted.contains(acceptor)) return valueOf(column).name;
     return column.votes.promised.contains(acceptor) ? tr("promised") : QString();
 }
@@ -102,7 +102,7 @@ QVariant BallotTable::data(const QModelIndex& cell, int role) const {
     const bool hasAccepted = column.votes.accepted.contains(acceptor);
     switch (role) {
         case Qt::DisplayRole:
-            return wordsOf(column, acceptor);
+            return cellText(column, acceptor);
         case Qt::ToolTipRole:
             return explain(column);
         case Qt::DecorationRole:

@@ -40,7 +40,7 @@ private:
     const Column& at(int column) const { return m_columns[static_cast<std::size_t>(column)]; }
     ValueItem valueOf(const Column& column) const;
     QVariant mark(const Column& column) const;
-    QString wordsOf(const Column& column, NodeId acceptor) const;
+    QString cellText(const Column& column, NodeId acceptor) const;
     QString explain(const Column& column) const;
 
     const TraceIndex& m_index;

@@ -4,7 +4,7 @@
 #include <QPainter>
 #include <algorithm>
 
-#include "app/views/history/txn_log/grid_words.h"
+#include "app/views/history/txn_log/grid_text.h"
 
 namespace qs::app {
 
@@ -83,11 +83,11 @@ void CellGlyphs::reset(const Theme& theme, const QFont& font, qreal devicePixelR
     m_cache.clear();
 }
 
-int CellGlyphs::wordWidth(const QFont& font) {
+int CellGlyphs::labeledCellWidth(const QFont& font) {
     const QFontMetrics metrics(font);
     int widest = 0;
     for (const EntryStep step : AllSteps)
-        widest = std::max(widest, metrics.horizontalAdvance(GridWords::step(step)));
+        widest = std::max(widest, metrics.horizontalAdvance(GridText::step(step)));
     return widest + ShapeSize + 4 * Margin + 10;
 }
 
@@ -165,14 +165,14 @@ QPixmap CellGlyphs::draw(EntryMark mark) const {
     p.setPen(Qt::NoPen);
     p.setBrush(tint);
     p.drawRoundedRect(chip, 4, 4);
-    const bool word = m_cell.width() >= wordWidth(m_font);
-    const qreal left = word ? chip.x() + 6 : chip.center().x() - ShapeSize / 2.0;
+    const bool showLabel = m_cell.width() >= labeledCellWidth(m_font);
+    const qreal left = showLabel ? chip.x() + 6 : chip.center().x() - ShapeSize / 2.0;
     const QRectF shape(left, chip.center().y() - ShapeSize / 2.0, ShapeSize, ShapeSize);
     paintShape(p, mark, shape, m_theme);
-    if (!word) return pixmap;
+    if (!showLabel) return pixmap;
     p.setFont(m_font);
     p.setPen(mark.step == EntryStep::Removed ? m_theme.bad : m_theme.text);
-    p.drawText(chip.adjusted(ShapeSize + 12, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, GridWords::step(mark.step));
+    p.drawText(chip.adjusted(ShapeSize + 12, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, GridText::step(mark.step));
     return pixmap;
 }
 

@@ -21,7 +21,7 @@ public:
     /// The picture of a cell with this mark, in the size of a cell.
     const QPixmap& glyph(EntryMark mark);
     /// Width of a cell that has room for a shape and the longest word, in pixels.
-    static int wordWidth(const QFont& font);
+    static int labeledCellWidth(const QFont& font);
     static void paintShape(QPainter& p, EntryMark mark, QRectF box, const Theme& theme);
 
 private:

@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "app/model/store/text.h"
-#include "app/model/text/role_words.h"
+#include "app/model/text/role_text.h"
 #include "app/views/common/look.h"
-#include "app/views/history/txn_log/grid_words.h"
+#include "app/views/history/txn_log/grid_text.h"
 
 namespace qs::app {
 
@@ -52,11 +52,11 @@ std::vector<EpochHead> GridPainter::epochHeads() const {
             ++end;
         EpochHead head{
             epochAt(begin), m_grid.headOver(begin, end), {}, m_ledger.knownAt(txnAt(begin), m_index.shown().seq())};
-        for (const QString& words : {tr("epoch %1").arg(head.epoch.value), QString::number(head.epoch.value)}) {
+        for (const QString& label : {tr("epoch %1").arg(head.epoch.value), QString::number(head.epoch.value)}) {
             const int room =
                 end == m_ledger.columns().size() ? m_grid.viewport.width() - head.place.x() : head.place.width();
-            if (metrics.horizontalAdvance(words) + 2 * EpochGap > room) continue;
-            head.words = words;
+            if (metrics.horizontalAdvance(label) + 2 * EpochGap > room) continue;
+            head.label = label;
             break;
         }
         out.push_back(head);
@@ -72,7 +72,7 @@ void GridPainter::paintEpochs(QPainter& p) const {
         if (head.place.x() > m_grid.body().x())
             p.drawLine(head.place.x(), 0, head.place.x(), m_grid.body().y() + m_grid.body().height());
         p.setPen(head.known ? m_theme.text : m_theme.down);
-        p.drawText(head.place.x() + EpochGap, metrics.ascent() + 3, head.words);
+        p.drawText(head.place.x() + EpochGap, metrics.ascent() + 3, head.label);
     }
 }
 
@@ -152,7 +152,7 @@ void GridPainter::paintGutter(QPainter& p, NodeId selected) const {
         const trace::Role role = node.alive ? node.zab.role : trace::Role::Down;
         p.setPen(node.frozen ? m_theme.frozen : colourOf(role, m_theme));
         p.drawText(box.adjusted(10 + p.fontMetrics().horizontalAdvance(QStringLiteral("63 ")), 0, 0, 0),
-                   Qt::AlignVCenter | Qt::TextDontClip, roleWords(node));
+                   Qt::AlignVCenter | Qt::TextDontClip, roleText(node));
     }
     p.setClipping(false);
     paintCorner(p);
@@ -163,12 +163,12 @@ void GridPainter::paintGutter(QPainter& p, NodeId selected) const {
 /// Names the two lines of the head. The upper one needs it only where a heading is a mere number.
 void GridPainter::paintCorner(QPainter& p) const {
     const QFontMetrics metrics = p.fontMetrics();
-    const auto draw = [&](const QString& words, int baseline) {
-        p.drawText(m_grid.body().x() - 2 * EpochGap - metrics.horizontalAdvance(words), baseline, words);
+    const auto draw = [&](const QString& label, int baseline) {
+        p.drawText(m_grid.body().x() - 2 * EpochGap - metrics.horizontalAdvance(label), baseline, label);
     };
     const std::vector<EpochHead> heads = epochHeads();
     const bool isBare = std::ranges::any_of(
-        heads, [](const EpochHead& head) { return head.words == QString::number(head.epoch.value); });
+        heads, [](const EpochHead& head) { return head.label == QString::number(head.epoch.value); });
     p.setPen(m_theme.muted);
     if (isBare) draw(tr("epoch"), metrics.ascent() + 3);
     if (!heads.empty()) draw(tr("write"), metrics.height() + metrics.ascent() + 4);
@@ -186,8 +186,7 @@ void GridPainter::paintLegend(QPainter& p, const std::vector<QRect>& items) cons
         const EntryMark mark{step, step != EntryStep::Written && step != EntryStep::Removed};
         CellGlyphs::paintShape(p, mark, QRectF(item.x(), item.center().y() - 6, 13, 13), m_theme);
         p.setPen(m_theme.muted);
-        p.drawText(item.adjusted(LegendShapeWidth, 0, 0, 0), Qt::AlignVCenter | Qt::TextDontClip,
-                   GridWords::step(step));
+        p.drawText(item.adjusted(LegendShapeWidth, 0, 0, 0), Qt::AlignVCenter | Qt::TextDontClip, GridText::step(step));
     }
 }
 

@@ -14,7 +14,7 @@ namespace qs::app {
 struct EpochHead {
     Epoch epoch;
     QRect place;
-    QString words;       ///< "epoch 2", "2" or empty, whichever fits. The last heading may extend past its columns.
+    QString label;       ///< "epoch 2", "2" or empty, whichever fits. The last heading may extend past its columns.
     bool known = false;  ///< Whether the first visible transaction existed at the displayed time.
 };
 

@@ -13,8 +13,8 @@
 #include <cmath>
 
 #include "app/common/plain_text.h"
-#include "app/model/text/role_words.h"
-#include "app/views/history/txn_log/grid_words.h"
+#include "app/model/text/role_text.h"
+#include "app/views/history/txn_log/grid_text.h"
 
 namespace qs::app {
 
@@ -89,12 +89,12 @@ GridGeometry LogGrid::geometryNow() const {
 void LogGrid::remeasure() {
     const QFontMetrics metrics(font());
     const int width = CellWidths[static_cast<std::size_t>(m_zoom)];
-    m_metrics.cellWidth = width != 0 ? width : CellGlyphs::wordWidth(font());
+    m_metrics.cellWidth = width != 0 ? width : CellGlyphs::labeledCellWidth(font());
     m_metrics.rowHeight = metrics.height() + 10;
     m_metrics.head = 2 * metrics.height() + 10;
     m_metrics.gutter = 0;
-    for (const QString& words : allRoleWords())
-        m_metrics.gutter = std::max(m_metrics.gutter, roundedWidth(metrics, QStringLiteral("63  ") + words));
+    for (const QString& role : allRoleLabels())
+        m_metrics.gutter = std::max(m_metrics.gutter, roundedWidth(metrics, QStringLiteral("63  ") + role));
     m_glyphs.reset(m_theme, font(), devicePixelRatioF(), {m_metrics.cellWidth, m_metrics.rowHeight});
     layOutLegend();
     refreshBars();
@@ -117,7 +117,7 @@ void LogGrid::layOutLegend() {
     int widest = 0;
     for (int i = 0; i < Steps; ++i) {
         const auto step = static_cast<EntryStep>(i + static_cast<int>(EntryStep::Written));
-        widest = std::max(widest, metrics.horizontalAdvance(GridWords::step(step)));
+        widest = std::max(widest, metrics.horizontalAdvance(GridText::step(step)));
     }
     const int pitch = GridPainter::LegendShapeWidth + widest + LegendGap;
     const int inLine = std::clamp((viewport()->width() - 2 * LegendMargin + LegendGap) / pitch, 1, Steps);
@@ -228,7 +228,7 @@ void LogGrid::setCurrent(GridCell cell) {
     const QPoint scroll = geometryNow().scrolledTo(cell);
     horizontalScrollBar()->setValue(scroll.x());
     verticalScrollBar()->setValue(scroll.y());
-    setAccessibleDescription(GridWords(m_ledger, m_index.records()).explain(shownSeq(), m_row, m_txn));
+    setAccessibleDescription(GridText(m_ledger, m_index.records()).explain(shownSeq(), m_row, m_txn));
     viewport()->update();
 }
 
@@ -322,9 +322,9 @@ void LogGrid::keyPressEvent(QKeyEvent* event) {
 }
 
 void LogGrid::fillMenu(QMenu& menu, GridCell cell) {
-    const GridWords words(m_ledger, m_index.records());
-    menu.addSection(buttonText(words.title(txnAt(cell.column))));
-    for (const GridWords::Line& line : words.story(shownSeq(), cell.row, txnAt(cell.column)))
+    const GridText gridText(m_ledger, m_index.records());
+    menu.addSection(buttonText(gridText.title(txnAt(cell.column))));
+    for (const GridText::Line& line : gridText.story(shownSeq(), cell.row, txnAt(cell.column)))
         menu.addAction(tr("Go to: %1").arg(line.text), this, [this, seq = line.seq] { goTo(seq); });
     menu.addSeparator();
     QAction* newest = menu.addAction(tr("Follow latest"), QKeySequence(Qt::Key_End), this, &LogGrid::showNewest);
@@ -348,8 +348,8 @@ bool LogGrid::viewportEvent(QEvent* event) {
     const auto* help = static_cast<QHelpEvent*>(event);
     const GridGeometry grid = geometryNow();
     if (const auto cell = grid.cellAt(help->pos())) {
-        const GridWords words(m_ledger, m_index.records());
-        QToolTip::showText(help->globalPos(), words.explain(shownSeq(), cell->row, txnAt(cell->column)), viewport(),
+        const GridText gridText(m_ledger, m_index.records());
+        QToolTip::showText(help->globalPos(), gridText.explain(shownSeq(), cell->row, txnAt(cell->column)), viewport(),
                            grid.cellRect(*cell));
     } else {
         QToolTip::hideText();

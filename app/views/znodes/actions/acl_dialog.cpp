@@ -133,8 +133,8 @@ QWidget* AclDialog::makePresets() {
     const std::array<std::pair<QString, const char*>, 3> presets{{{tr("Op&en to all"), "world:anyone:cdrwa"},
                                                                   {tr("Read &only"), "world:anyone:r"},
                                                                   {tr("Only &me"), "auth::cdrwa"}}};
-    for (const auto& [words, acl] : presets) {
-        auto* preset = button(words, QString::fromLatin1(acl), QString::fromLatin1(acl));
+    for (const auto& [title, acl] : presets) {
+        auto* preset = button(title, QString::fromLatin1(acl), QString::fromLatin1(acl));
         connect(preset, &QPushButton::clicked, this, [this, text = std::string(acl)] {
             if (const auto parsed = tree::parseAcl(text))
                 setEntries(parsed->front().scheme == "auth" ? onlyMe() : *parsed);
@@ -385,15 +385,15 @@ command::ClientRequest AclDialog::request() const {
 }
 
 void AclDialog::sayRefused(const QString& why, bool isKnown, const tree::Znode* present) {
-    QString words = (isKnown ? tr("\u26a0 Not saved: %1.") : tr("\u26a0 May not have been saved: %1.")).arg(why);
+    QString message = (isKnown ? tr("\u26a0 Not saved: %1.") : tr("\u26a0 May not have been saved: %1.")).arg(why);
     if (present && (present->aversion != m_aversion || present->czxid != m_czxid)) {
         m_czxid = present->czxid;
         m_aversion = present->aversion;
         m_before = tree::formatAcl(*present->acl);
-        words = tr("%1 Saving again will replace the current ACL: %2")
-                    .arg(words, QString::fromStdString(m_before).replace(u',', u", "_s));
+        message = tr("%1 Saving again will replace the current ACL: %2")
+                      .arg(message, QString::fromStdString(m_before).replace(u',', u", "_s));
     }
-    m_refusal->setText(words);
+    m_refusal->setText(message);
     m_refusal->show();
     validate();
 }

@@ -72,7 +72,7 @@ CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* par
 }
 
 void CreateZnodeDialog::fillModes() {
-    const auto add = [this](const QString& words, CreateMode mode) { m_mode->addItem(words, static_cast<int>(mode)); };
+    const auto add = [this](const QString& label, CreateMode mode) { m_mode->addItem(label, static_cast<int>(mode)); };
     add(tr("Persistent: kept until deleted"), CreateMode::Persistent);
     add(tr("Persistent sequential: the leader appends a number"), CreateMode::PersistentSequential);
     add(tr("Ephemeral: deleted when your session ends"), CreateMode::Ephemeral);

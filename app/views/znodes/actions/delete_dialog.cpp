@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString howWords(const WritePlan& plan) {
+QString atomicityText(const WritePlan& plan) {
     if (plan.deletes == 1) return DeleteDialog::tr("The znode is deleted only if its version has not changed.");
     if (plan.atomic()) {
         return DeleteDialog::tr(
@@ -43,7 +43,7 @@ DeleteDialog::DeleteDialog(const QStringList& paths, const WritePlan& plan, QWid
     QFont bold = question->font();
     bold.setBold(true);
     question->setFont(bold);
-    auto* how = wrappingLabel(tr("%1 A committed deletion cannot be undone.").arg(howWords(plan)), this);
+    auto* how = wrappingLabel(tr("%1 A committed deletion cannot be undone.").arg(atomicityText(plan)), this);
     auto* column = vbox(this, {question, how});
     if (m_count >= LargeCount) {
         auto* ask = new Label(tr("&Type the number of znodes (%1) to confirm:").arg(m_count), this);

@@ -25,7 +25,7 @@ private:
     void refresh();
 
     WriteRun& m_run;
-    QLabel* m_words;
+    QLabel* m_label;
     QProgressBar* m_bar;
     QPushButton* m_stop;
     QTimer m_told;  ///< runs while a sentence is shown

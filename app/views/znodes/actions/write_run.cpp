@@ -8,10 +8,10 @@
 
 namespace qs::app {
 
-QString refusalInWords(const command::ClientRequest& request, tree::ErrorCode error) {
+QString rejectionReason(const command::ClientRequest& request, tree::ErrorCode error) {
     // The window names the version that it has read.
     if (error == tree::ErrorCode::BadVersion) return WriteRun::tr("another client has modified the znode");
-    if (request.verb != command::ClientVerb::Create || error != tree::ErrorCode::NoNode) return reasonInWords(error);
+    if (request.verb != command::ClientVerb::Create || error != tree::ErrorCode::NoNode) return errorReasonText(error);
     const std::string parent(tree::parentPath(request.path));
     return WriteRun::tr("the parent %1 does not exist").arg(QString::fromStdString(parent));
 }
@@ -60,7 +60,7 @@ void WriteRun::answered(const RequestAnswer& answer) {
         stop(false, tr("%1: connection lost. The outcome of step %2 of %3 is unknown.")
                         .arg(m_title, QString::number(m_next), QString::number(m_requests.size())));
     } else if (answer.error != tree::ErrorCode::Ok) {
-        refused(answer.request, reasonInWords(answer.error));
+        refused(answer.request, errorReasonText(answer.error));
     } else if (m_next == m_requests.size()) {
         stop(true, tr("%1: done.").arg(m_title));
     } else {

@@ -13,7 +13,7 @@
 namespace qs::app {
 
 /// The reason for which the servers refused the request, as the end of a sentence.
-QString refusalInWords(const command::ClientRequest& request, tree::ErrorCode error);
+QString rejectionReason(const command::ClientRequest& request, tree::ErrorCode error);
 
 class WriteRun : public QObject {
     Q_OBJECT

@@ -112,7 +112,7 @@ void ZnodeActions::makeWatchMenu() {
     m_watchMenu.menuAction()->setObjectName(u"znodeWatch"_s);
     int number = 0;
     for (const auto kind : {DataWatch, ExistsWatch, ChildWatch, Persistent, PersistentRecursive}) {
-        QAction* one = m_watchMenu.addAction(u"&%1  %2"_s.arg(++number).arg(watchInWords(kind)), this,
+        QAction* one = m_watchMenu.addAction(u"&%1  %2"_s.arg(++number).arg(watchTypeText(kind)), this,
                                              [this, kind] { emit watchAsked(kind); });
         one->setToolTip(WindowClient::text(watchRequest("PATH", kind)));
     }

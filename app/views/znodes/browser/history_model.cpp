@@ -146,7 +146,7 @@ int HistoryModel::rowOf(Zxid zxid) const {
     return found == m_rows.end() ? -1 : static_cast<int>(found - m_rows.begin());
 }
 
-QString HistoryModel::words(const ZnodeChange& change) const {
+QString HistoryModel::describe(const ZnodeChange& change) const {
     switch (change.what) {
         case ZnodeChange::What::Created:
             return tr("created");
@@ -181,7 +181,7 @@ QVariant HistoryModel::data(const QModelIndex& index, int role) const {
         case When:
             return instantText(m_tables.txn(row.txn)->timeMs, false);
         case What:
-            return words(row.change);
+            return describe(row.change);
         case Value:
             return previewOf(row.change.data);
         case By:

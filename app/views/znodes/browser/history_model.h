@@ -60,7 +60,7 @@ private:
     void restart();
     void step();
     bool grows(trace::TxnRef head) const;
-    QString words(const ZnodeChange& change) const;
+    QString describe(const ZnodeChange& change) const;
     QString actor(const Row& row) const;
 
     const trace::Tables& m_tables;

@@ -29,7 +29,7 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientFacts& facts, View
       m_facts(facts),
       m_state(state),
       m_model(new HistoryModel(index.tables(), this)),
-      m_words(named(wrappingLabel(this), u"historyWords"_s)),
+      m_summary(named(wrappingLabel(this), u"historyWords"_s)),
       m_view(named(new LowList(this), u"znodeHistory"_s)),
       m_children(named(new QCheckBox(tr("Show &children"), this), u"historyChildren"_s)),
       m_compare(named(new QPushButton(tr("Compare…"), this), u"historyCompare"_s)),
@@ -49,7 +49,7 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientFacts& facts, View
     m_compare->setToolTip(tr("Compare this version's data with the current data"));
     m_take->setToolTip(tr("Load this version's data into the editor to view or restore it"));
     m_go->setToolTip(tr("Go to the proposal of this write (Enter)"));
-    auto* head = hbox({{m_words, 1}, m_children});
+    auto* head = hbox({{m_summary, 1}, m_children});
     auto* bar = hbox({Spacer{1}, m_compare, m_take, m_go});
     vbox(this, {0, 4, 0, 0}, {head, {m_view, 1}, bar})->setSpacing(2);
     connect(m_children, &QCheckBox::toggled, m_model, &HistoryModel::setWithChildren);
@@ -86,11 +86,11 @@ void HistoryView::select(Zxid zxid, bool ofChild) {
 void HistoryView::showState() {
     const int rows = m_model->rowCount();
     if (m_path.empty()) {
-        m_words->setText(tr("Select a znode to see its history."));
+        m_summary->setText(tr("Select a znode to see its history."));
     } else if (m_model->walking()) {
-        m_words->setText(tr("%n change(s) so far…", nullptr, rows));
+        m_summary->setText(tr("%n change(s) so far…", nullptr, rows));
     } else {
-        m_words->setText(rows == 0 ? tr("No changes in this run.") : tr("%n change(s)", nullptr, rows));
+        m_summary->setText(rows == 0 ? tr("No changes in this run.") : tr("%n change(s)", nullptr, rows));
     }
     const int wanted = m_wanted == Zxid{} ? -1 : m_model->rowOf(m_wanted);
     if (wanted >= 0) {

@@ -42,7 +42,7 @@ private:
     const ClientFacts& m_facts;
     ViewState& m_state;
     HistoryModel* m_model;
-    QLabel* m_words;
+    QLabel* m_summary;
     QTreeView* m_view;
     QCheckBox* m_children;
     QPushButton* m_compare;

@@ -41,7 +41,7 @@ ReplicaBar::ReplicaBar(const TraceIndex& index, QWidget* parent)
     setDifferences(0, 0);
 }
 
-QString ReplicaBar::words(const NodeView& node) const {
+QString ReplicaBar::replicaLabel(const NodeView& node) const {
     switch (node.alive ? node.zab.role : trace::Role::Down) {
         case trace::Role::Down:
             break;
@@ -70,8 +70,8 @@ void ReplicaBar::refresh() {
     m_replica->setItemText(0, leader ? tr("Leader (node %1)").arg(spelt(leader)) : tr("Leader (none)"));
     for (int i = 1; i < m_replica->count(); ++i) {
         const NodeView& node = m_index.node(NodeId{static_cast<std::uint8_t>(m_replica->itemData(i).toInt())});
-        m_replica->setItemText(i, words(node));
-        m_other->setItemText(i, words(node));
+        m_replica->setItemText(i, replicaLabel(node));
+        m_other->setItemText(i, replicaLabel(node));
     }
 }
 

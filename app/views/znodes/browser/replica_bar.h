@@ -39,7 +39,7 @@ signals:
     void previousAsked();
 
 private:
-    QString words(const NodeView& node) const;
+    QString replicaLabel(const NodeView& node) const;
 
     const TraceIndex& m_index;
     QComboBox* m_replica;

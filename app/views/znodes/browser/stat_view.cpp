@@ -39,28 +39,28 @@ void StatView::setZnode(const std::string& path, const tree::Znode* znode, const
 }
 
 void StatView::show() {
-    const QList<StatLine> lines = m_znode ? statInWords(*m_znode, m_epoch->isChecked(), m_owner) : QList<StatLine>();
+    const QList<StatLine> lines = m_znode ? statLines(*m_znode, m_epoch->isChecked(), m_owner) : QList<StatLine>();
     while (m_rows.size() < lines.size()) {
-        auto* words = new WrappedLabel(this);
-        words->setTextFormat(Qt::RichText);
-        words->setTextInteractionFlags(Qt::TextBrowserInteraction);
-        connect(words, &QLabel::linkActivated, this, &StatView::follow);
+        auto* field = new WrappedLabel(this);
+        field->setTextFormat(Qt::RichText);
+        field->setTextInteractionFlags(Qt::TextBrowserInteraction);
+        connect(field, &QLabel::linkActivated, this, &StatView::follow);
         auto* label = new Label(this);
         label->setForegroundRole(QPalette::PlaceholderText);
-        label->setBuddy(words);
-        m_form->addRow(label, words);
-        m_rows.append(std::pair{label, words});
+        label->setBuddy(field);
+        m_form->addRow(label, field);
+        m_rows.append(std::pair{label, field});
     }
     for (qsizetype i = 0; i < m_rows.size(); ++i) {
         const bool used = i < lines.size();
-        const auto [label, words] = m_rows[i];
+        const auto [label, field] = m_rows[i];
         label->setVisible(used);
-        words->setVisible(used);
+        field->setVisible(used);
         if (!used) continue;
         label->setText(lines[i].label);
-        words->setWords(lines[i].words);
-        words->setAccessibleName(lines[i].label);
-        words->setObjectName(u"stat%1"_s.arg(i));
+        field->setWrappedText(lines[i].text);
+        field->setAccessibleName(lines[i].label);
+        field->setObjectName(u"stat%1"_s.arg(i));
     }
     m_empty->setVisible(lines.isEmpty());
     m_epoch->setVisible(!lines.isEmpty());

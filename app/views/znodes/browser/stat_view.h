@@ -21,7 +21,7 @@ class StatView : public SteadyScrollArea {
 public:
     explicit StatView(QWidget* parent = nullptr);
     /// `znode`: the chosen znode, which is `path`; null: no znode is chosen, or the chosen one is gone. `owner`: as
-    /// for statInWords().
+    /// for statLines().
     void setZnode(const std::string& path, const tree::Znode* znode, const QString& owner = {});
 
 signals:

@@ -22,7 +22,7 @@ std::vector<std::string> joined(std::vector<std::string> first, const std::vecto
     return first;
 }
 
-QString pathsInWords(const std::vector<std::string>& paths) {
+QString formatPathList(const std::vector<std::string>& paths) {
     constexpr std::size_t Most = 5;
     QStringList out;
     for (const std::string& path : paths) {
@@ -45,7 +45,7 @@ UnsavedLine::UnsavedLine(QWidget* parent) : QLabel(parent) {
 void UnsavedLine::setPaths(const std::vector<std::string>& paths) {
     if (paths == m_paths) return;
     m_paths = paths;
-    setToolTip(pathsInWords(paths));
+    setToolTip(formatPathList(paths));
     showPaths();
     setVisible(!paths.empty());
 }
@@ -73,14 +73,14 @@ void UnsavedLine::showPaths() {
     const QString rest = more > 0 ? tr("%n more", nullptr, more) : QString();
     const int room = width() - fontMetrics().horizontalAdvance(line + u", "_s + rest);
     const int share = room / static_cast<int>(count) - fontMetrics().horizontalAdvance(u", "_s);
-    const auto link = [](const QString& target, const QString& words) {
-        return u"<a href=\"%1\">%2</a>"_s.arg(target.toHtmlEscaped(), words.toHtmlEscaped());
+    const auto link = [](const QString& target, const QString& label) {
+        return u"<a href=\"%1\">%2</a>"_s.arg(target.toHtmlEscaped(), label.toHtmlEscaped());
     };
     QStringList links;
     for (std::size_t i = 0; i < count; ++i) {
         const QString path = QString::fromStdString(m_paths[i]);
-        const QString words = fontMetrics().elidedText(path, Qt::ElideMiddle, std::max(share, 0));
-        links << link(path, words);
+        const QString label = fontMetrics().elidedText(path, Qt::ElideMiddle, std::max(share, 0));
+        links << link(path, label);
     }
     if (more > 0) links << link(MoreLink, rest);
     setText(line.arg(links.join(u", "_s)));

@@ -10,7 +10,7 @@ namespace qs::app {
 /// The paths of `first`, then those of `more` that are not among them.
 std::vector<std::string> joined(std::vector<std::string> first, const std::vector<std::string>& more);
 /// "/a, /b": the first five of the paths, and the number of the others.
-QString pathsInWords(const std::vector<std::string>& paths);
+QString formatPathList(const std::vector<std::string>& paths);
 
 /// One line at any width, since a label that wraps would make the panel around it as high as all its parts want to be.
 class UnsavedLine : public QLabel {

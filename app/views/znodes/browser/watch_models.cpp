@@ -44,7 +44,7 @@ QVariant WatchHolders::data(const QModelIndex& index, int role) const {
     const Row& row = m_rows.at(static_cast<std::size_t>(index.row()));
     if (index.column() == Who) return who(row.session, m_facts.requests, role);
     if (index.column() == Server) return tr("node %1").arg(row.node.value);
-    if (row.above.empty()) return watchInWords(row.kind, row.tables);
+    if (row.above.empty()) return watchTypeText(row.kind, row.tables);
     const QString above = QString::fromStdString(row.above);
     const bool deletions = row.tables == tree::WatcherType::ChildWatches;
     return deletions ? tr("deletions under %1").arg(above) : tr("recursive on %1").arg(above);

@@ -40,7 +40,7 @@ QWidget* WatchView::makeArming() {
     using enum tree::WatchKind;
     m_kind->setAccessibleName(tr("Watch type"));
     for (const auto kind : {DataWatch, ExistsWatch, ChildWatch, Persistent, PersistentRecursive}) {
-        m_kind->addItem(watchInWords(kind), static_cast<int>(kind));
+        m_kind->addItem(watchTypeText(kind), static_cast<int>(kind));
     }
     m_kind->setMinimumContentsLength(5);
     m_kind->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
@@ -53,10 +53,10 @@ QWidget* WatchView::makeArming() {
     return bar;
 }
 
-QTreeView* WatchView::makeTable(const QString& name, const QString& words, QAbstractItemModel* model) {
+QTreeView* WatchView::makeTable(const QString& name, const QString& description, QAbstractItemModel* model) {
     auto* view = named(new QTreeView(this), name);
-    view->setAccessibleName(words);
-    view->setToolTip(words);
+    view->setAccessibleName(description);
+    view->setToolTip(description);
     view->setModel(model);
     view->setRootIsDecorated(false);
     view->setUniformRowHeights(true);

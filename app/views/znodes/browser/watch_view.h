@@ -32,7 +32,7 @@ public:
 
 private:
     QWidget* makeArming();
-    QTreeView* makeTable(const QString& name, const QString& words, QAbstractItemModel* model);
+    QTreeView* makeTable(const QString& name, const QString& description, QAbstractItemModel* model);
     void refreshButtons();
 
     ViewState& m_state;

@@ -292,7 +292,7 @@ void ZnodePanel::takeTextsOf(ZnodePanel& before) {
 }
 
 QString ZnodePanel::unsavedTexts() const {
-    return m_run.withRest(pathsInWords(joined(m_editor->unsavedNow(), m_actions->dialogs().paths())));
+    return m_run.withRest(formatPathList(joined(m_editor->unsavedNow(), m_actions->dialogs().paths())));
 }
 
 void ZnodePanel::setReadOnly(const QString& why) {
@@ -529,7 +529,7 @@ void ZnodePanel::takeAnswer(const RequestAnswer& answer) {
     const bool isSave = answer.request.verb == command::ClientVerb::Set;
     const bool inRun = m_run.running() && !isSave;
     m_run.answered(answer);
-    QString why = refused        ? refusalInWords(answer.request, answer.error)
+    QString why = refused        ? rejectionReason(answer.request, answer.error)
                   : answer.known ? QString()
                                  : tr("the connection was lost");
     if (refused && answer.error == tree::ErrorCode::NoAuth) why = tr("%1 (sign in using Znode > ACL)").arg(why);
@@ -544,8 +544,8 @@ void ZnodePanel::takeAnswer(const RequestAnswer& answer) {
     if (inRun) return;                 // the run reports its own end
     if (!m_client.hasAsked()) return;  // servers that were kept running tell the answers to earlier windows, too
     if (isSave) {
-        const QString words = refused ? tr("%1 was not saved: %2.") : tr("%1 may not have been saved: %2.");
-        return emit said(words.arg(QString::fromStdString(path), why));
+        const QString format = refused ? tr("%1 was not saved: %2.") : tr("%1 may not have been saved: %2.");
+        return emit said(format.arg(QString::fromStdString(path), why));
     }
     const QString what = WindowClient::text(answer.request).left(120).section(u": "_s, 1);
     emit said(refused ? tr("%1 failed: %2").arg(what, why) : tr("The outcome of %1 is unknown: %2").arg(what, why));

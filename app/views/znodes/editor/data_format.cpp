@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct FormatWords {
+struct FormatText {
     Q_DECLARE_TR_FUNCTIONS(DataFormat)
 };
 
@@ -56,11 +56,11 @@ QString withLineEndsOf(const QString& text, const std::string& before) {
     return out;
 }
 
-FormatProblem placeOf(const QString& text, qsizetype offset, const QString& words) {
+FormatProblem placeOf(const QString& text, qsizetype offset, const QString& message) {
     const QString before = text.left(offset);
     const auto line = before.count(u'\n');
     const auto column = offset - (before.lastIndexOf(u'\n') + 1);
-    return {static_cast<int>(line) + 1, static_cast<int>(column) + 1, words};
+    return {static_cast<int>(line) + 1, static_cast<int>(column) + 1, message};
 }
 
 std::optional<FormatProblem> jsonProblem(const QString& text) {
@@ -160,9 +160,9 @@ std::optional<FormatProblem> problemIn(const QString& text, DataFormat format) {
             const auto bad = std::find_if(text.begin(), text.end(), [](QChar c) {
                 return !c.isSpace() && !(c.unicode() < 128 && std::isxdigit(static_cast<unsigned char>(c.toLatin1())));
             });
-            const QString words = bad == text.end() ? FormatWords::tr("odd number of hex digits")
-                                                    : FormatWords::tr("not a hex digit (0-9, a-f)");
-            return placeOf(text, bad - text.begin(), words);
+            const QString message = bad == text.end() ? FormatText::tr("odd number of hex digits")
+                                                      : FormatText::tr("not a hex digit (0-9, a-f)");
+            return placeOf(text, bad - text.begin(), message);
         }
     }
     return std::nullopt;

@@ -49,7 +49,7 @@ std::optional<std::string> bytesOfText(const QString& text, DataView view, const
 struct FormatProblem {
     int line = 1;    ///< line of the error, from 1
     int column = 1;  ///< column of the error in characters, from 1
-    QString words;
+    QString message;
 };
 /// The first error that keeps `text` from being well formed in `format`; nullopt: there is none, as always for Text.
 std::optional<FormatProblem> problemIn(const QString& text, DataFormat format);

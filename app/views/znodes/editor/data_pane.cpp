@@ -223,30 +223,31 @@ void DataPane::showProblem() {
     if (!m_text->isSettled()) return;  // DataEdit::checked() triggers another refresh.
     const auto problem = !m_reading && m_text->isChecked() ? m_text->mistake() : std::nullopt;
     m_pretty->setEnabled(!problem);
-    QString words;
+    QString message;
     if (isTooLong()) {
-        words = tr("\u26a0 Too large to save: %1 bytes (the limit for this znode is %2).")
-                    .arg(locale().toString(qulonglong(m_text->bytes()->size())),
-                         locale().toString(qulonglong(maxDataSize(m_path))));
+        message = tr("\u26a0 Too large to save: %1 bytes (the limit for this znode is %2).")
+                      .arg(locale().toString(qulonglong(m_text->bytes()->size())),
+                           locale().toString(qulonglong(maxDataSize(m_path))));
     } else if (m_previewed) {
-        words = tr("Preview of %1 bytes. Click to load.").arg(locale().toString(qulonglong(m_previewed->data.size())));
+        message =
+            tr("Preview of %1 bytes. Click to load.").arg(locale().toString(qulonglong(m_previewed->data.size())));
     } else if (m_reading == Reading::Plain) {
-        words =
+        message =
             tr("Read-only: the data is not UTF-8, or has whitespace that editing would change. Select Hex to edit it.");
     } else if (m_reading == Reading::Unpacked) {
-        words = tr("Read-only: the editor cannot compress. Select Hex to edit the compressed bytes.");
+        message = tr("Read-only: the editor cannot compress. Select Hex to edit the compressed bytes.");
     } else if (m_reading && m_text->view().format == DataFormat::Hex) {
-        words = tr("Read-only. Select Hex to edit the data.");
+        message = tr("Read-only. Select Hex to edit the data.");
     } else if (m_reading) {
-        words = tr("Read-only. Select Text or Hex to edit the data.");
+        message = tr("Read-only. Select Text or Hex to edit the data.");
     } else if (problem) {
-        words = tr("\u26a0 <a href=\"problem\">Line %1, column %2</a>: %3")
-                    .arg(problem->line)
-                    .arg(problem->column)
-                    .arg(wrappable(problem->words, 4 * MaxNameLength).toHtmlEscaped());
+        message = tr("\u26a0 <a href=\"problem\">Line %1, column %2</a>: %3")
+                      .arg(problem->line)
+                      .arg(problem->column)
+                      .arg(wrappable(problem->message, 4 * MaxNameLength).toHtmlEscaped());
     }
-    m_problem->setText(words);
-    m_problem->setVisible(!words.isEmpty());
+    m_problem->setText(message);
+    m_problem->setVisible(!message.isEmpty());
 }
 
 void DataPane::goToProblem() {

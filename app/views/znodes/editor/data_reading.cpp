@@ -22,7 +22,7 @@ constexpr std::size_t MostUnpacked =
     std::size_t{2} * 1024 * 1024;                         ///< a small file can unpack to a thousand times its size
 constexpr std::string_view GzipBegin("\x1f\x8b\x08", 3);  ///< RFC 1952: two bytes of every file, and the only method
 
-struct ReadingWords {
+struct ReadOnlyFormatText {
     Q_DECLARE_TR_FUNCTIONS(DataReading)
 };
 
@@ -61,7 +61,7 @@ QString characters(const std::string& bytes) {
     }
     if (bytes.size() <= MostCharacters) return out;
     return out + u'\n' +
-           ReadingWords::tr("… %n more byte(s)", nullptr, static_cast<int>(bytes.size() - MostCharacters));
+           ReadOnlyFormatText::tr("… %n more byte(s)", nullptr, static_cast<int>(bytes.size() - MostCharacters));
 }
 
 /// Text that need not be UTF-8: printable characters of Latin-1, most of them letters of ASCII.
@@ -108,9 +108,9 @@ QString timeOf(std::int64_t number) {
     constexpr std::int64_t Earliest = 946'684'800 * Second;  // 2000
     constexpr std::int64_t Latest = 4'102'444'800 * Second;  // 2100
     if (number >= Earliest && number < Latest)
-        return ReadingWords::tr("Unix time (ms): %1").arg(instantText(number, false));
+        return ReadOnlyFormatText::tr("Unix time (ms): %1").arg(instantText(number, false));
     if (number >= Earliest / Second && number < Latest / Second)
-        return ReadingWords::tr("Unix time (s): %1").arg(instantText(number * Second, false));
+        return ReadOnlyFormatText::tr("Unix time (s): %1").arg(instantText(number * Second, false));
     return {};
 }
 
@@ -126,16 +126,17 @@ QString numbers(const std::string& bytes) {
         lines << title.arg(number);
         if (const QString time = timeOf(number); !time.isEmpty()) lines << u"    "_s + time;
     };
-    if (const auto decimal = decimalOf(bytes)) add(ReadingWords::tr("Decimal: %1"), *decimal);
+    if (const auto decimal = decimalOf(bytes)) add(ReadOnlyFormatText::tr("Decimal: %1"), *decimal);
     if (bytes.size() != 4 && bytes.size() != 8) return lines.join(u'\n');
     for (const bool bigEndian : {true, false}) {
         const std::uint64_t number = numberOf(bytes, bigEndian);
         const bool isShort = bytes.size() == 4;
         const auto value = isShort ? static_cast<std::int32_t>(number) : static_cast<std::int64_t>(number);
-        add((bigEndian ? ReadingWords::tr("%1-bit big-endian: %2") : ReadingWords::tr("%1-bit little-endian: %2"))
+        add((bigEndian ? ReadOnlyFormatText::tr("%1-bit big-endian: %2")
+                       : ReadOnlyFormatText::tr("%1-bit little-endian: %2"))
                 .arg(bytes.size() * 8),
             value);
-        if (value < 0) lines << u"    "_s + ReadingWords::tr("unsigned: %1").arg(number);
+        if (value < 0) lines << u"    "_s + ReadOnlyFormatText::tr("unsigned: %1").arg(number);
     }
     return lines.join(u'\n');
 }

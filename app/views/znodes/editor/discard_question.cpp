@@ -6,11 +6,11 @@
 
 namespace qs::app {
 
-void askToDiscard(QWidget& dialog, const QString& question, const QString& words,
+void askToDiscard(QWidget& dialog, const QString& question, const QString& details,
                   const std::function<void()>& discard) {
     auto* box =
         new QMessageBox(QMessageBox::Question, question, question, QMessageBox::Discard | QMessageBox::Cancel, &dialog);
-    box->setInformativeText(words);
+    box->setInformativeText(details);
     // Discard has no letter of its own: in a question a bare letter presses its button, also one meant for the text.
     box->button(QMessageBox::Discard)->setText(QCoreApplication::translate("DiscardQuestion", "Discard"));
     box->button(QMessageBox::Cancel)->setText(QCoreApplication::translate("DiscardQuestion", "Keep editing"));

@@ -7,6 +7,7 @@
 namespace qs::app {
 
 /// Returns at once. Calls `discard` if the user agrees, unless `dialog` is deleted before.
-void askToDiscard(QWidget& dialog, const QString& question, const QString& words, const std::function<void()>& discard);
+void askToDiscard(QWidget& dialog, const QString& question, const QString& details,
+                  const std::function<void()>& discard);
 
 }  // namespace qs::app

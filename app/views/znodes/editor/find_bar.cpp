@@ -71,12 +71,12 @@ void FindBar::open(Mode mode, const QString& folder) {
 }
 
 void FindBar::setFolder(const QString& folder) {
-    const QString words = m_mode == Mode::Search    ? tr("Search all znodes")
-                          : m_mode == Mode::Subtree ? tr("Search the subtree at %1").arg(folder)
-                          : m_mode == Mode::Value   ? tr("Find in this value")
-                                                    : tr("Filter the children of %1").arg(folder);
-    m_where->setText(words);
-    m_edit->setAccessibleName(words);
+    const QString description = m_mode == Mode::Search    ? tr("Search all znodes")
+                                : m_mode == Mode::Subtree ? tr("Search the subtree at %1").arg(folder)
+                                : m_mode == Mode::Value   ? tr("Find in this value")
+                                                          : tr("Filter the children of %1").arg(folder);
+    m_where->setText(description);
+    m_edit->setAccessibleName(description);
     m_isChanged = true;
 }
 
@@ -95,9 +95,9 @@ bool FindBar::inData() const {
     return m_data->isChecked();
 }
 
-void FindBar::setState(const QString& words, bool stoppable) {
-    m_state->setText(words);
-    m_state->setVisible(!words.isEmpty());
+void FindBar::setState(const QString& status, bool stoppable) {
+    m_state->setText(status);
+    m_state->setVisible(!status.isEmpty());
     m_start->setEnabled(!stoppable && !text().trimmed().isEmpty());
     m_stop->setProperty("stops", stoppable);
     m_stop->setText(stoppable ? tr("Stop") : tr("Close"));

@@ -28,7 +28,7 @@ public:
     bool inData() const;
     /// `words`: the result so far, like "12 of 340"; `stoppable`: a search runs, so the button stops it instead of
     /// closing the bar.
-    void setState(const QString& words, bool stoppable);
+    void setState(const QString& status, bool stoppable);
 
 signals:
     /// The text or the box for data changed, or the bar was opened.

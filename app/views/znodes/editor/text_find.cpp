@@ -6,13 +6,13 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-bool selectNext(LongLineEdit& edit, const QStringList& words, int position) {
-    if (words.isEmpty()) return false;
+bool selectNext(LongLineEdit& edit, const QStringList& terms, int position) {
+    if (terms.isEmpty()) return false;
     const QString endOfPiece = u"(?:%1\\n?)?"_s.arg(LongLineEdit::Mark);
     QStringList patterns;
-    for (const QString& word : words) {
+    for (const QString& term : terms) {
         QStringList letters;
-        for (const char32_t letter : word.toUcs4())
+        for (const char32_t letter : term.toUcs4())
             letters << QRegularExpression::escape(QString::fromUcs4(&letter, 1));
         patterns << letters.join(endOfPiece);
     }

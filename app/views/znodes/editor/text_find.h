@@ -9,6 +9,6 @@ namespace qs::app {
 
 /// Selects the first of the words that stands at or behind `position` in the document, else the first one before it;
 /// without regard to case. False: none is in the text.
-bool selectNext(LongLineEdit& edit, const QStringList& words, int position);
+bool selectNext(LongLineEdit& edit, const QStringList& terms, int position);
 
 }  // namespace qs::app

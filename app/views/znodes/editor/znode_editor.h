@@ -44,7 +44,7 @@ public:
     /// Sets the reason that saves are delayed. An empty string means that they are sent immediately.
     void setWait(const QString& why) { m_notice->setDelayReason(why); }
     /// Selects the first match of these words in the data that is loaded next.
-    void setSought(const QStringList& words) { m_pane->setSearchTerms(words); }
+    void setSought(const QStringList& terms) { m_pane->setSearchTerms(terms); }
 
     const std::string& path() const { return m_document.path(); }
     /// Returns true if the text differs from its base. Long text counts as dirty until it has been compared.

@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 class TstSessionReport : public QObject {
     Q_OBJECT
 private slots:
-    void words() {
+    void parsesFourLetterWordResponses() {
         const QList<ConnectedClient> clients = parseConnections(
             " /127.0.0.1:55564[1](queued=0,recved=1,sent=0)\n"
             " /0:0:0:0:0:0:0:1:39326[1](queued=0,recved=24,sent=24,sid=0x100019db9f00000,lop=SETD,est=1798147964842,"

@@ -189,7 +189,7 @@ private slots:
         live.collect();
         const auto& sayings = live.all.sayings;
         QCOMPARE(sayings.size(), std::size_t{1});
-        QCOMPARE(sayings[0].words.text, std::string("Only A has it."));
+        QCOMPARE(sayings[0].message.text, std::string("Only A has it."));
         live.user("kill 2");
         live.pass(700);
         playsToTheSame(live);
@@ -203,7 +203,8 @@ private slots:
         live.collect();
         const auto& sayings = live.all.sayings;
         QCOMPARE(sayings.size(), std::size_t{1});
-        QVERIFY2(sayings[0].words.text.find("saved.scenario:2") != std::string::npos, sayings[0].words.text.c_str());
+        QVERIFY2(sayings[0].message.text.find("saved.scenario:2") != std::string::npos,
+                 sayings[0].message.text.c_str());
         QVERIFY(live.run.simulator().alive(NodeId{2}));
         QCOMPARE(live.run.simulator().now().ms(), 10'000);
     }
@@ -238,8 +239,8 @@ private slots:
             again.runUntil(VirtualTime::ofMs(9000));
             const auto sayings = again.takeBatch().sayings;
             QCOMPARE(sayings.size(), std::size_t{2});
-            QVERIFY2(sayings[0].words == live.all.sayings[0].words, std::to_string(times).c_str());
-            QCOMPARE(sayings[1].words.text, live.all.sayings[1].words.text);
+            QVERIFY2(sayings[0].message == live.all.sayings[0].message, std::to_string(times).c_str());
+            QCOMPARE(sayings[1].message.text, live.all.sayings[1].message.text);
             QCOMPARE(sayings[1].at.us, live.all.sayings[1].at.us);
             text = again.log().text({"again", "再来"}, again.end());
         }

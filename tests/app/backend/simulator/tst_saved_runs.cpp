@@ -33,7 +33,7 @@ QString digest(const trace::Batch& batch, const trace::Setting& setting) {
     hash.add(batch);
     QString out = QString::number(hash.value());
     for (const trace::Saying& each : batch.sayings)
-        out += u" %1 %2 %3"_s.arg(each.at.us).arg(each.after).arg(QString::fromStdString(each.words.text));
+        out += u" %1 %2 %3"_s.arg(each.at.us).arg(each.after).arg(QString::fromStdString(each.message.text));
     return out;
 }
 

@@ -46,7 +46,7 @@ public:
         connect(ensemble, &Backend::batchReady, this, [this](const trace::BatchPtr& batch) {
             batches.push_back(batch);
             for (const trace::Saying& saying : batch->sayings)
-                sayings.append(QString::fromStdString(saying.words.text));
+                sayings.append(QString::fromStdString(saying.message.text));
             if (acknowledging) handle.backend().acknowledge();
         });
         connect(ensemble, &Backend::commandAnswered, this, [this](const QString& command, bool ok, const Text& text) {

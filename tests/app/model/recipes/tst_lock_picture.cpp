@@ -74,7 +74,7 @@ struct Bench {
         ensemble.record(test::SmallEnsemble::Leader,
                         trace::ClientCall{connection, session, 1, opcode, ensemble.text(path)});
     }
-    QString story() { return lossInWords(look().lost.at(0)); }
+    QString story() { return describeLoss(look().lost.at(0)); }
     LockPicture look() {
         ensemble.flush();
         return lockPictureOf("/lock", ensemble.index, clients);
@@ -242,14 +242,14 @@ private slots:
         const QString untold =
             u"The client's session expired at 3.0 s. It has not been notified and may still be "
             u"working. Meanwhile, b acquired the lock."_s;
-        QCOMPARE(lossInWords(b.look().lost.at(0)), untold);
+        QCOMPARE(describeLoss(b.look().lost.at(0)), untold);
         b.ensemble.pass(12'000);
         b.refuse();
-        QCOMPARE(lossInWords(b.look().lost.at(0)),
+        QCOMPARE(describeLoss(b.look().lost.at(0)),
                  u"The client's session expired at 3.0 s. It was notified at 15.0 s and must stop on "
                  u"its own. It may have kept working for 12.0 s after b acquired the lock."_s);
         b.ensemble.index.showMoment(VirtualTime::ofMs(9000));
-        QCOMPARE(lossInWords(b.look().lost.at(0)), untold);
+        QCOMPARE(describeLoss(b.look().lost.at(0)), untold);
     }
 
     void a_holder_may_work_until_there_is_a_sign_data() {
@@ -261,7 +261,7 @@ private slots:
     }
     void a_holder_may_work_until_there_is_a_sign() {
         QFETCH(QString, sign);
-        QFETCH(QString, words);
+        QFETCH(QString, expected);
         Bench b;
         const SessionId first = b.joinAsProgram("a", 0);
         const SessionId next = b.joinAsProgram("b", 1);
@@ -277,7 +277,7 @@ private slots:
         b.ensemble.pass(60'000);
         QCOMPARE(b.story(),
                  u"The client's session expired at 1.0 s. %1 It may have kept working for 4.0 s after b"
-                 u" acquired the lock."_s.arg(words));
+                 u" acquired the lock."_s.arg(expected));
         b.ensemble.index.showMoment(VirtualTime::ofMs(3000));
         QVERIFY2(b.story().endsWith(open), qPrintable(b.story()));
     }
@@ -300,7 +300,7 @@ private slots:
         const LockPicture lock = b.look();
         QVERIFY(lock.lost.at(0).news.kind == ExpiryNews::Kind::Told);
         QVERIFY(b.clients.expiries.refusedBy(b.ensemble.index.records().size()) == next);
-        QVERIFY(lossInWords(lock.lost.at(1)).contains(u"probably exited"_s));
+        QVERIFY(describeLoss(lock.lost.at(1)).contains(u"probably exited"_s));
     }
 
     void a_program_that_ended_while_it_waited_has_lost_no_lock() {
@@ -366,7 +366,7 @@ private slots:
         b.ensemble.pass(10'000);
         b.ensemble.record({}, trace::ClientLinkChanged{b.ensemble.text("a"), 0b1110, {}});
         b.ensemble.pass(2000);
-        QCOMPARE(lifeInWords(b.look().queue.at(0).life), u"isolated, ~4 s left"_s);
+        QCOMPARE(lifetimeText(b.look().queue.at(0).life), u"isolated, ~4 s left"_s);
     }
 
     void the_holders_of_a_busy_lock_are_not_kept_for_ever() {

@@ -3,8 +3,8 @@
 #include <QTest>
 
 #include "app/model/history/caption_causes.h"
-#include "app/model/text/caption_words.h"
-#include "app/model/text/paxos_words.h"
+#include "app/model/text/caption_text.h"
+#include "app/model/text/paxos_text.h"
 #include "engine/simulation/scenario/runner.h"
 
 namespace tst_paxos_picture {
@@ -26,7 +26,7 @@ struct Played {
         runner.run();
         index.append(runner.takeBatch());
     }
-    QString headline() const { return paxosStanding(index.shown(), index.tables()).words; }
+    QString headline() const { return paxosStanding(index.shown(), index.tables()).text; }
     /// The headlines of the run, each once in a row.
     QStringList headlines() {
         QStringList out;
@@ -42,7 +42,7 @@ struct Played {
         QStringList out;
         for (const Caption& caption : index.captions().captions()) {
             index.showRecord(caption.record.seq);
-            const CaptionText text = wordsOf(caption, index, {});
+            const CaptionText text = captionText(caption, index, {});
             out << text.title + u": "_s + text.what + u' ' + text.why;
         }
         index.showLive();
@@ -173,7 +173,7 @@ private slots:
             const std::uint64_t cause = causeOf(*caption, log, run.index.records());
             if (cause == 0 || trace::as<trace::CommandIssued>(run.index.records().at(cause))) break;
             caption = log.at(cause);
-            titles << wordsOf(*caption, run.index, {}).title;
+            titles << captionText(*caption, run.index, {}).title;
         }
         QVERIFY2(titles.contains(u"P2 must propose tea"_s), qPrintable(titles.join(u'\n')));
         QCOMPARE(titles.last(), u"P2 prepares ballot 1.2"_s);
@@ -197,7 +197,7 @@ private slots:
         for (const Caption* caption = &*learned; caption && titles.size() < 3;) {
             const std::uint64_t cause = causeOf(*caption, log, run.index.records());
             caption = log.at(cause);
-            if (caption) titles << wordsOf(*caption, run.index, {}).title;
+            if (caption) titles << captionText(*caption, run.index, {}).title;
         }
         QVERIFY2(titles.contains(u"P1 must propose coffee"_s), qPrintable(titles.join(u'\n')));
     }

@@ -69,8 +69,8 @@ private slots:
         znode.mtimeMs = 1'700'000'000'000;
         const auto all = [&znode](bool epoch) {
             QString text;
-            for (const StatLine& line : statInWords(znode, epoch))
-                text += line.label + u' ' + line.words + u'\n';
+            for (const StatLine& line : statLines(znode, epoch))
+                text += line.label + u' ' + line.text + u'\n';
             return text;
         };
         QVERIFY2(all(false).contains(u"session:0x1234"_s), qPrintable(all(false)));

@@ -4,7 +4,7 @@
 
 #include "app/model/history/caption_causes.h"
 #include "app/model/history/trace_index.h"
-#include "app/model/text/caption_words.h"
+#include "app/model/text/caption_text.h"
 #include "tests/support/batches.h"
 
 namespace tst_captions {
@@ -74,7 +74,7 @@ struct Fixture {
         index.append(b.take());
         return index.captions().captions();
     }
-    CaptionText last() { return wordsOf(captions().back(), index, requests); }
+    CaptionText last() { return captionText(captions().back(), index, requests); }
     QString all() {
         const CaptionText text = last();
         return text.title + u" | "_s + text.what + u" | "_s + text.why;
@@ -105,7 +105,7 @@ private slots:
         QCOMPARE(f.last().what, u"It no longer follows node 3."_s);
     }
 
-    void every_cause_of_an_election_has_its_words_data() {
+    void classifiesElectionCause_data() {
         QTest::addColumn<int>("node");
         QTest::addColumn<trace::Event>("cause");
         QTest::addColumn<GiveUp>("why");
@@ -119,7 +119,7 @@ private slots:
         QTest::newRow("leader: syncLimit") << 3 << fired(trace::TimerKind::LeaderTick) << GiveUp::NoQuorumHeard;
         QTest::newRow("leader: a packet") << 3 << received << GiveUp::Unknown;
     }
-    void every_cause_of_an_election_has_its_words() {
+    void classifiesElectionCause() {
         QFETCH(int, node);
         QFETCH(trace::Event, cause);
         QFETCH(GiveUp, why);
@@ -275,7 +275,7 @@ private slots:
         QCOMPARE(f.last().title, u"Node 2 observes node 3"_s);
     }
 
-    void each_way_of_synchronising_has_its_words_data() {
+    void describesEachSyncMode_data() {
         QTest::addColumn<int>("mode");
         QTest::addColumn<int>("replayed");
         QTest::addColumn<QString>("expected");
@@ -285,13 +285,13 @@ private slots:
         QTest::newRow("trunc") << int(trace::SyncMode::Trunc) << 0 << u"truncates its log to 1:1"_s;
         QTest::newRow("snap") << int(trace::SyncMode::Snap) << 0 << u"full state"_s;
     }
-    void each_way_of_synchronising_has_its_words() {
+    void describesEachSyncMode() {
         QFETCH(int, mode);
         QFETCH(int, replayed);
-        QFETCH(QString, words);
+        QFETCH(QString, expected);
         Fixture f;
         f.add(3, trace::SyncChosen{n(1), trace::SyncMode(mode), Z1, static_cast<std::uint32_t>(replayed)});
-        QVERIFY2(f.all().contains(words), qPrintable(f.all()));
+        QVERIFY2(f.all().contains(expected), qPrintable(f.all()));
     }
 
     void a_proposal_after_quiet_is_news_and_those_of_a_flood_are_not() {
@@ -428,7 +428,7 @@ private slots:
             f.add(0, heal(id, 3));
         }
         f.captions();
-        QCOMPARE(wordsOf(caption, f.index, f.requests).what, refused);
+        QCOMPARE(captionText(caption, f.index, f.requests).what, refused);
     }
 
     /// Not by the command after which the client's timer was armed.
@@ -476,7 +476,7 @@ private slots:
         index.append(b.take());
         const auto& captions = index.captions().captions();
         QCOMPARE(captions.size(), std::size_t{1});
-        QCOMPARE(wordsOf(captions.back(), index, {}).title, u"Nodes 4 and 5 are partitioned from 1, 2 and 3"_s);
+        QCOMPARE(captionText(captions.back(), index, {}).title, u"Nodes 4 and 5 are partitioned from 1, 2 and 3"_s);
     }
 
     void links_are_written_as_commands_write_them() {
@@ -538,7 +538,7 @@ private slots:
         QCOMPARE(f.index.captions().captions().back().kind, CaptionKind::DiskEnded);
     }
 
-    void every_disk_fault_has_its_words() {
+    void eachDiskFaultHasDistinctTitle() {
         Fixture f;
         QSet<QString> said;
         for (int state = 1; state <= int(trace::DiskState::Short); ++state) {
@@ -820,7 +820,7 @@ private slots:
         f.add(1, trace::NodeStarted{2});
         const std::uint64_t started = f.captions().back().record.seq;
         QVERIFY(!log.saying(killed));
-        QCOMPARE(log.saying(quiet)->words.text, std::string("second"));
+        QCOMPARE(log.saying(quiet)->message.text, std::string("second"));
         QVERIFY(log.saying(started));
         QCOMPARE(log.before(started)->record, quiet);
         QCOMPARE(log.before(quiet)->record, killed);

@@ -3,7 +3,7 @@
 #include <QTest>
 
 #include "app/model/history/trace_index.h"
-#include "app/model/text/caption_words.h"
+#include "app/model/text/caption_text.h"
 #include "app/model/text/status_sentence.h"
 #include "engine/simulation/simulator/simulator.h"
 
@@ -36,7 +36,7 @@ struct Bench {
         if (!done) qFatal("%s: %s", command, done.error().message().c_str());
         index.append(simulator.takeBatch());
         const auto& captions = index.captions().captions();
-        return captions.empty() ? CaptionText() : wordsOf(captions.back(), index, requests);
+        return captions.empty() ? CaptionText() : captionText(captions.back(), index, requests);
     }
     QString title(const char* command) { return said(command).title; }
     QString status() const { return statusSentence(index.shown(), index.membership()); }
@@ -136,7 +136,7 @@ private slots:
         int read = 0;
         for (const Caption& caption : b.index.captions().captions()) {
             b.index.showRecord(caption.record.seq);
-            const CaptionText text = wordsOf(caption, b.index, b.requests);
+            const CaptionText text = captionText(caption, b.index, b.requests);
             const QString all = text.title + u". "_s + text.what + u' ' + text.why;
             QVERIFY2(!all.contains(foreign), qPrintable(all));
             ++read;

@@ -164,28 +164,28 @@ private slots:
         QMenu menu;
         menu.addAction(QStringLiteral("简体中文(&C)"));
         const QFontMetrics metrics = menu.fontMetrics();
-        const int words =
+        const int textWidth =
             metrics.size(Qt::TextSingleLine | Qt::TextShowMnemonic, menu.actions().first()->text()).width();
         QStyleOptionMenuItem item;
         item.initFrom(&menu);
         item.text = menu.actions().first()->text();
         item.menuItemType = QStyleOptionMenuItem::Normal;
         const QSize plain =
-            QProxyStyle(QStringLiteral("Fusion")).sizeFromContents(QStyle::CT_MenuItem, &item, {words, 16}, &menu);
-        const QSize ours = menu.style()->sizeFromContents(QStyle::CT_MenuItem, &item, {words, 16}, &menu);
+            QProxyStyle(QStringLiteral("Fusion")).sizeFromContents(QStyle::CT_MenuItem, &item, {textWidth, 16}, &menu);
+        const QSize ours = menu.style()->sizeFromContents(QStyle::CT_MenuItem, &item, {textWidth, 16}, &menu);
         QVERIFY(ours.width() >= plain.width() + metrics.horizontalAdvance(u'&'));
     }
 
     /// Words want 4.5:1 on every ground that they stand on, and lines that mean something 3:1.
     void whatMustBeReadHasContrast() {
         for (const Theme& t : {lightTheme(), darkTheme()}) {
-            for (const QColor& words :
+            for (const QColor& foreground :
                  {t.text, t.muted, t.leading, t.following, t.looking, t.down, t.frozen, t.good, t.bad})
                 for (const QColor& ground :
                      {t.background, t.surface, t.raised, t.soft, t.goodIsland, t.lookingIsland, t.badIsland})
-                    QVERIFY2(contrast(words, ground) >= 4.5, qPrintable(QStringLiteral("%1 on %2: %3")
-                                                                            .arg(words.name(), ground.name())
-                                                                            .arg(contrast(words, ground))));
+                    QVERIFY2(contrast(foreground, ground) >= 4.5, qPrintable(QStringLiteral("%1 on %2: %3")
+                                                                                 .arg(foreground.name(), ground.name())
+                                                                                 .arg(contrast(foreground, ground))));
             QVERIFY(contrast(t.link, t.surface) >= 3);
         }
     }

@@ -155,9 +155,9 @@ class TstFaultHistory : public QObject {
     Q_OBJECT
 
 private slots:
-    void a_deed_is_named_in_words_and_as_a_command() {
-        QCOMPARE(deedInWords(QStringLiteral("kill leader")), QStringLiteral("crash (kill leader)"));
-        QCOMPARE(deedInWords(QStringLiteral("fire init 1")), QStringLiteral("fire init 1"));
+    void labelContainsActionNameAndCommand() {
+        QCOMPARE(commandLabel(QStringLiteral("kill leader")), QStringLiteral("crash (kill leader)"));
+        QCOMPARE(commandLabel(QStringLiteral("fire init 1")), QStringLiteral("fire init 1"));
     }
 
     void nothing_to_undo_at_first() {

@@ -39,10 +39,10 @@ struct Bench : SimulatorFixture {
                           Qt::LeftButton);
     }
     QComboBox* box(const QString& name) { return palette.findChild<QComboBox*>(name); }
-    void write(const QString& name, const QString& words) {
+    void write(const QString& name, const QString& input) {
         QLineEdit* line = box(name) ? box(name)->lineEdit() : palette.findChild<QLineEdit*>(name);
         line->selectAll();
-        QTest::keyClicks(line, words);
+        QTest::keyClicks(line, input);
     }
     /// Chooses entry `row` of a combo box with the keyboard.
     void pick(const QString& name, int row) {

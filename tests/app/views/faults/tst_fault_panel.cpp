@@ -69,7 +69,7 @@ private slots:
         index.append(batch);
         QStringList remedies;
         for (const ActiveFault& fault : activeFaults(index)) {
-            QVERIFY(!fault.words.contains(u'%') || fault.words.contains(u"110%"));
+            QVERIFY(!fault.label.contains(u'%') || fault.label.contains(u"110%"));
             remedies << QString::fromStdString(command::format(fault.remedy));
         }
         QCOMPARE(remedies,
@@ -97,7 +97,7 @@ private slots:
         b.order("cut 1,2<->3,4,5");
         const auto faults = activeFaults(b.index);
         QCOMPARE(faults.size(), 1);
-        QCOMPARE(faults.first().words, u"Nodes 1 and 2 are partitioned from 3, 4 and 5"_s);
+        QCOMPARE(faults.first().label, u"Nodes 1 and 2 are partitioned from 3, 4 and 5"_s);
         b.order("cut 1->2");
         QCOMPARE(activeFaults(b.index).size(), 2);  // one for each command
         b.order("heal 1->2");
@@ -124,7 +124,7 @@ private slots:
             ring.order(more);
             const auto faults = activeFaults(ring.index);
             QCOMPARE(faults.size(), 1);
-            QCOMPARE(faults.first().words, u"Ring: each node can reach only its two neighbors (1 more link(s) cut)"_s);
+            QCOMPARE(faults.first().label, u"Ring: each node can reach only its two neighbors (1 more link(s) cut)"_s);
             ring.submit(faults.first().remedy);
             QVERIFY(ring.index.cuts().empty());
         }
@@ -132,7 +132,7 @@ private slots:
         b.order("cut 1,4<->3,5");
         b.order("cut 2->3");
         QCOMPARE(activeFaults(b.index).size(), 2);
-        QCOMPARE(activeFaults(b.index).first().words, u"Nodes 1 and 4 are partitioned from 3 and 5"_s);
+        QCOMPARE(activeFaults(b.index).first().label, u"Nodes 1 and 4 are partitioned from 3 and 5"_s);
     }
 
     void what_a_film_holds_is_no_fault() {

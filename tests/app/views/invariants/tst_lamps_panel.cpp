@@ -25,7 +25,7 @@ trace::CheckStatus status(std::uint64_t evaluated, std::uint64_t premise, std::u
 struct Bench {
     LampsPanel panel;
     Bench() { panel.show(); }
-    QString word() { return panel.findChild<QLabel*>(u"invariantState"_s)->text(); }
+    QString stateText() { return panel.findChild<QLabel*>(u"invariantState"_s)->text(); }
     QString sentence() { return panel.findChild<QLabel*>(u"invariantMessage"_s)->text(); }
 };
 
@@ -38,13 +38,13 @@ private slots:
     void looked_at_but_never_judged_is_not_tested_yet() {
         Bench b;
         b.panel.setChecks({status(500, 0, 0)});
-        QCOMPARE(b.word(), u"not tested yet"_s);
+        QCOMPARE(b.stateText(), u"not tested yet"_s);
     }
 
     void judged_and_unbroken_holds() {
         Bench b;
         b.panel.setChecks({status(500, 20, 0)});
-        QCOMPARE(b.word(), u"holds"_s);
+        QCOMPARE(b.stateText(), u"holds"_s);
         QVERIFY(b.sentence().contains(u"20"_s));
     }
 
@@ -53,7 +53,7 @@ private slots:
         QSignalSpy jumps(&b.panel, &LampsPanel::jumpRequested);
         b.panel.setChecks({status(500, 20, 2)});
         b.panel.addFindings({{"Z-03", 41, "2 delivered 1:5 twice"}, {"Z-03", 99, "a later one"}});
-        QCOMPARE(b.word(), u"violated"_s);
+        QCOMPARE(b.stateText(), u"violated"_s);
         QCOMPARE(b.sentence(), u"2 delivered 1:5 twice"_s);
         QTest::mouseClick(b.panel.findChild<QPushButton*>(u"invariantJump"_s), Qt::LeftButton);
         QCOMPARE(jumps.size(), 1);
@@ -89,10 +89,10 @@ private slots:
         index.append(batch);
         Bench b;
         b.panel.follow(index);
-        QCOMPARE(b.word(), u"holds"_s);
+        QCOMPARE(b.stateText(), u"holds"_s);
         batch.findings = {{"Z-03", 41, "2 delivered 1:5 twice"}};
         index.append(batch);
-        QCOMPARE(b.word(), u"violated"_s);
+        QCOMPARE(b.stateText(), u"violated"_s);
         QCOMPARE(b.sentence(), u"2 delivered 1:5 twice"_s);
     }
 
@@ -133,7 +133,7 @@ private slots:
         QCOMPARE(b.panel.findChildren<LampRow*>().size(), 1);
     }
 
-    void a_lamp_is_read_aloud_with_its_word() {
+    void accessibleNameIncludesState() {
         Bench b;
         b.panel.setChecks({status(1, 1, 0)});
         QCOMPARE(b.panel.findChild<LampRow*>()->accessibleName(), u"Agreement: holds"_s);

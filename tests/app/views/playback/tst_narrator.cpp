@@ -8,7 +8,7 @@
 #include <QWidget>
 #include <functional>
 
-#include "app/model/text/caption_words.h"
+#include "app/model/text/caption_text.h"
 #include "app/views/playback/narrator.h"
 #include "engine/base/phrases.h"
 #include "engine/simulation/scenario/runner.h"
@@ -147,9 +147,9 @@ struct Bench {
             }
         });
     }
-    QString words() const {
-        const Narrator::Words& words = narrator->words();
-        return words.title + u' ' + words.what + u' ' + words.why;
+    QString captionText() const {
+        const Narrator::Text& text = narrator->captionText();
+        return text.title + u' ' + text.what + u' ' + text.why;
     }
 };
 
@@ -187,7 +187,7 @@ private slots:
                 QVERIFY(caption.record.seq > previous);
                 previous = caption.record.seq;
                 index.showRecord(previous);
-                const CaptionText text = wordsOf(caption, index, {});
+                const CaptionText text = captionText(caption, index, {});
                 const QString whole = text.title + u" | "_s + text.what + u" | "_s + text.why;
                 const QString place = u"#%1 at %2: %3"_s.arg(previous).arg(caption.record.at.ms()).arg(whole);
                 QVERIFY2(holds(caption, index.shown(), index.membership()), qPrintable(place));
@@ -200,7 +200,7 @@ private slots:
 
     void back_and_forward_walk_through_the_run() {
         Bench b;
-        QVERIFY(b.words().contains(u"restarted"_s));
+        QVERIFY(b.captionText().contains(u"restarted"_s));
         QVERIFY(!b.narrator->present()->isEnabled());
         QSignalSpy next(&b.live, &LiveFacts::nextSentenceAsked);
         b.narrator->forward()->trigger();  // in the present, the run goes on to the next sentence
@@ -209,13 +209,13 @@ private slots:
         QVERIFY(!b.narrator->forward()->isEnabled());
         b.live.setCapabilities(SimulatorCapabilities);
         b.narrator->back()->trigger();
-        QVERIFY(b.words().contains(u"crashed"_s));
+        QVERIFY(b.captionText().contains(u"crashed"_s));
         QVERIFY(!b.run.index.isLive());
         QVERIFY(!b.run.index.node(NodeId{1}).alive);
         QCOMPARE(b.run.state.selectedRecord(), quint64(4));
         QVERIFY(!b.narrator->back()->isEnabled());
         b.narrator->forward()->trigger();
-        QVERIFY(b.words().contains(u"restarted"_s));
+        QVERIFY(b.captionText().contains(u"restarted"_s));
         QVERIFY(!b.run.index.isLive());
         b.narrator->forward()->trigger();
         QVERIFY(b.run.index.isLive());
@@ -227,9 +227,9 @@ private slots:
     void it_says_what_was_then_and_not_what_came_later() {
         Bench b;
         b.run.state.setCursor(Cursor{VirtualTime::ofMs(1000), 4});
-        QVERIFY(b.words().contains(u"crashed"_s));
+        QVERIFY(b.captionText().contains(u"crashed"_s));
         b.run.state.setCursor(Cursor{VirtualTime{}, 1});
-        QVERIFY(b.words().contains(u"Nothing has happened"_s));
+        QVERIFY(b.captionText().contains(u"Nothing has happened"_s));
     }
 
     void what_the_scenario_says_stands_above_the_events() {
@@ -238,24 +238,24 @@ private slots:
         said.upTo = VirtualTime::ofMs(20'500);
         said.sayings.push_back({said.upTo, 6, {"Who <leads> now?"}});
         b.run.append(said);
-        QTRY_VERIFY(b.words().contains(u"Who <leads> now?"_s));
-        QVERIFY(b.words().contains(u"restarted"_s));
+        QTRY_VERIFY(b.captionText().contains(u"Who <leads> now?"_s));
+        QVERIFY(b.captionText().contains(u"restarted"_s));
         b.narrator->back()->trigger();
-        QVERIFY(b.words().contains(u"restarted"_s));
-        QVERIFY(!b.words().contains(u"now?"_s));
+        QVERIFY(b.captionText().contains(u"restarted"_s));
+        QVERIFY(!b.captionText().contains(u"now?"_s));
         b.narrator->forward()->trigger();
-        QVERIFY(b.words().contains(u"now?"_s));
+        QVERIFY(b.captionText().contains(u"now?"_s));
         b.run.state.setCursor({});
         // The node freezes by itself: the answer stays, and the event stands below it.
         b.b.add(VirtualTime::ofMs(40'000), 2, trace::NodeFrozen{});
         b.run.append(b.b.take());
         b.narrator->refreshNow();
-        QVERIFY(b.narrator->words().what.contains(u"now?"_s));
-        QVERIFY(b.narrator->words().why.contains(u"frozen"_s));
+        QVERIFY(b.narrator->captionText().what.contains(u"now?"_s));
+        QVERIFY(b.narrator->captionText().why.contains(u"frozen"_s));
         b.b.add(VirtualTime::ofMs(41'000), 0, trace::CommandIssued{trace::CommandSource::User, {}});
         b.run.append(b.b.take());
         b.narrator->refreshNow();
-        QVERIFY(!b.words().contains(u"now?"_s));
+        QVERIFY(!b.captionText().contains(u"now?"_s));
     }
 
     void a_broken_promise_is_said_from_then_on() {
@@ -265,16 +265,16 @@ private slots:
         found.findings.push_back({"Z-01", 5, "two leaders in one epoch"});
         b.run.append(found);
         b.narrator->refreshNow();
-        QVERIFY(b.narrator->words().why.contains(u"two leaders"_s));
+        QVERIFY(b.narrator->captionText().why.contains(u"two leaders"_s));
         b.run.state.setCursor(Cursor{VirtualTime::ofMs(1000), 4});
-        QVERIFY(!b.narrator->words().why.contains(u"two leaders"_s));
+        QVERIFY(!b.narrator->captionText().why.contains(u"two leaders"_s));
     }
 
     void new_captions_are_said_while_the_present_is_shown() {
         Bench b;
         b.b.add(VirtualTime::ofMs(30'000), 2, trace::NodeFrozen{});
         b.run.append(b.b.take());
-        QTRY_VERIFY_WITH_TIMEOUT(b.words().contains(u"frozen"_s), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(b.captionText().contains(u"frozen"_s), PatienceMs);
     }
 
     /// What follows at once is told once the event has stood long enough, or as soon as the user pauses.
@@ -282,19 +282,19 @@ private slots:
         Bench b;
         b.b.add(VirtualTime::ofMs(30'000), 2, trace::NodeFrozen{});
         b.run.append(b.b.take());
-        QTRY_VERIFY_WITH_TIMEOUT(b.words().contains(u"frozen"_s), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(b.captionText().contains(u"frozen"_s), PatienceMs);
         b.b.add(VirtualTime::ofMs(31'000), 3, trace::NodeKilled{1});
         b.run.append(b.b.take());
         waitForRefresh();
-        QVERIFY(b.words().contains(u"frozen"_s));
+        QVERIFY(b.captionText().contains(u"frozen"_s));
         b.live.setPace(app::Pace{true, false, 1});
         waitForRefresh();
-        QVERIFY2(b.words().contains(u"crashed"_s), qPrintable(b.words()));
+        QVERIFY2(b.captionText().contains(u"crashed"_s), qPrintable(b.captionText()));
     }
 
     /// Three sentences of which nobody reads the last in three seconds. The reason is read only if it is new.
     void a_long_sentence_stands_longer() {
-        const Narrator::Words forced{
+        const Narrator::Text forced{
             u"P2 must propose tea."_s, u"A2 accepted it in ballot 1.1 and reported it in its promise."_s,
             u"P2 cannot rule out that it is already chosen, so it drops its own value, coffee."_s};
         const int whole = Narrator::readingMs(forced, {});
@@ -320,7 +320,7 @@ private slots:
         simulator.runUntil(simulator.now() + VirtualTime::ofMs(3000));
         QVERIFY(simulator.execute(command::parse("propose P2 coffee").value(), trace::CommandSource::User).ok());
         run.append(simulator.takeBatch());
-        QTRY_VERIFY(narrator.words().title.startsWith(u"P2 prepares"_s));
+        QTRY_VERIFY(narrator.captionText().title.startsWith(u"P2 prepares"_s));
         for (bool found = false; !found;) {
             QVERIFY(simulator.nextEventAt());
             simulator.runUntil(*simulator.nextEventAt());
@@ -329,11 +329,11 @@ private slots:
             run.append(news);
         }
         waitForRefresh();
-        QCOMPARE(narrator.words().title, u"P2 must propose tea."_s);
+        QCOMPARE(narrator.captionText().title, u"P2 must propose tea."_s);
         simulator.runUntil(simulator.now() + VirtualTime::ofMs(3000));
         run.append(simulator.takeBatch());
         waitForRefresh();
-        QCOMPARE(narrator.words().title, u"P2 must propose tea."_s);
+        QCOMPARE(narrator.captionText().title, u"P2 must propose tea."_s);
     }
 
     /// In Paxos a promise is a message, so no promise is "broken".
@@ -353,7 +353,7 @@ private slots:
         batch.findings.push_back({"P-06", 1, "P2 proposes coffee"});
         run.append(batch);
         const Narrator narrator(Context{run, sink, live});
-        const QString why = narrator.words().why;
+        const QString why = narrator.captionText().why;
         QVERIFY2(why.startsWith(u"Safety violated: "_s) && why.endsWith(u'.'), qPrintable(why));
     }
 
@@ -362,11 +362,11 @@ private slots:
         Bench b;
         emit b.live.noticed(u"Saved: some file"_s);
         QCOMPARE(b.narrator->notice(), u"Saved: some file."_s);
-        QVERIFY(b.words().contains(u"restarted"_s) && !b.words().contains(u"Saved"_s));
+        QVERIFY(b.captionText().contains(u"restarted"_s) && !b.captionText().contains(u"Saved"_s));
         b.b.add(VirtualTime::ofMs(30'000), 2, trace::NodeFrozen{});
         b.run.append(b.b.take());
         b.narrator->refreshNow();
-        QVERIFY(b.words().contains(u"frozen"_s));
+        QVERIFY(b.captionText().contains(u"frozen"_s));
         QVERIFY(b.narrator->notice().contains(u"Saved"_s));
         QTRY_VERIFY_WITH_TIMEOUT(b.narrator->notice().isEmpty(), PatienceMs);
     }
@@ -405,7 +405,7 @@ private slots:
         b.b.add(VirtualTime::ofMs(23'000), 2, trace::Committed{txn, zxid, 0}, proposed);
         b.run.append(b.b.take());
         b.narrator->refreshNow();
-        QVERIFY2(b.narrator->why()->isEnabled(), qPrintable(b.words()));
+        QVERIFY2(b.narrator->why()->isEnabled(), qPrintable(b.captionText()));
         b.narrator->why()->trigger();
         QCOMPARE(b.run.state.selectedRecord(), quint64{proposed});
         QVERIFY(!b.narrator->why()->isEnabled());
@@ -440,7 +440,7 @@ private slots:
         for (const Caption& caption : run.index.captions().captions()) {
             if (caption.record.at < VirtualTime::ofMs(3000)) continue;
             run.state.setCursor(Cursor{caption.record.at, caption.record.seq});
-            const QString event = narrator.words().title;
+            const QString event = narrator.captionText().title;
             quint64 at = caption.record.seq;
             while (narrator.why()->isEnabled()) {
                 narrator.why()->trigger();
@@ -449,7 +449,7 @@ private slots:
             }
             QVERIFY2(at != caption.record.seq, qPrintable(event));
             QVERIFY2(trace::as<trace::CommandIssued>(run.index.records().at(at)), qPrintable(event));
-            QCOMPARE(narrator.words().title, u"Your command."_s);
+            QCOMPARE(narrator.captionText().title, u"Your command."_s);
             ++ends;
         }
         QVERIFY(ends > 10);
@@ -479,7 +479,7 @@ private slots:
         QVERIFY(sentences >= 2);
     }
 
-    void what_the_user_does_is_told_in_words_data() {
+    void describesUserCommands_data() {
         QTest::addColumn<QByteArray>("command");
         QTest::addColumn<QString>("title");
         QTest::addColumn<QString>("cause");
@@ -495,7 +495,7 @@ private slots:
         QTest::newRow("session closed") << QByteArray("client amy: close") << u"Client amy closed its session."_s
                                         << u"Your command. Client amy sent this request. Command: client amy: close"_s;
     }
-    void what_the_user_does_is_told_in_words() {
+    void describesUserCommands() {
         QFETCH(QByteArray, command);
         sim::Simulator simulator(sim::SimulatorConfig{});
         Run run(simulator.setting());
@@ -508,21 +508,21 @@ private slots:
         simulator.runUntil(simulator.now() + VirtualTime::ofMs(60));
         run.append(simulator.takeBatch());
         Narrator narrator(Context{run, sink, live});
-        QTEST(narrator.words().title, "title");
+        QTEST(narrator.captionText().title, "title");
         QObject::connect(&run.state, &ViewState::cursorChanged, &run.index, [&run] {
             if (run.state.cursor()) run.index.showRecord(run.state.cursor()->record);
         });
         while (narrator.why()->isEnabled())
             narrator.why()->trigger();
-        const Narrator::Words& words = narrator.words();
-        QTEST(QStringList({words.title, words.what, words.why}).join(u' '), "cause");
+        const Narrator::Text& text = narrator.captionText();
+        QTEST(QStringList({text.title, text.what, text.why}).join(u' '), "cause");
     }
 
     void a_failure_stays() {
         Bench b;
         b.live.setFailure(u"port 2181 is busy"_s);
         b.narrator->refreshNow();
-        QVERIFY(b.words().contains(u"Port 2181 is busy."_s));
+        QVERIFY(b.captionText().contains(u"Port 2181 is busy."_s));
     }
 };
 

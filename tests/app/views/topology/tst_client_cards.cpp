@@ -57,12 +57,12 @@ private slots:
         QCOMPARE(cardsOf({quiet}).at(0).client, u"client ada, on node 4, delayed"_s);
     }
 
-    void answers_in_words_data() {
+    void describesResponses_data() {
         QTest::addColumn<int>("what");
         QTest::addColumn<QString>("text");
         QTest::addColumn<int>("sign");
-        const auto row = [](int what, const QString& words, AnswerSign sign) {
-            QTest::addRow("%s", qPrintable(words)) << what << words << static_cast<int>(sign);
+        const auto row = [](int what, const QString& text, AnswerSign sign) {
+            QTest::addRow("%s", qPrintable(text)) << what << text << static_cast<int>(sign);
         };
         row(0, u"committed"_s, AnswerSign::Good);
         row(1, u"pending"_s, AnswerSign::Waits);
@@ -71,9 +71,9 @@ private slots:
         row(4, u"refused: node unreachable"_s, AnswerSign::Bad);
         row(5, u"read \"a\": 2 write(s) behind"_s, AnswerSign::Good);
     }
-    void answers_in_words() {
+    void describesResponses() {
         QFETCH(int, what);
-        QFETCH(QString, words);
+        QFETCH(QString, text);
         QFETCH(int, sign);
         PlacedClient ada = client("ada");
         RequestAnswer& last = *ada.last;
@@ -85,7 +85,7 @@ private slots:
         const ClientCard card = cardsOf({ada}).at(0);
         QCOMPARE(card.client, u"client ada, on node 4"_s);
         QCOMPARE(card.request, u"set /hello \"c\""_s);
-        QCOMPARE(card.answer, words);
+        QCOMPARE(card.answer, text);
         QCOMPARE(static_cast<int>(card.sign), sign);
     }
 

@@ -41,11 +41,11 @@ struct Bench {
         return flights.labels();
     }
     /// Number of links on which a message with a label is on its way.
-    std::size_t linksWithWords() const {
+    std::size_t labeledLinkCount() const {
         std::set<DirectedLink> out;
         for (const auto& [sent, flight] : simulator.index.flights()) {
-            const bool hasWords = shapeOf(flight.message.kind) != MessageShape::Vote && !labelOf(flight).isEmpty();
-            if (hasWords && scene.passages.shows(flight, simulator.view)) out.insert({flight.from, flight.message.to});
+            const bool hasLabel = shapeOf(flight.message.kind) != MessageShape::Vote && !labelOf(flight).isEmpty();
+            if (hasLabel && scene.passages.shows(flight, simulator.view)) out.insert({flight.from, flight.message.to});
         }
         return out.size();
     }
@@ -92,7 +92,7 @@ private slots:
                 }
                 before = std::move(now);
                 shown += static_cast<int>(labels.size());
-                if (isWrite) missing += static_cast<int>(bench.linksWithWords() - labels.size());
+                if (isWrite) missing += static_cast<int>(bench.labeledLinkCount() - labels.size());
             }
         }
         QVERIFY(shown > 100);

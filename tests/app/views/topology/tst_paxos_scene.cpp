@@ -6,7 +6,7 @@
 
 #include "app/model/history/caption_causes.h"
 #include "app/model/run/arrival.h"
-#include "app/model/text/paxos_words.h"
+#include "app/model/text/paxos_text.h"
 #include "app/ui/style/type.h"
 #include "app/views/topology/message_cards.h"
 #include "app/views/topology/paxos_layout.h"
@@ -89,14 +89,14 @@ private slots:
     }
 
     /// The words below a proposer can be read while its messages wait, however many acceptors it writes to.
-    void cardsLeaveTheWordsOfNodesFree_data() {
+    void cardsDoNotCoverNodeLabels_data() {
         QTest::addColumn<int>("acceptors");
         QTest::addColumn<QSizeF>("size");
         for (const int acceptors : {3, 5, 6})
             for (const QSizeF size : {QSizeF(844, 456), QSizeF(1004, 600)})
                 QTest::addRow("%d in %d", acceptors, int(size.width())) << acceptors << size;
     }
-    void cardsLeaveTheWordsOfNodesFree() {
+    void cardsDoNotCoverNodeLabels() {
         QFETCH(const int, acceptors);
         QFETCH(const QSizeF, size);
         SimulatorFixture bench(paxos(PaxosRules::apart(2, acceptors, 1)));
@@ -118,7 +118,7 @@ private slots:
         for (const MessageCards::Card& card : cards.cards()) {
             QVERIFY(card.box.top() > layout.headline.bottom() && card.box.bottom() < layout.tallies.top());
             for (const QRectF& box : taken)
-                QVERIFY2(!card.box.intersects(box), qPrintable(card.words));
+                QVERIFY2(!card.box.intersects(box), qPrintable(card.text));
         }
     }
 
@@ -224,7 +224,7 @@ private slots:
             const FlightView& flight = bench.index.flights().at(card.sent);
             const QString way =
                 nameOf(flight.from, bench.index.tables()) + u"→"_s + nameOf(flight.message.to, bench.index.tables());
-            QCOMPARE(card.words.startsWith(way + u' '), card.isNamed);
+            QCOMPARE(card.text.startsWith(way + u' '), card.isNamed);
             if (card.isNamed) {
                 ++named;
                 continue;
@@ -234,7 +234,7 @@ private slots:
             for (const LinkItem& link : scene.links) {
                 const QLineF line = pairLine(layout, link.from, link.to);
                 const bool isOwn = line == own || line == QLineF(own.p2(), own.p1());
-                QVERIFY2(isOwn || distanceToSegment(card.box.center(), line) > 8, qPrintable(card.words));
+                QVERIFY2(isOwn || distanceToSegment(card.box.center(), line) > 8, qPrintable(card.text));
             }
         }
         QVERIFY(cards.cards().size() >= 6);

@@ -53,14 +53,14 @@ private slots:
     void aLeaderThatDoesNotServeYetIsElected() {
         SimulatorFixture bench(3);
         bench.order("kill leader");
-        QStringList words;
+        QStringList roles;
         for (int i = 0; i < 2000; ++i) {
             bench.pass(1);
             for (const NodeItem& node : sceneOf(bench.index, bench.view, {}).nodes)
-                if (bench.index.node(node.id).zab.role == trace::Role::Leading && !words.contains(node.roleText))
-                    words << node.roleText;
+                if (bench.index.node(node.id).zab.role == trace::Role::Leading && !roles.contains(node.roleText))
+                    roles << node.roleText;
         }
-        QCOMPARE(words, (QStringList{u"Prospective leader"_s, u"LEADING"_s}));
+        QCOMPARE(roles, (QStringList{u"Prospective leader"_s, u"LEADING"_s}));
     }
 
     /// Nobody asked for the write that opens a session. After a refusal it would pass for the refused one.
@@ -183,7 +183,7 @@ private slots:
     }
 
     /// A long zxid keeps its last digits, which tell it from those beside it.
-    void the_words_of_a_proposal_fit_below_it() {
+    void proposalTitleFitsBelowPie() {
         const auto fits = [](const QString& text, qreal width) {
             return QFontMetricsF(typeFont(Type::Table, true)).horizontalAdvance(text) <= width;
         };
@@ -295,7 +295,7 @@ private slots:
     }
 
     /// Each node says for whom it votes. Its votes on their way say it again while time stands, each once.
-    void votesInMotionHaveNoWords() {
+    void movingVotesHaveNoLabels() {
         SimulatorFixture bench(5);
         TopologyCanvas canvas(bench.index, bench.view, bench);
         canvas.resize(1300, 700);
@@ -308,7 +308,7 @@ private slots:
         for (int i = 0; i < 100 && votes() < 8; ++i)
             bench.pass(1);
         QVERIFY(votes() >= 8);
-        const auto words = [&canvas] {
+        const auto textPixels = [&canvas] {
             const QImage image = canvas.grab().toImage();
             int out = 0;
             for (int y = 0; y < image.height(); ++y)
@@ -316,11 +316,11 @@ private slots:
                     out += image.pixelColor(x, y) == lightTheme().text;
             return out;
         };
-        const int moving = words();
+        const int moving = textPixels();
         canvas.setPaused(true);
-        const int standing = words();
+        const int standing = textPixels();
         bench.view.setShown(MessageKind::Notification, false);
-        const int without = words();
+        const int without = textPixels();
         QCOMPARE(moving, without);
         QVERIFY(standing > without);
     }

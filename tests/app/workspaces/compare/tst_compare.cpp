@@ -15,11 +15,11 @@
 #include "app/model/store/text.h"
 #include "app/ui/frame/sentence_bar.h"
 #include "app/ui/style/theme.h"
-#include "app/workspaces/compare/cap_words.h"
+#include "app/workspaces/compare/cap_text.h"
 #include "app/workspaces/compare/compare.h"
 #include "app/workspaces/compare/compare_band.h"
 #include "app/workspaces/compare/compare_page.h"
-#include "app/workspaces/compare/compare_words.h"
+#include "app/workspaces/compare/compare_text.h"
 #include "app/workspaces/compare/distance_plots.h"
 #include "app/workspaces/compare/followed_run.h"
 #include "app/workspaces/compare/preset.h"
@@ -144,8 +144,8 @@ private slots:
         QCOMPARE(meterLinesOf(store, *last).front().value, u"100%"_s);
         QCOMPARE(zab.meters.atRisk, std::size_t{0});
         QVERIFY(store.meters.atRisk > 0);
-        QCOMPARE(answerWords(zab.answers.back(), 5), u"3 of 5 nodes available"_s);
-        QCOMPARE(answerWords(store.answers.back(), 5), u"all nodes respond"_s);
+        QCOMPARE(availabilityText(zab.answers.back(), 5), u"3 of 5 nodes available"_s);
+        QCOMPARE(availabilityText(store.answers.back(), 5), u"all nodes respond"_s);
         QVERIFY(!zab.values.at(0)->isEmpty() && zab.values.at(1)->isEmpty());
         QVERIFY(!store.values.at(0)->isEmpty() && !store.values.at(1)->isEmpty());
     }
@@ -183,7 +183,7 @@ private slots:
         const ComparedMomentPtr moment = b.page.shown();
         QVERIFY(!moment->lastCut());
         QCOMPARE(moment->distances.size(), std::size_t{5});
-        QCOMPARE(faultWords(*moment), u"320 ms quorum round trip"_s);
+        QCOMPARE(faultText(*moment), u"320 ms quorum round trip"_s);
         QVERIFY(moment->systems[0].meters.writes.median >= VirtualTime::ofMs(300));
         QVERIFY(moment->systems[1].meters.writes.median < VirtualTime::ofMs(20));
         QVERIFY(moment->systems[0].served.size() > 15);
@@ -257,23 +257,23 @@ private slots:
         const ComparedSystem& zab = moment->systems[0];
         QVERIFY(zab.meters.oldReads.count > 0);
         const compare::Operation& last = zab.breach.back();
-        QVERIFY2(!last.isWrite && last.node.value >= 4, qPrintable(operationWords(last)));
-        QVERIFY2(breachWords(zab).endsWith(u"had already been overwritten"_s), qPrintable(breachWords(zab)));
+        QVERIFY2(!last.isWrite && last.node.value >= 4, qPrintable(operationText(last)));
+        QVERIFY2(anomalyText(zab).endsWith(u"had already been overwritten"_s), qPrintable(anomalyText(zab)));
     }
 
     void a_link_that_is_cut_makes_no_leader_where_nobody_leads() {
         KeptComparison kept;
         compare::Plan plan = kept.run().thread.plan();
-        const auto wordsOn = [&plan](std::size_t system) {
+        const auto textFor = [&plan](std::size_t system) {
             FollowedRun run(plan);
             run.execute({{{}, "cut 1<->5"}});
             run.runFor(VirtualTime::ofMs(1000));
             return run.moment()->systems[system].scene.reach->whoLeads;
         };
-        QCOMPARE(wordsOn(0), u"Every node can still reach a quorum and could lead."_s);
-        QCOMPARE(wordsOn(1), u"Each node serves requests on its own."_s);
+        QCOMPARE(textFor(0), u"Every node can still reach a quorum and could lead."_s);
+        QCOMPARE(textFor(1), u"Each node serves requests on its own."_s);
         plan.systems[1].config.eventual.rules = {2, 2};
-        QCOMPARE(wordsOn(1), u"Every node can still reach enough peers to respond."_s);
+        QCOMPARE(textFor(1), u"Every node can still reach enough peers to respond."_s);
     }
 
     /// The clients do not tell whether one order explains the reads, so the window leaves that open.
@@ -368,8 +368,8 @@ private slots:
         const auto toNodeAlone = std::ranges::find_if(lost, &compare::LostWrite::toOtherSide);
         QVERIFY(toNodeAlone != lost.end());
         QVERIFY(toNodeAlone->toUnconfirmed);
-        QVERIFY2(lostWords(*toNodeAlone).contains(u"overwritten by the unacknowledged write"_s),
-                 qPrintable(lostWords(*toNodeAlone)));
+        QVERIFY2(lostWriteText(*toNodeAlone).contains(u"overwritten by the unacknowledged write"_s),
+                 qPrintable(lostWriteText(*toNodeAlone)));
     }
 
     /// At the moment to which a line of Why? leads, the figures and the picture already know of the read.
@@ -416,7 +416,7 @@ private slots:
         QStringList lines;
         for (const QAction* action : b.page.findChild<QMenu*>(u"compareReasons"_s)->actions())
             lines << action->text();
-        QVERIFY2(lines.contains(lostWords(*example)), qPrintable(lines.join(u'\n')));
+        QVERIFY2(lines.contains(lostWriteText(*example)), qPrintable(lines.join(u'\n')));
     }
 
     /// Between two breaks nothing is broken, and Heal still takes back the next one.
@@ -465,7 +465,7 @@ private slots:
         QCOMPARE(line.value, QString::number(store.lost.size()));
         QVERIFY2(verdictOf(store).contains(u"lost %1 acknowledged write(s)."_s.arg(store.lost.size())),
                  qPrintable(verdictOf(store)));
-        QVERIFY(lostWords(store.lost.front()).contains(u"overwritten by the earlier write"_s));
+        QVERIFY(lostWriteText(store.lost.front()).contains(u"overwritten by the earlier write"_s));
     }
 
     void stopped_nodes_are_not_said_to_answer() {
@@ -505,8 +505,8 @@ private slots:
             const ComparedMomentPtr moment = run.moment();
             QVERIFY2(conclusionOf(*moment).startsWith(u"CAP, partition 3 | 2 with nodes 1 and 5 down: ZAB"_s),
                      qPrintable(conclusionOf(*moment)));
-            QCOMPARE(answerWords(moment->systems[0].answers.back(), 5), u"no node responds"_s);
-            QCOMPARE(answerWords(moment->systems[1].answers.back(), 5), u"all running nodes respond"_s);
+            QCOMPARE(availabilityText(moment->systems[0].answers.back(), 5), u"no node responds"_s);
+            QCOMPARE(availabilityText(moment->systems[1].answers.back(), 5), u"all running nodes respond"_s);
             CompareBand band;
             band.resize(1000, 90);
             band.showMoment(moment);
@@ -572,8 +572,8 @@ private slots:
         const ComparedMomentPtr moment = run.moment();
         const ComparedSystem& store = moment->systems[1];
         QVERIFY(meterLinesOf(store, *moment).back().details.endsWith(u"no successful reads"_s));
-        QCOMPARE(answerWords(store.answers.back(), 5), u"all running nodes respond"_s);
-        QCOMPARE(briefAnswerWords(store.answers.back(), 5), u"4 of 5"_s);
+        QCOMPARE(availabilityText(store.answers.back(), 5), u"all running nodes respond"_s);
+        QCOMPARE(shortAvailabilityText(store.answers.back(), 5), u"4 of 5"_s);
         QCOMPARE(store.answers.size(), std::size_t{1});
     }
 
@@ -581,8 +581,8 @@ private slots:
         QTest::addColumn<int>("preset");
         QTest::addColumn<bool>("isOtherPair");  // ZAB with sync, and the store with siblings
         QTest::addColumn<QString>("expected");
-        const auto row = [](const char* name, Preset preset, bool isOtherPair, const char* words) {
-            QTest::newRow(name) << static_cast<int>(preset) << isOtherPair << QString::fromLatin1(words);
+        const auto row = [](const char* name, Preset preset, bool isOtherPair, const char* expected) {
+            QTest::newRow(name) << static_cast<int>(preset) << isOtherPair << QString::fromLatin1(expected);
         };
         row("3 | 2", Preset::LeaderWithThree, false,
             "CAP, partition 3 | 2: ZAB gave up availability on nodes 1 and 2 as well as fresh reads; the AP store gave "
@@ -759,7 +759,7 @@ private slots:
         QVERIFY(b.passes(hidden->now + VirtualTime::ofMs(1000)));
     }
 
-    void words_without_room_are_found() {
+    void reportsElidedMetricText() {
         MeterTable meters(nullptr);
         meters.setLines({{u"Lost writes"_s, u"0, 4 at risk"_s, u"Heal to see which are lost"_s, {}}});
         meters.resize(600, MeterTable::RowHeight);
@@ -790,10 +790,10 @@ private slots:
             }
         }
         const VirtualTime second = VirtualTime::ofMs(1000);
-        QStringList words;
+        QStringList spans;
         for (const AnswerSpan& span : answersOf(history, {}, second, VirtualTime::ofMs(2600)))
-            words << u"%1 to %2: %3"_s.arg(span.from.ms()).arg(span.until.ms()).arg(answerWords(span, 2));
-        QCOMPARE(words, (QStringList{u"0 to 1000: all nodes respond"_s, u"1000 to 1500: node 2 read-only"_s,
+            spans << u"%1 to %2: %3"_s.arg(span.from.ms()).arg(span.until.ms()).arg(availabilityText(span, 2));
+        QCOMPARE(spans, (QStringList{u"0 to 1000: all nodes respond"_s, u"1000 to 1500: node 2 read-only"_s,
                                      u"1500 to 2000: 1 of 2 nodes available"_s}));
     }
 };

@@ -39,11 +39,11 @@ private slots:
         const QString file = folder.filePath(u"report.html"_s);
         QCOMPARE(playAndReport(Supplied.arg(u"one_cut_two_answers"_s), file), QString());
         const QString html = QString::fromUtf8(contentOf(file));
-        for (const QString& words :
+        for (const QString& expected :
              {u"One partition, two outcomes"_s, u"What does each system give up during a network partition?"_s,
               u"ZAB failed some requests on nodes 1 and 2"_s, u"The AP store was fully available"_s,
               u"ZAB lost no acknowledged writes"_s, u"at 8s cut 1,2&lt;-&gt;3,4,5"_s})
-            QVERIFY2(html.contains(words), qPrintable(words));
+            QVERIFY2(html.contains(expected), qPrintable(expected));
         QVERIFY(!html.contains(u"%3"_s));
         QVERIFY(!html.contains(u"http"_s));  // nothing in the page is somewhere else
     }

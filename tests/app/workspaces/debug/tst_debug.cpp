@@ -143,7 +143,7 @@ private slots:
         b.run.state.selectClient("billing");
         b.press("faultDelay");
         QCOMPARE(b.lines.last(), u"delay client billing 500ms"_s);
-        QCOMPARE(b.button("faultDelay").words(), u"Remove delay"_s);
+        QCOMPARE(b.button("faultDelay").plainText(), u"Remove delay"_s);
         b.order("client billing: set /a y");
         b.after(700);
         QCOMPARE(b.last(), u"billing | set /a | in flight, delayed"_s);
@@ -192,7 +192,7 @@ private slots:
         b.press("faultCut");
         b.after(20'000);
         QVERIFY(b.session("billing", SessionModel::At) != before);
-        QCOMPARE(b.button("faultCut").words(), u"Reconnect"_s);
+        QCOMPARE(b.button("faultCut").plainText(), u"Reconnect"_s);
         b.press("faultCrash");
         QCOMPARE(b.lines.last(), u"kill leader"_s);
         b.press("faultHeal");
@@ -205,8 +205,8 @@ private slots:
         b.order("client billing at 1,2,3");
         b.order("client billing: create -e -s /a-lock-");
         b.after(1000);
-        const auto* words = b.page.findChild<QLabel*>(u"lockWords"_s);
-        QCOMPARE(words->text(), u"billing holds lock /."_s);
+        const auto* status = b.page.findChild<QLabel*>(u"lockWords"_s);
+        QCOMPARE(status->text(), u"billing holds lock /."_s);
         b.run.state.selectClient("billing");
         b.press("faultCutAll");
         QCOMPARE(b.last(), u"billing | network fault | isolated from all servers"_s);
@@ -214,15 +214,15 @@ private slots:
         QVERIFY2(b.session("billing", SessionModel::Life).startsWith(u"isolated, "_s),
                  "the session should be expiring");
         b.after(30'000);
-        QVERIFY2(words->text().startsWith(u"Lock / is not held.\nbilling lost it earlier."_s),
-                 qPrintable(words->text()));
-        QVERIFY2(words->text().contains(u"has not been notified"_s), qPrintable(words->text()));
+        QVERIFY2(status->text().startsWith(u"Lock / is not held.\nbilling lost it earlier."_s),
+                 qPrintable(status->text()));
+        QVERIFY2(status->text().contains(u"has not been notified"_s), qPrintable(status->text()));
         QCOMPARE(b.session("billing", SessionModel::Life), u"isolated, expired"_s);
         QCOMPARE(b.sessions->currentIndex().data().toString(), u"billing"_s);
-        QCOMPARE(b.button("faultCutAll").words(), u"Reconnect"_s);
+        QCOMPARE(b.button("faultCutAll").plainText(), u"Reconnect"_s);
         b.press("faultCutAll");
         b.after(10'000);
-        QVERIFY2(words->text().contains(u"was notified at"_s), qPrintable(words->text()));
+        QVERIFY2(status->text().contains(u"was notified at"_s), qPrintable(status->text()));
         QCOMPARE(b.sessions->model()->rowCount(), 1);
         QCOMPARE(b.session("billing", SessionModel::Life), u"connected"_s);
         QStringList rows;
@@ -266,7 +266,7 @@ private slots:
         QCoreApplication::processEvents();
         b.after(0);
         for (const PageButton* button : b.page.findChildren<PageButton*>()) {
-            QVERIFY2(!button->isElided(), qPrintable(button->words()));
+            QVERIFY2(!button->isElided(), qPrintable(button->plainText()));
             QCOMPARE(button->font().pixelSize(), typeFont(Type::Text).pixelSize());
             QVERIFY(button->height() >= button->minimumSizeHint().height());
         }

@@ -66,7 +66,7 @@ struct Table : CommandSink {
                 return &flight;
         return nullptr;
     }
-    QString words(const QString& name) const { return box.findChild<QLabel*>(name)->text(); }
+    QString text(const QString& name) const { return box.findChild<QLabel*>(name)->text(); }
     QPushButton& button(const QString& name) const { return *box.findChild<QPushButton*>(name); }
 };
 
@@ -94,17 +94,17 @@ private slots:
     void aLostTrySaysWhoToldWhom() {
         Table table(breaking());
         table.play(TeaIsChosen);
-        QVERIFY2(table.words(u"challengeState"_s).contains(u"Every quorum includes A1 or A2, which will report tea."_s),
-                 qPrintable(table.words(u"challengeState"_s)));
+        QVERIFY2(table.text(u"challengeState"_s).contains(u"Every quorum includes A1 or A2, which will report tea."_s),
+                 qPrintable(table.text(u"challengeState"_s)));
         table.play({"propose P2 coffee", "PREPARE P2->A2", "PREPARE P2->A3", "PROMISE A3->P2", "PROMISE A2->P2"});
-        QCOMPARE(table.words(u"challengeState"_s),
+        QCOMPARE(table.text(u"challengeState"_s),
                  u"This attempt can no longer succeed. A2 reported tea to P2, so P2 proposes tea."_s);
         QSignalSpy asked(&table.live, &LiveFacts::challengeAsked);
         table.button(u"challengeAgain"_s).click();
         const auto next = asked.takeFirst().first().value<Challenge>();
         QCOMPARE(next.number, 2);
         Table again(next);
-        QCOMPARE(again.words(u"challengeState"_s), u"Last time, A2 reported tea to P2, so P2 had to propose tea."_s);
+        QCOMPARE(again.text(u"challengeState"_s), u"Last time, A2 reported tea to P2, so P2 had to propose tea."_s);
     }
 
     void theHintLeadsToTwoValuesIfTheRulesHaveAMistake() {
@@ -112,10 +112,9 @@ private slots:
         int moves = 0;
         while (table.button(u"challengeHelp"_s).isEnabled() && ++moves < 20) {
             table.button(u"challengeHelp"_s).click();
-            QTRY_VERIFY(
-                table.words(u"challengeHint"_s).contains(moves < 14 ? u"more move(s)."_s : u"the last move."_s));
+            QTRY_VERIFY(table.text(u"challengeHint"_s).contains(moves < 14 ? u"more move(s)."_s : u"the last move."_s));
             QVERIFY(!table.box.findChild<QLabel*>(u"challengeHint"_s)->isHidden());
-            if (moves == 1) QCOMPARE(table.words(u"challengeHint"_s), u"Have P1 propose tea. Then 13 more move(s)."_s);
+            if (moves == 1) QCOMPARE(table.text(u"challengeHint"_s), u"Have P1 propose tea. Then 13 more move(s)."_s);
             ChallengeJudge judge(table.run.index, Challenge::Kind::BreakIt);
             judge.follow();
             const std::string advised = judge.coach().way().front().command;
@@ -124,10 +123,10 @@ private slots:
             QCOMPARE(table.live.hintedStep(), QString());
         }
         QCOMPARE(moves, 14);
-        QVERIFY(table.words(u"challengeState"_s).contains(u"two values were chosen"_s));
-        QTRY_VERIFY2(table.words(u"challengeSchedule"_s)
-                         .contains(u"Deliver ACCEPT 1.1 to A1 and A2\nHave P2 propose coffee\n"_s),
-                     qPrintable(table.words(u"challengeSchedule"_s)));
+        QVERIFY(table.text(u"challengeState"_s).contains(u"two values were chosen"_s));
+        QTRY_VERIFY2(
+            table.text(u"challengeSchedule"_s).contains(u"Deliver ACCEPT 1.1 to A1 and A2\nHave P2 propose coffee\n"_s),
+            qPrintable(table.text(u"challengeSchedule"_s)));
     }
 
     /// Where an acceptor may still forget its promise, only the search tells whether the try is lost.
@@ -139,7 +138,7 @@ private slots:
         judge.follow();
         QCOMPARE(judge.verdict(), ChallengeJudge::Verdict::Doubtful);
         QVERIFY(table.button(u"challengeHelp"_s).isEnabled());
-        QTRY_VERIFY_WITH_TIMEOUT(table.words(u"challengeState"_s).contains(u"can no longer succeed"_s), 60'000);
+        QTRY_VERIFY_WITH_TIMEOUT(table.text(u"challengeState"_s).contains(u"can no longer succeed"_s), 60'000);
         QVERIFY(!table.button(u"challengeHelp"_s).isEnabled());
     }
 
@@ -169,7 +168,7 @@ private slots:
         table.run.state.selectRecord(table.run.index.flights().rbegin()->first);
         QVERIFY(table.run.state.selectedRecord() != hinted);
         QCOMPARE(table.live.hintedStep(), QString());
-        QVERIFY(table.words(u"challengeHint"_s).isEmpty());
+        QVERIFY(table.text(u"challengeHint"_s).isEmpty());
     }
 
     void aMoveCanBeTakenBackOnceThereIsOne() {
@@ -184,22 +183,22 @@ private slots:
 
     /// Half is a quorum of an even number alone, so these rules bring one more acceptor. The choice says so.
     void theRulesSayHowManyAcceptorsTheyTake() {
-        for (const auto& [acceptors, words] : {std::pair(3, u"2 of 4 acceptors"_s), {5, u"3 of 6 acceptors"_s}}) {
+        for (const auto& [acceptors, expected] : {std::pair(3, u"2 of 4 acceptors"_s), {5, u"3 of 6 acceptors"_s}}) {
             Challenge challenge = breaking();
             challenge.acceptors = static_cast<std::uint8_t>(acceptors);
             const Table table(challenge);
             const auto* rules = table.box.findChild<QComboBox*>(u"challengeRules"_s);
-            QVERIFY2(rules->itemText(rules->count() - 1).endsWith(words), qPrintable(words));
+            QVERIFY2(rules->itemText(rules->count() - 1).endsWith(expected), qPrintable(expected));
         }
     }
 
     void theHintSaysWhyPaxosCannotBeBroken() {
         Table table(breaking());
         table.button(u"challengeHelp"_s).click();
-        QVERIFY(table.words(u"challengeHint"_s).startsWith(u"Try this:"_s));  // the end is not given away at once
+        QVERIFY(table.text(u"challengeHint"_s).startsWith(u"Try this:"_s));  // the end is not given away at once
         table.play({"propose P1 tea"});
         table.button(u"challengeHelp"_s).click();
-        QVERIFY(table.words(u"challengeHint"_s).startsWith(u"This is impossible in correct Paxos."_s));
+        QVERIFY(table.text(u"challengeHint"_s).startsWith(u"This is impossible in correct Paxos."_s));
     }
 
     void theInboxDeliversAndDropsWithOneClick() {
@@ -300,8 +299,8 @@ private slots:
             QVERIFY(!table.live.hintedStep().isEmpty());
             table.submit(command::parse(table.live.hintedStep().toStdString()).value());
         }
-        QVERIFY2(table.words(u"challengeState"_s).contains(u"no value chosen yet"_s),
-                 qPrintable(table.words(u"challengeState"_s)));
+        QVERIFY2(table.text(u"challengeState"_s).contains(u"no value chosen yet"_s),
+                 qPrintable(table.text(u"challengeState"_s)));
         QVERIFY(table.run.index.live().paxos().ballots().size() > 5);
     }
 
@@ -312,13 +311,13 @@ private slots:
         QSignalSpy best(&table.box, &ChallengeBox::bestBeaten);
         table.play(TeaIsChosen);
         // 2 PREPARE, 2 PROMISE and 2 ACCEPT. What is sent again and never delivered counts for nothing.
-        QCOMPARE(table.words(u"challengeState"_s),
+        QCOMPARE(table.text(u"challengeState"_s),
                  u"A value was chosen after you delivered 6 message(s). Your best: 6."_s);
         QCOMPARE(best.count(), 1);
-        QVERIFY(table.words(u"challengeHint"_s).contains(u"preempt each other forever"_s));  // what it means
+        QVERIFY(table.text(u"challengeHint"_s).contains(u"preempt each other forever"_s));  // what it means
         Table broken(stall);
         broken.play({"kill A1", "kill A2"});
-        QVERIFY(broken.words(u"challengeState"_s).contains(u"does not count"_s));
+        QVERIFY(broken.text(u"challengeState"_s).contains(u"does not count"_s));
     }
 
     /// Both would make the number grow without any skill.
@@ -329,11 +328,11 @@ private slots:
         QSignalSpy best(&helped.box, &ChallengeBox::bestBeaten);
         helped.button(u"challengeHelp"_s).click();
         helped.play(TeaIsChosen);
-        QVERIFY(helped.words(u"challengeState"_s).endsWith(u"Attempts with hints set no record."_s));
+        QVERIFY(helped.text(u"challengeState"_s).endsWith(u"Attempts with hints set no record."_s));
         QCOMPARE(best.count(), 0);
         Table lossy(stall);
         lossy.play({"propose P1 tea", "drop PREPARE P1->A1"});
-        QVERIFY(lossy.words(u"challengeState"_s).startsWith(u"A message was dropped"_s));
+        QVERIFY(lossy.text(u"challengeState"_s).startsWith(u"A message was dropped"_s));
     }
 };
 

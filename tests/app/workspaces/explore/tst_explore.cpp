@@ -156,7 +156,7 @@ private slots:
     void a_split_is_named() {
         Bench b(5);
         ExploreRow row(b.context, b.writer);
-        const auto words = [&row, &b] {
+        const auto status = [&row, &b] {
             emit b.live.refreshAsked();
             QString out;
             for (const QLabel* label : row.findChildren<QLabel*>())
@@ -165,24 +165,24 @@ private slots:
         };
         b.order("kill 5");
         b.pass(10);
-        QCOMPARE(words(), u"Node 5 crashed"_s);
+        QCOMPARE(status(), u"Node 5 crashed"_s);
         b.order("restart 5");
         b.order("cut 1,2<->3,4,5");
         b.pass(10);
-        QCOMPARE(words(), u"Active: Partition 3 | 2"_s);
+        QCOMPARE(status(), u"Active: Partition 3 | 2"_s);
         b.order("heal 1<->3");  // no sides are left
         b.pass(10);
-        QCOMPARE(words(), u"2 active fault(s)"_s);
+        QCOMPARE(status(), u"2 active fault(s)"_s);
     }
 
     void the_past_says_what_the_present_does() {
         Bench b;
         ExploreRow row(b.context, b.writer);
         PresentSink sink(b, b.run.index);
-        const auto* words = row.findChild<QLabel*>();
-        QVERIFY(words);
+        const auto* status = row.findChild<QLabel*>();
+        QVERIFY(status);
         b.run.index.showMoment(VirtualTime::ofMs(1000));
-        QVERIFY2(words->text().isEmpty(), qPrintable(words->text()));  // this sink takes commands in the past, too
+        QVERIFY2(status->text().isEmpty(), qPrintable(status->text()));  // this sink takes commands in the past, too
         ExploreRow real(Context{b.run, sink, b.live}, b.writer);
         const auto* said = real.findChild<QLabel*>();
         QCOMPARE(said->text(), u"Viewing history. The simulation is still running."_s);

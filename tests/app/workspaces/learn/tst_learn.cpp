@@ -171,12 +171,12 @@ private slots:
 
     /// In the words of the node's menu.
     void a_hint_names_node_and_entry() {
-        const auto words = [](const std::vector<std::string>& task) { return hintFor(task, trace::Tables()).words; };
-        QCOMPARE(words({"cut 3<->1,2,3"}), u"Right-click, then Isolate"_s);
-        QCOMPARE(words({"client amy at 1", "client amy: create /hello a"}), u"Right-click, then Write here"_s);
+        const auto hintText = [](const std::vector<std::string>& task) { return hintFor(task, trace::Tables()).text; };
+        QCOMPARE(hintText({"cut 3<->1,2,3"}), u"Right-click, then Isolate"_s);
+        QCOMPARE(hintText({"client amy at 1", "client amy: create /hello a"}), u"Right-click, then Write here"_s);
         QVERIFY(hintFor({"client amy at 1", "client amy: create /hello a"}, {}).node == NodeId{1});
         QVERIFY(hintFor({"kill 2"}, {}).node == NodeId{2});
-        QCOMPARE(words({"heal all"}), QString());
+        QCOMPARE(hintText({"heal all"}), QString());
     }
 
     void progress_is_kept_by_the_name_of_the_file() {

@@ -6,7 +6,7 @@
 #include <QTest>
 #include <algorithm>
 
-#include "app/model/text/caption_words.h"
+#include "app/model/text/caption_text.h"
 #include "app/workspaces/recipes/recipe_canvas.h"
 #include "app/workspaces/recipes/recipe_page.h"
 #include "app/workspaces/recipes/recipe_row.h"
@@ -49,7 +49,7 @@ struct Bench : RunFixture {
         QVERIFY2(button && button->isEnabled(), name.constData());
         button->click();
     }
-    static QStringList words(const RecipeScene& scene) {
+    static QStringList cards(const RecipeScene& scene) {
         QStringList out;
         for (const RecipeCard& card : scene.cards)
             out << card.who + u": "_s + card.state;
@@ -82,12 +82,12 @@ private slots:
         b.press("lockAdd");
         QCOMPARE(b.lines.last(), u"recipe lock /lock"_s);
         const RecipeScene& scene = b.after(2000);
-        QCOMPARE(Bench::words(scene),
+        QCOMPARE(Bench::cards(scene),
                  (QStringList{u"ada: holds the lock"_s, u"bob: waiting"_s, u"cem: waiting"_s, u"dan: waiting"_s}));
         QCOMPARE(Bench::count(scene, RecipeArrow::Look::Watch), 3);
         QCOMPARE(Bench::count(scene, RecipeArrow::Look::Written), 1);
         b.press("lockRelease");
-        QCOMPARE(Bench::words(b.after(2000)).first(), u"bob: holds the lock"_s);
+        QCOMPARE(Bench::cards(b.after(2000)).first(), u"bob: holds the lock"_s);
         b.press("openInExplore");
         QCOMPARE(b.explored, 1);
     }
@@ -105,7 +105,7 @@ private slots:
         TraceIndex& index = b.run.index;
         for (const Caption& caption : index.captions().captions()) {
             index.showRecord(caption.record.seq);
-            titles << wordsOf(caption, index, {}).title;
+            titles << captionText(caption, index, {}).title;
         }
         QVERIFY2(titles.contains(u"bob believes it holds the lock"_s), qPrintable(titles.join(u'\n')));
         QVERIFY(!titles.contains(u"bob holds the lock"_s));
@@ -159,7 +159,7 @@ private slots:
         b.press("lockFreeze");
         for (int ms = 0; ms < 8000 && b.after(1).cards.front().who == u"ada"_s; ++ms)
             ;
-        QCOMPARE(Bench::words(b.after(0)).first(), u"bob: first, not notified"_s);
+        QCOMPARE(Bench::cards(b.after(0)).first(), u"bob: first, not notified"_s);
         QVERIFY(!b.row.findChild<QAbstractButton*>(u"lockCrash"_s)->isEnabled());
         b.press("lockFreeze");
         QCOMPARE(b.lines.last(), u"thaw client ada"_s);
@@ -191,11 +191,11 @@ private slots:
         b.order("recipe lock /lock clients=3");
         b.after(2000);
         b.press("lockRelease");
-        QCOMPARE(Bench::words(b.after(1)).first(), u"ada: releasing the lock"_s);
+        QCOMPARE(Bench::cards(b.after(1)).first(), u"ada: releasing the lock"_s);
         QCOMPARE(b.after(0).cards.front().look, RecipeCard::Look::Holder);
         b.after(2000);
         b.press("lockCrash");
-        QCOMPARE(Bench::words(b.after(1)).first(), u"bob: crashed"_s);
+        QCOMPARE(Bench::cards(b.after(1)).first(), u"bob: crashed"_s);
         QCOMPARE(b.after(0).cards.front().look, RecipeCard::Look::Holder);
     }
 
@@ -246,7 +246,7 @@ private slots:
         RecipeCard card;
         card.showLife({SessionLife::State::Renewed, VirtualTime::ofMs(6000), false, true}, 6000);
         QVERIFY(!card.life);
-        QCOMPARE(card.lifeWords, u"session timeout 6 s"_s);
+        QCOMPARE(card.sessionText, u"session timeout 6 s"_s);
     }
 
     void a_narrow_page_has_brief_names() {
@@ -328,16 +328,16 @@ private slots:
         QCOMPARE(b.begun.last(), u"recipe election /election"_s);
         b.order("recipe lock /lock clients=2");
         b.press("electionAdd");
-        QCOMPARE(Bench::words(b.after(2000)).first(), u"cem: leader"_s);
+        QCOMPARE(Bench::cards(b.after(2000)).first(), u"cem: leader"_s);
         b.press("electionResign");
-        QCOMPARE(Bench::words(b.after(2000)).first(), u"dan: leader"_s);
+        QCOMPARE(Bench::cards(b.after(2000)).first(), u"dan: leader"_s);
         b.press("electionFreeze");
         const RecipeScene& scene = b.after(8000);
         QCOMPARE(scene.cards.front().who, u"eve"_s);
         QVERIFY2(scene.cards.back().state.endsWith(u"believes it is the leader."_s),
                  qPrintable(scene.cards.back().state));
         b.press("recipe-lock");
-        QCOMPARE(Bench::words(b.after(0)).first(), u"ada: holds the lock"_s);
+        QCOMPARE(Bench::cards(b.after(0)).first(), u"ada: holds the lock"_s);
     }
 
     /// ada and bob look services up.
@@ -346,18 +346,18 @@ private slots:
         b.press("recipe-registry");
         b.press("registryAdd");
         QCOMPARE(b.lines.last(), u"recipe registry /services"_s);
-        QCOMPARE(Bench::words(b.after(2000)),
+        QCOMPARE(Bench::cards(b.after(2000)),
                  (QStringList{u"orders-1: registered"_s, u"orders-2: registered"_s, u"orders-3: registered"_s,
                               u"web-1: Up to date with 3 instance(s)."_s, u"web-2: Up to date with 3 instance(s)."_s}));
         b.press("registryCrash");
-        QCOMPARE(Bench::words(b.after(2000)).at(2), u"orders-3: crashed, registered"_s);
+        QCOMPARE(Bench::cards(b.after(2000)).at(2), u"orders-3: crashed, registered"_s);
         b.press("registryFreeze");
         QCOMPARE(b.lines.last(), u"freeze client web-2"_s);
-        QCOMPARE(Bench::words(b.after(6000)),
+        QCOMPARE(Bench::cards(b.after(6000)),
                  (QStringList{u"orders-1: registered"_s, u"orders-2: registered"_s,
                               u"web-1: Up to date with 2 instance(s)."_s, u"web-2: Still sees orders-3 as up."_s}));
         b.press("registryFreeze");
-        QCOMPARE(Bench::words(b.after(2000)).last(), u"web-2: Up to date with 2 instance(s)."_s);
+        QCOMPARE(Bench::cards(b.after(2000)).last(), u"web-2: Up to date with 2 instance(s)."_s);
     }
 
     /// The registry of clients that are not told to run a recipe.
@@ -370,7 +370,7 @@ private slots:
         b.order("client yan at 2");
         b.pass(500);
         b.order("client yan: ls -w /apps");
-        QCOMPARE(Bench::words(b.after(500)),
+        QCOMPARE(Bench::cards(b.after(500)),
                  (QStringList{u"billing: registered"_s, u"yan: Up to date with 1 instance(s)."_s}));
         QVERIFY(b.row.findChild<QAbstractButton*>(u"registryAdd"_s)->isEnabled());
     }
@@ -379,14 +379,14 @@ private slots:
         Bench b;
         b.press("recipe-config");
         b.press("configAdd");
-        QCOMPARE(Bench::words(b.after(2000)),
+        QCOMPARE(Bench::cards(b.after(2000)),
                  (QStringList{u"(empty): no longer in use"_s, u"v1: cached by 3 client(s)"_s, u"bob: up to date"_s,
                               u"cem: up to date"_s, u"dan: up to date"_s}));
         b.press("configFreeze");
         b.press("configBurst");
-        const QStringList words = Bench::words(b.after(2000));
-        QCOMPARE(words.mid(2, 2), (QStringList{u"v3: never read"_s, u"v4: cached by 2 client(s)"_s}));
-        QCOMPARE(words.last(), u"dan: still has v1"_s);
+        const QStringList cards = Bench::cards(b.after(2000));
+        QCOMPARE(cards.mid(2, 2), (QStringList{u"v3: never read"_s, u"v4: cached by 2 client(s)"_s}));
+        QCOMPARE(cards.last(), u"dan: still has v1"_s);
     }
 
     void names_come_twice_below_a_new_parent() {
@@ -415,7 +415,7 @@ private slots:
         b.order("client zoe: create -s /names/zoe-");
         b.pass(500);
         b.order("client zoe: delete /names/zoe-0000000000");
-        QCOMPARE(Bench::words(b.after(500)), (QStringList{u"1: zoe-0000000001"_s, u"0: deleted"_s}));
+        QCOMPARE(Bench::cards(b.after(500)), (QStringList{u"1: zoe-0000000001"_s, u"0: deleted"_s}));
     }
 
     void an_empty_value_is_said_to_be_empty() {
@@ -425,7 +425,7 @@ private slots:
         b.after(2000);
         b.order("freeze client bob");
         b.order("recipe config /config value=blue");
-        QCOMPARE(Bench::words(b.after(1000)).last(), u"bob: still has (empty)"_s);
+        QCOMPARE(Bench::cards(b.after(1000)).last(), u"bob: still has (empty)"_s);
     }
 
     /// The panel beside the picture, too, speaks of what is shown.
@@ -469,17 +469,17 @@ private slots:
         b.order("client zoe: create -e -s /lock/_c_1-lock- zoe");
         const RecipeScene& scene = b.after(500);
         QVERIFY(scene.warns && scene.rule.contains(u"do not exclude each other"_s));
-        QCOMPARE(Bench::words(scene).last(), u"zoe: holds the lock"_s);
+        QCOMPARE(Bench::cards(scene).last(), u"zoe: holds the lock"_s);
     }
 
     /// Where programs can connect, the code has their addresses. Elsewhere the panel says that nobody listens.
     void the_code_names_ports_at_which_somebody_listens() {
         Bench b;
         b.press("showCode");
-        const auto* words = b.page.findChild<QWidget*>(u"recipeNoPorts"_s);
-        QVERIFY(words->isVisible());
+        const auto* note = b.page.findChild<QWidget*>(u"recipeNoPorts"_s);
+        QVERIFY(note->isVisible());
         b.live.setEndpoints({{NodeId{1}, 4181}});
-        QVERIFY(!words->isVisible());
+        QVERIFY(!note->isVisible());
         QVERIFY(b.page.findChild<QPlainTextEdit*>(u"recipeCode"_s)->toPlainText().contains(u"127.0.0.1:4181\""_s));
     }
 

@@ -420,8 +420,8 @@ private slots:
         for (QPushButton* preset : dialog->findChildren<QPushButton*>())
             if (preset->toolTip() == u"world:anyone:r"_s) preset->click();
         dialog->findChild<QPushButton*>(u"aclSave"_s)->click();
-        auto* words = m_window->findChild<QLabel*>(u"attachAcl"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(words->text(), u"world:anyone:r"_s, PatienceMs);
+        auto* label = m_window->findChild<QLabel*>(u"attachAcl"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(label->text(), u"world:anyone:r"_s, PatienceMs);
         QCOMPARE(part<QLabel>("stat4")->text(), u"world:anyone:r, version 1"_s);
     }
 
@@ -472,8 +472,8 @@ private slots:
         tell("client ada: setacl /closed digest:bob:fyVmFCwVbTJYrznoSu1koqYEYF0=:cdrwa");  // bob:secret
         QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"closed"_s), PatienceMs);
         m_tree->setCurrentIndex(rowOf("/closed"));
-        auto* words = m_window->findChild<QLabel*>(u"attachUnread"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(words->text().startsWith(u"/closed"_s), PatienceMs);
+        auto* label = m_window->findChild<QLabel*>(u"attachUnread"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(label->text().startsWith(u"/closed"_s), PatienceMs);
         auto* who = m_window->findChild<QAction*>(u"attachWho"_s);
         signIn(u"bob"_s, u"secret"_s);
         QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/closed"), PatienceMs);
@@ -494,8 +494,8 @@ private slots:
 
     void anUnreadableZnodeSaysWhy() {
         m_tree->setCurrentIndex(rowOf("/secret"));
-        auto* words = m_window->findChild<QLabel*>(u"attachUnread"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(words->text().startsWith(u"/secret"_s), PatienceMs);
+        auto* label = m_window->findChild<QLabel*>(u"attachUnread"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(label->text().startsWith(u"/secret"_s), PatienceMs);
     }
 
 private:
@@ -514,9 +514,9 @@ private:
     Part* inSearch(const char* name) const {
         return m_window->findChild<ZnodeBrowser*>()->findChild<Part*>(QLatin1String(name));
     }
-    void search(const QString& words) {
+    void search(const QString& query) {
         part<QAction>("attachSearch")->trigger();
-        QTest::keyClicks(inSearch<QLineEdit>("znodeFind"), words);
+        QTest::keyClicks(inSearch<QLineEdit>("znodeFind"), query);
         QTest::keyClick(inSearch<QLineEdit>("znodeFind"), Qt::Key_Return);
     }
     bool isSearching() const { return m_window->findChild<ZnodeSearch*>()->running(); }

@@ -237,11 +237,11 @@ private:
     W* find(const QString& name) {
         return m_dialog->findChild<W*>(name);
     }
-    void type(const QString& name, const QString& words) {
+    void type(const QString& name, const QString& text) {
         auto* box = find<QSpinBox>(name);
         box->setFocus();
         box->selectAll();
-        QTest::keyClicks(box, words);
+        QTest::keyClicks(box, text);
     }
     void writeFolder(const QString& folder) {
         auto* line = find<QLineEdit>(u"localFolder"_s);

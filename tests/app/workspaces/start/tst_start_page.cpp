@@ -142,7 +142,7 @@ private slots:
         // From the list on, Tab reaches every button, and Enter presses it.
         QTest::keyClick(m_list, Qt::Key_Tab);
         for (auto* button = focusedButton(); button; button = focusedButton()) {
-            QVERIFY(!button->words().isEmpty());
+            QVERIFY(!button->plainText().isEmpty());
             QTest::keyClick(button, Qt::Key_Return);
             QTest::keyClick(button, Qt::Key_Tab);
         }

@@ -329,7 +329,7 @@ private slots:
         QVERIFY(spaceOf(folder.filePath("data/version-2/log.1")).onDisk < static_cast<std::int64_t>(third / 2));
     }
 
-    void theSameDirectoryInOtherWords() {
+    void recognizesEquivalentPaths() {
         const QTemporaryDir folder;
         const std::string data = folder.filePath("data").toStdString();
         DataDirectory directory = opened(data, data + "/.");

@@ -59,7 +59,7 @@ private slots:
         SAME(server.word("gtmk"), "306");
     }
 
-    void theTraceMaskComesBehindItsWord() {
+    void readsTraceMaskAfterCommand() {
         Server server;
         const ConnectionId slow = server.open();
         server.send(slow, string("stmk\0\0\0\0\0\0", 10));

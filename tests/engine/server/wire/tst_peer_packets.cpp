@@ -19,7 +19,7 @@ constexpr std::size_t Longest = 1U << 20U;
 
 /// Everything in a packet that its receiver sees, as 64-bit words, so that packets can be compared.
 std::vector<std::uint64_t> stateOf(const zab::QuorumPacket& packet) {
-    StateWords words;
+    StateEncoding words;
     zab::appendState(zab::PeerMessage{packet}, words);
     return words.words();
 }

@@ -171,11 +171,11 @@ private slots:
         f.violated = "Z-03";
         f.text = "what happened";
         r.failures.push_back(f);
-        const std::string words = describe(r, "sim fuzz --replicas 3");
-        QVERIFY(words.find("3 seeds, 1 invalid, 1 with a violation") != std::string::npos);
-        QVERIFY(words.find("VIOLATION seed 3 Z-03: what happened\n  replay: sim fuzz --replicas 3 --seeds 3..3\n") !=
+        const std::string summary = describe(r, "sim fuzz --replicas 3");
+        QVERIFY(summary.find("3 seeds, 1 invalid, 1 with a violation") != std::string::npos);
+        QVERIFY(summary.find("VIOLATION seed 3 Z-03: what happened\n  replay: sim fuzz --replicas 3 --seeds 3..3\n") !=
                 std::string::npos);
-        QVERIFY(words.find("INVALID seed 2") != std::string::npos);
+        QVERIFY(summary.find("INVALID seed 2") != std::string::npos);
         const auto json = nlohmann::json::parse(toJson(r, "sim fuzz --replicas 3", 1.5, {}));
         QCOMPARE(json["violations"].get<int>(), 1);
         QCOMPARE(json["invalid"].get<int>(), 1);

@@ -14,7 +14,7 @@ namespace qs::explorer {
 
 class PlainEnsemble {
 public:
-    using Words = std::vector<std::uint64_t>;
+    using Encoding = std::vector<std::uint64_t>;
 
     PlainEnsemble(int voters, Histories& histories)
         : m_histories(&histories), m_membership(Membership::ofSize(voters, 0)) {
@@ -91,8 +91,8 @@ public:
     }
 
     /// The whole state as words. It includes the used part of the bounds, which limits the events that may follow.
-    Words words() const {
-        StateWords out;
+    Encoding encode() const {
+        StateEncoding out;
         for (const auto& [id, node] : m_nodes)
             node.appendState(out);
         for (const auto& [link, vote] : m_votes) {
@@ -117,21 +117,21 @@ public:
 
     /// The fingerprint that ZabModel::fingerprint() gives the same state, computed from the whole state.
     Fingerprint fingerprint() const {
-        StateWords out;
-        const auto add = [&out](const StateWords& part) {
+        StateEncoding out;
+        const auto add = [&out](const StateEncoding& part) {
             const Fingerprint f = fingerprintOf(part);
             out.add(f.high);
             out.add(f.low);
         };
         for (const auto& [id, node] : m_nodes) {
-            StateWords part;
+            StateEncoding part;
             node.appendState(part);
             add(part);
         }
         for (const auto& [from, sender] : m_nodes) {
             for (const auto& [to, receiver] : m_nodes) {
                 if (from == to) continue;
-                StateWords vote;
+                StateEncoding vote;
                 const auto v = m_votes.find({from, to});
                 if (v == m_votes.end()) {
                     vote.add(0);
@@ -139,10 +139,10 @@ public:
                     zab::appendState(zab::PeerMessage{v->second}, vote);
                 }
                 add(vote);
-                add(wordsOfQueue({from, to}));
+                add(encodeQueue({from, to}));
             }
         }
-        StateWords ghost;
+        StateEncoding ghost;
         m_ghost.appendState(ghost);
         add(ghost);
         out.add(std::uint64_t{m_used.crashes} | std::uint64_t{m_used.resets} << 8U |
@@ -155,16 +155,16 @@ public:
 private:
     using Link = std::pair<NodeId, NodeId>;
 
-    static void addLink(const Link& link, StateWords& out) {
+    static void addLink(const Link& link, StateEncoding& out) {
         out.add(link.first);
         out.add(link.second);
     }
-    StateWords wordsOfQueue(const Link& link) const {
-        StateWords out;
+    StateEncoding encodeQueue(const Link& link) const {
+        StateEncoding out;
         const auto queue = m_queues.find(link);
         if (queue == m_queues.end()) return out;
         for (const auto& message : queue->second) {
-            StateWords part;
+            StateEncoding part;
             if (message) {
                 zab::appendState(*message, part);
             } else {

@@ -46,7 +46,7 @@ public:
 
 private:
     void walk(const PlainEnsemble& at, int left) {
-        const auto [known, isNew] = m_left.try_emplace(at.words(), left);
+        const auto [known, isNew] = m_left.try_emplace(at.encode(), left);
         if (isNew) m_fingerprints.insert(at.fingerprint());
         if (!isNew && known->second >= left) return;
         known->second = left;
@@ -59,7 +59,7 @@ private:
     }
 
     ExploreBounds m_bounds;
-    std::map<PlainEnsemble::Words, int> m_left;  ///< highest number of events left before the limit, by state
+    std::map<PlainEnsemble::Encoding, int> m_left;  ///< highest number of events left before the limit, by state
     std::set<Fingerprint> m_fingerprints;
 };
 

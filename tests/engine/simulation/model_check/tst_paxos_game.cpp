@@ -174,9 +174,9 @@ private slots:
                                               paxos::Ask{true}};
         for (const paxos::Message& message : all) {
             const trace::Emitted said = describe(message);
-            StateWords want;
+            StateEncoding want;
             paxos::appendState(message, want);
-            StateWords got;
+            StateEncoding got;
             paxos::appendState(
                 paxos::messageOf(std::get<trace::MessageSent>(said.event), said.text.value_or(Text()).english), got);
             QCOMPARE(got.words(), want.words());

@@ -297,7 +297,7 @@ private slots:
             const Scenario scenario = read(text);
             Runner r(scenario);
             r.run();
-            return QString::fromStdString(inWords(scenario, r.report())).split('\n', Qt::SkipEmptyParts);
+            return QString::fromStdString(toText(scenario, r.report())).split('\n', Qt::SkipEmptyParts);
         };
         const QStringList failed = lines("expect leader\nexpect present path=/x on 1 within 1s\n");
         QCOMPARE(failed.size(), 2);
@@ -312,7 +312,7 @@ private slots:
         const Scenario scenario = read("client nobody: auth digest u:secret\n");
         Runner r(scenario);
         r.run();
-        for (const std::string& text : {inWords(scenario, r.report()), inJunit({{scenario, r.report()}})})
+        for (const std::string& text : {toText(scenario, r.report()), inJunit({{scenario, r.report()}})})
             QVERIFY2(text.find("auth hashed") != text.npos && text.find("secret") == text.npos, text.c_str());
     }
 

@@ -193,7 +193,7 @@ private slots:
         QCOMPARE(s->steps[5].line, 4);
     }
 
-    void checksHaveWordsToo() {
+    void acceptsInvariantNames() {
         const auto s = parse("verify agreement linearizable Z-08\n", "f");
         QVERIFY(s.ok());
         const auto& verify = std::get<Verify>(s->steps.back().action);
@@ -423,7 +423,7 @@ private slots:
         QCOMPARE(std::get<Do>(s->steps[1].action).text, std::string("client a: create /job-7-part"));
     }
 
-    void aParameterStaysOneWord() {
+    void parameterExpandsToOneToken() {
         const auto s = parse("param \"D=v 0\"\nparam E=\nclient a: set /x $D\nclient a: set /x $E\n", "f");
         QVERIFY2(s.ok(), s ? "" : s.error().message().c_str());
         QCOMPARE(std::get<Do>(s->steps[0].action).text, std::string("client a: set /x \"v 0\""));

@@ -12,9 +12,9 @@ using namespace qs::sim;
 
 namespace {
 
-Result<Text> order(Simulator& simulator, const std::string& words) {
-    const auto command = command::parse(words);
-    if (!command) qFatal("%s: %s", words.c_str(), command.error().message().c_str());
+Result<Text> order(Simulator& simulator, const std::string& line) {
+    const auto command = command::parse(line);
+    if (!command) qFatal("%s: %s", line.c_str(), command.error().message().c_str());
     return simulator.execute(*command, trace::CommandSource::User);
 }
 

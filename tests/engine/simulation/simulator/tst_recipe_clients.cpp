@@ -55,8 +55,8 @@ void harass(Bench& b, std::uint64_t seed) {
         b.pass(static_cast<int>((state >> 40U) % 3000));
         b.listen();
     }
-    for (const std::string words : {"restart all", "thaw all", "heal all", "thaw client dan"})
-        (void)b.tryTo(words);
+    for (const std::string line : {"restart all", "thaw all", "heal all", "thaw client dan"})
+        (void)b.tryTo(line);
     b.pass(30'000);
     b.listen();
 }

@@ -205,8 +205,8 @@ private slots:
                 }
             }
             QVERIFY(held > 1);
-            for (const std::string words : {"restart all", "thaw all", "heal all", "recipe lock /lock clients=5"})
-                (void)b.tryTo(words);
+            for (const std::string line : {"restart all", "thaw all", "heal all", "recipe lock /lock clients=5"})
+                (void)b.tryTo(line);
             b.pass(30'000);
             QCOMPARE(b.queue().size(), 5);
             b.events<trace::FileWritten>();

@@ -755,11 +755,11 @@ private slots:
         }
     }
 
-    void wordsForNodes() {
+    void resolvesNodeSelectors() {
         Simulator simulator = settled(5, 1);
-        const auto meant = [&](const std::string& words) {
+        const auto meant = [&](const std::string& selector) {
             std::string out;
-            for (const NodeId n : simulator.nodes(*command::parseSelection(words)))
+            for (const NodeId n : simulator.nodes(*command::parseSelection(selector)))
                 out += toString(n);
             return out;
         };

@@ -11,9 +11,9 @@ using namespace qs::sim;
 
 namespace {
 
-void order(Simulator& simulator, const char* words) {
-    const auto answer = simulator.execute(command::parse(words).value(), trace::CommandSource::Scenario);
-    if (!answer) qFatal("%s: %s", words, answer.error().message().c_str());
+void order(Simulator& simulator, const char* line) {
+    const auto answer = simulator.execute(command::parse(line).value(), trace::CommandSource::Scenario);
+    if (!answer) qFatal("%s: %s", line, answer.error().message().c_str());
 }
 
 bool isClosed(Simulator& simulator) {

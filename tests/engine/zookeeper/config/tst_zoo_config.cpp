@@ -178,7 +178,7 @@ private slots:
         QCOMPARE(config->warnings[0].text, std::string("sslQuorum is not supported and is ignored"));
     }
 
-    void aWordThatDoesNotMeanWhatItSaysIsWarnedOf() {
+    void warnsAboutMisleadingBoolean() {
         const auto config = parseZooConfig(
             "dataDir=/d\nskipACL=true\nforceSync=false\nenforceQuota=yes\nextendedTypesEnabled=no", "zoo.cfg");
         QVERIFY(config.ok());

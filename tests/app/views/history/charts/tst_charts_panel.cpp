@@ -215,10 +215,10 @@ private slots:
             return FaultBand{FaultKind::Cut, NodeId(std::uint8_t(from)), NodeId(std::uint8_t(to)), begin, 9};
         };
         const QList<FaultBand> split{cut(1, 3, 2), cut(3, 1, 2), cut(2, 3, 2), cut(3, 2, 2)};
-        QCOMPARE(faultWords(split), u"links cut"_s);
-        QCOMPARE(faultWords({cut(1, 3, 2)}), u"link 1→3 cut"_s);
-        QVERIFY(faultWords(split + QList{cut(1, 2, 5)}).startsWith(u'2'));
-        QCOMPARE(faultWords(split + QList{FaultBand{FaultKind::Dead, NodeId{3}, {}, 4, 9}}),
+        QCOMPARE(faultSummary(split), u"links cut"_s);
+        QCOMPARE(faultSummary({cut(1, 3, 2)}), u"link 1→3 cut"_s);
+        QVERIFY(faultSummary(split + QList{cut(1, 2, 5)}).startsWith(u'2'));
+        QCOMPARE(faultSummary(split + QList{FaultBand{FaultKind::Dead, NodeId{3}, {}, 4, 9}}),
                  u"node 3 crashed · links cut"_s);
     }
 
@@ -284,7 +284,7 @@ private slots:
             for (const Theme& theme : {lightTheme(), darkTheme()}) {
                 f.panel->setTheme(theme);
                 QVERIFY(!f.chart(idOf(kind))->grab().isNull());
-                QVERIFY(f.chart(idOf(kind))->heading().contains(ChartWords::title(kind)));
+                QVERIFY(f.chart(idOf(kind))->heading().contains(ChartText::title(kind)));
             }
         }
     }

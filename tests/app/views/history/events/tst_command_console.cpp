@@ -30,7 +30,7 @@ struct Bench {
     LiveFacts live;
     CommandConsole console{index, sink, live};
     QPlainTextEdit* log = console.findChild<QPlainTextEdit*>(u"consoleLog"_s);
-    QAbstractItemView* words = console.findChild<QCompleter*>()->popup();
+    QAbstractItemView* popup = console.findChild<QCompleter*>()->popup();
     QLineEdit* line = console.findChild<QLineEdit*>(u"console"_s);
     QLabel* answer = console.findChild<QLabel*>(u"consoleAnswer"_s);
 
@@ -58,7 +58,7 @@ private slots:
         QVERIFY(!b.answer->isVisible());
     }
 
-    void a_wrong_word_stays_and_its_column_is_named() {
+    void keepsInvalidCommandAndReportsColumn() {
         Bench b;
         b.type(u"kill nobody"_s);
         QVERIFY(b.sink.lines.isEmpty());
@@ -164,7 +164,7 @@ private slots:
         QVERIFY(b.line->text().startsWith(u"client ada: auth hashed \"ada:"_s));
     }
 
-    void tab_completes_a_word_that_is_the_only_one() {
+    void tabCompletesUniqueMatch() {
         Bench b;
         QTest::keyClicks(b.line, u"fre"_s);
         QTest::keyClick(b.line, Qt::Key_Tab);
@@ -175,15 +175,15 @@ private slots:
         QCOMPARE(b.sink.lines, QStringList{u"freeze leader"_s});
     }
 
-    void several_words_are_offered_and_one_is_taken() {
+    void offersMultipleMatchesInPopup() {
         Bench b;
         QTest::keyClicks(b.line, u"kill follower"_s);
         QTest::keyClick(b.line, Qt::Key_Backspace);
         QTest::keyClick(b.line, Qt::Key_Tab);
-        QVERIFY(b.words->isVisible());
-        QTest::keyClick(b.words, Qt::Key_Down);
-        QTest::keyClick(b.words, Qt::Key_Return);
-        QVERIFY(!b.words->isVisible());
+        QVERIFY(b.popup->isVisible());
+        QTest::keyClick(b.popup, Qt::Key_Down);
+        QTest::keyClick(b.popup, Qt::Key_Return);
+        QVERIFY(!b.popup->isVisible());
         QCOMPARE(b.line->text(), u"kill followers "_s);
     }
 
@@ -228,7 +228,7 @@ private slots:
         Bench b;
         b.line->setFocus();
         QTest::keyClick(b.line, Qt::Key_Tab);
-        QVERIFY(!b.words->isVisible());
+        QVERIFY(!b.popup->isVisible());
         QVERIFY(b.line->text().isEmpty());
     }
 

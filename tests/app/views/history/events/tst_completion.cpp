@@ -11,13 +11,13 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const Vocabulary& words() {
+const Vocabulary& vocabulary() {
     static const Vocabulary out{{u"1"_s, u"2"_s, u"3"_s}, {u"ada"_s}, {u"/app"_s, u"/app/x"_s, u"/zoo"_s}};
     return out;
 }
 
 QStringList at(const QString& line) {
-    return completionsOf(line, line.size(), words()).words;
+    return completionsOf(line, line.size(), vocabulary()).candidates;
 }
 
 }  // namespace
@@ -70,12 +70,12 @@ private slots:
     }
 
     void only_words_of_the_protocol_are_offered() {
-        Vocabulary paxos = words();
+        Vocabulary paxos = vocabulary();
         paxos.protocol = qs::Protocol::Paxos;
-        QCOMPARE(completionsOf(u"hold PRO"_s, 8, paxos).words,
+        QCOMPARE(completionsOf(u"hold PRO"_s, 8, paxos).candidates,
                  (QStringList{u"PROMISE"_s, u"proposers->"_s, u"proposers<->"_s}));
-        QCOMPARE(completionsOf(u"pro"_s, 3, paxos).words, QStringList{u"propose"_s});
-        QCOMPARE(completionsOf(u"kill l"_s, 6, paxos).words, QStringList{u"learners"_s});
+        QCOMPARE(completionsOf(u"pro"_s, 3, paxos).candidates, QStringList{u"propose"_s});
+        QCOMPARE(completionsOf(u"kill l"_s, 6, paxos).candidates, QStringList{u"learners"_s});
         QVERIFY(at(u"pro"_s).isEmpty());
     }
 
@@ -88,9 +88,9 @@ private slots:
     }
 
     void only_the_word_at_the_cursor_counts() {
-        const Completions found = completionsOf(u"kill lea 2"_s, 8, words());
+        const Completions found = completionsOf(u"kill lea 2"_s, 8, vocabulary());
         QCOMPARE(found.from, qsizetype{5});
-        QCOMPARE(found.words, QStringList{u"leader"_s});
+        QCOMPARE(found.candidates, QStringList{u"leader"_s});
     }
 };
 

@@ -30,7 +30,7 @@ private slots:
         };
         const std::vector<HolderBar> untold = bars("/");
         QCOMPARE(untold.size(), std::size_t{3});
-        QCOMPARE(untold[1].words, u"zoe may be unaware"_s);
+        QCOMPARE(untold[1].label, u"zoe may be unaware"_s);
         QVERIFY(!untold[0].isWrong && untold[1].isWrong && !untold[2].isWrong);
         QVERIFY(untold[1].lane == untold[0].lane && untold[2].lane != untold[1].lane);
         QCOMPARE(untold[1].right, untold[2].right);

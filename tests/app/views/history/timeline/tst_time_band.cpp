@@ -73,7 +73,7 @@ class TestTimeBand : public QObject {
     Q_OBJECT
 private slots:
     /// The end of the words may be cut off, so they begin with the one that matters.
-    void aChosenValueIsToldByItsFirstWord() {
+    void chosenValueLabelStartsWithChosen() {
         sim::SimulatorConfig paxos;
         paxos.protocol = Protocol::Paxos;
         paxos.paxos.rules = PaxosRules::apart(2, 3, 1);
@@ -251,7 +251,7 @@ private slots:
             b.order(each);
         QStringList marks;
         for (const BandStop& stop : b.stops())
-            if (stop.isMark()) marks << b.band.wordsOf(stop);
+            if (stop.isMark()) marks << b.band.labelOf(stop);
         QCOMPARE(marks.join(QLatin1String(", ")),
                  QLatin1String("x: connection reset, x delayed, x recovered, x isolated, x recovered, x frozen, x "
                                "recovered, x crashed"));

@@ -176,14 +176,14 @@ private slots:
         const auto heads = f.grid.epochHeads();
         QCOMPARE(heads.size(), std::size_t{2});
         QCOMPARE(heads[0].place.width(), 3);
-        QVERIFY(heads[0].words.isEmpty());
-        QCOMPARE(heads[1].words, QStringLiteral("epoch 2"));
+        QVERIFY(heads[0].label.isEmpty());
+        QCOMPARE(heads[1].label, QStringLiteral("epoch 2"));
         QCOMPARE(heads[1].place.x(), f.grid.geometryNow().body().x() + 3);
         // Scrolled back, with most columns of epoch 1 in view, each part still has its own.
         const int half = f.grid.geometryNow().body().width() / 2;
         f.grid.horizontalScrollBar()->setValue(40 * metrics.cellWidth - half);
-        QCOMPARE(f.grid.epochHeads()[0].words, QStringLiteral("epoch 1"));
-        QCOMPARE(f.grid.epochHeads()[1].words, QStringLiteral("epoch 2"));
+        QCOMPARE(f.grid.epochHeads()[0].label, QStringLiteral("epoch 1"));
+        QCOMPARE(f.grid.epochHeads()[1].label, QStringLiteral("epoch 2"));
     }
 
     void theFirstWriteOfAnEpochHasAWholeHeading() {
@@ -193,7 +193,7 @@ private slots:
         f.epoch = Epoch{2};
         f.counter = 0;
         f.write();
-        QCOMPARE(f.grid.epochHeads().back().words, QStringLiteral("epoch 2"));
+        QCOMPARE(f.grid.epochHeads().back().label, QStringLiteral("epoch 2"));
     }
 
     void pastIsAsItWas() {

@@ -393,9 +393,9 @@ private slots:
             Typist typist(seed);
             QStringList last;
             const auto check = [&](const QString& problem) {
-                const QString words = u"QS_TEXT_SEED=%1 QS_TEXT_SEEDS=1, after %2: %3"_s.arg(seed).arg(
+                const QString message = u"QS_TEXT_SEED=%1 QS_TEXT_SEEDS=1, after %2: %3"_s.arg(seed).arg(
                     last.mid(std::max<qsizetype>(0, last.size() - 12)).join(u", "_s), problem);
-                QVERIFY2(problem.isEmpty(), qPrintable(words));
+                QVERIFY2(problem.isEmpty(), qPrintable(message));
             };
             for (std::uint64_t step = 1; step <= steps; ++step) {
                 last << QString::fromLatin1(typist.act());

@@ -54,7 +54,7 @@ private slots:
         QCOMPARE(search.rowCount(), 0);
     }
 
-    void a_word_with_a_slash_is_a_piece_of_the_path() {
+    void termWithSlashMatchesPathSubstring() {
         test::SmallEnsemble e;
         for (const char* path : {"/svc", "/svc/pay", "/svc/pay/eu", "/pay"})
             e.create(path);

@@ -271,10 +271,10 @@ private slots:
             b.e.create(path(i));
         b.settle();
         b.action("znodeSearchAll")->trigger();
-        auto* words = b.find<QLineEdit>("znodeFind");
-        QTest::keyClicks(words, u"111000"_s);
+        auto* query = b.find<QLineEdit>("znodeFind");
+        QTest::keyClicks(query, u"111000"_s);
         QTRY_VERIFY_WITH_TIMEOUT(b.find<QLabel>("znodeFindState")->text().endsWith(u"searched."_s), 60'000);
-        QTest::keyClick(words, Qt::Key_Return);
+        QTest::keyClick(query, Qt::Key_Return);
         b.find<QToolButton>("znodeFindStop")->click();
         QTRY_VERIFY(!static_cast<const ZnodeTreeModel*>(b.tree->model())->isListing());
         QCoreApplication::processEvents();
@@ -852,7 +852,7 @@ private slots:
     }
 
     void a_missing_parent_is_named() {
-        QCOMPARE(refusalInWords(createRequest("/a/b", "", CreateMode::Persistent), tree::ErrorCode::NoNode),
+        QCOMPARE(rejectionReason(createRequest("/a/b", "", CreateMode::Persistent), tree::ErrorCode::NoNode),
                  u"the parent /a does not exist"_s);
     }
 

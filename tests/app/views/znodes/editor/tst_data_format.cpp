@@ -119,7 +119,7 @@ private slots:
         const auto json = problemIn(u"{\n  \"a\": 1,\n  \"b\" 2\n}"_s, DataFormat::Json);
         QVERIFY(json);
         QCOMPARE(json->line, 3);
-        QVERIFY(!json->words.isEmpty());
+        QVERIFY(!json->message.isEmpty());
         const auto xml = problemIn(u"<a>\n  <b>\n</a>"_s, DataFormat::Xml);
         QVERIFY(xml);
         QCOMPARE(xml->line, 3);

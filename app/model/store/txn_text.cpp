@@ -1,0 +1,64 @@
+#include "app/model/store/txn_text.h"
+
+#include <algorithm>
+
+#include "app/model/store/text.h"
+#include "engine/trace/text/describe.h"
+
+namespace qs::app {
+
+namespace {
+
+/// The data as text; none: they are empty, too long for a sentence, or no text.
+std::optional<QString> textOf(const tree::Data& data) {
+    constexpr std::size_t Most = 24;
+    if (data.size() == 0 || data.size() > Most) return std::nullopt;
+    QString text = spelt(*data);
+    const bool printable =
+        std::ranges::all_of(text, [](QChar c) { return c.isPrint() && c != QChar::ReplacementCharacter; });
+    return printable ? std::optional(std::move(text)) : std::nullopt;
+}
+
+}  // namespace
+
+QString TxnText::describe(const tree::TxnBody& body) {
+    return inWindowLanguage(trace::describeTxn(body));
+}
+
+std::optional<TxnText::Change> TxnText::changeOf(const tree::TxnBody& body) {
+    if (const auto* created = std::get_if<tree::CreateTxn>(&body)) return Change{created->path, created->data};
+    if (const auto* set = std::get_if<tree::SetDataTxn>(&body)) return Change{set->path, set->data};
+    return std::nullopt;
+}
+
+QString TxnText::together(const tree::MultiTxn& txn) {
+    return tr("multi with %n operation(s)", nullptr, static_cast<int>(txn.parts.size()));
+}
+
+QString TxnText::brief(const tree::TxnBody& body) {
+    const auto change = changeOf(body);
+    if (const auto* multi = std::get_if<tree::MultiTxn>(&body)) return together(*multi);
+    const auto text = change ? textOf(change->data) : std::nullopt;
+    return text ? tr("%1 = \"%2\"").arg(shortened(change->path), *text) : describe(body);
+}
+
+QString TxnText::outcome(const tree::TxnBody& body) {
+    if (const auto change = changeOf(body)) return value(shortened(change->path), change->data);
+    if (const auto* multi = std::get_if<tree::MultiTxn>(&body)) return together(*multi);
+    const auto* deleted = std::get_if<tree::DeleteTxn>(&body);
+    return deleted ? tr("%1 was deleted").arg(shortened(deleted->path)) : describe(body);
+}
+
+QString TxnText::value(const QString& path, const tree::Data& data) {
+    if (const auto text = textOf(data)) return tr("%1 is \"%2\"").arg(path, *text);
+    if (data.size() == 0) return tr("%1 exists with no data").arg(path);
+    return tr("%1 has %n byte(s)", nullptr, static_cast<int>(data.size())).arg(path);
+}
+
+QString TxnText::shortened(const std::string& path) {
+    constexpr qsizetype Most = 32;
+    const QString whole = spelt(path);
+    return whole.size() <= Most ? whole : whole.first(Most / 2) + u'\u2026' + whole.last(Most / 2 - 1);
+}
+
+}  // namespace qs::app

@@ -1,0 +1,330 @@
+#include "app/model/text/caption_fault_text.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "app/model/store/text.h"
+#include "app/model/text/islands.h"
+#include "app/model/text/paxos_text.h"
+#include "engine/base/check.h"
+
+namespace qs::app {
+
+namespace {
+
+using trace::Role;
+
+class FaultCaptions {
+    Q_DECLARE_TR_FUNCTIONS(Captions)
+public:
+    FaultCaptions(const Caption& caption, const TraceIndex& index) : m_c(caption), m_index(index) {}
+
+    CaptionText say() const {
+        switch (m_c.kind) {
+            case CaptionKind::Killed:
+                return killed();
+            case CaptionKind::Restarted:
+                return {tr("Node %1 restarted").arg(node()),
+                        isLeaderless() ? tr("It loads its data from disk and reconciles it with the other nodes.")
+                                       : tr("It must sync with a leader before it accepts writes."),
+                        standing()};
+            case CaptionKind::Frozen:
+                return {tr("Node %1 is frozen").arg(node()), tr("Its process is paused and does not respond."),
+                        standing()};
+            case CaptionKind::Thawed:
+                return {tr("Node %1 resumed").arg(node()),
+                        tr("Its state may be out of date, so it can serve stale reads."), standing()};
+            case CaptionKind::LinksCut:
+                return linksCut();
+            case CaptionKind::LinksHealed:
+                return linksHealed();
+            case CaptionKind::Held:
+                return {tr("Messages are held"), tr("Messages on %1 wait until released.").arg(linkText()),
+                        onlyOrder()};
+            case CaptionKind::HoldEnded:
+                if (!disturbed().empty()) return oneOfSeveral();
+                return {tr("Hold released"), tr("Messages on %1 are no longer held.").arg(linkText()), inOrder()};
+            case CaptionKind::MessageLost:
+            case CaptionKind::MessageRepeated:
+                return tampered();
+            case CaptionKind::Slowed:
+                return slowed();
+            case CaptionKind::Mended:
+                return mended();
+            case CaptionKind::DiskFault:
+                return diskFault();
+            case CaptionKind::DiskEnded:
+                return {tr("Node %1 crashed on a disk error").arg(node()),
+                        m_c.event<trace::DiskFailed>().unreadable ? tr("It cannot recover from the data on its disk.")
+                                                                  : tr("It failed to persist its state."),
+                        standing()};
+            case CaptionKind::DiskChangedHands:
+                return diskChangedHands();
+            case CaptionKind::ReadOnly:
+                return {tr("Node %1 is read-only").arg(node()),
+                        tr("It has no leader and serves reads from local data."),
+                        tr("Reads may return uncommitted data or miss committed writes.")};
+            default:
+                break;  // caption_text.cpp has these
+        }
+        QS_CHECK(false);
+        return {};
+    }
+
+private:
+    QString node() const { return nameOf(m_c.node, m_index.tables()); }
+    QString standing() const { return standingSentence(m_index); }
+    bool isLeaderless() const { return m_index.shown().isLeaderless(); }
+    static QString onlyOrder() { return tr("A connection guarantees message order, but not delivery time."); }
+    static QString inOrder() { return tr("Queued messages arrive in order unless their connection was closed."); }
+
+    int linkCount() const { return countLinks(m_c.links); }
+    QString linkText() const { return listLinks(m_c.links, m_index.tables()); }
+
+    // --- Faults of nodes -------------------------------------------------------------------------------------------
+
+    CaptionText killed() const {
+        const bool power = m_c.event<trace::NodeKilled>().power;
+        QString title = m_c.was == Role::Leading ? tr("The leader, node %1, crashed") : tr("Node %1 crashed");
+        if (power) title = tr("Node %1 lost power");
+        QString what = power ? tr("Data not synced to disk is lost.") : tr("Its data on disk is intact.");
+        if (m_c.was == Role::Leading && m_c.open > 0)
+            what = tr("Its %n uncommitted write(s) may be committed later or discarded.", nullptr, m_c.open);
+        if (m_c.unanswered > 0)
+            what = tr("%n write(s) got no response, so the outcome is unknown.", nullptr, m_c.unanswered);
+        return {title.arg(node()), what, standing()};
+    }
+
+    CaptionText slowed() const {
+        if (!m_c.links.empty())
+            return {tr("A link is slow"), tr("Messages on %1 are delayed.").arg(linkText()),
+                    isLeaderless() ? tr("Replicas still converge, but reads can be stale for longer.")
+                                   : tr("Delays can cause timeouts, but never break agreement or ordering.")};
+        if (trace::as<trace::TimersHeld>(m_c.record))
+            return {tr("Node %1's timers are paused").arg(node()), tr("They fire only on command."),
+                    isLeaderless()
+                        ? tr("Meanwhile, it does not retransmit or run anti-entropy.")
+                        : tr("Safety does not depend on timers, but elections and session expiry may stall.")};
+        if (trace::as<trace::ClockChanged>(m_c.record)) return wrongClock();
+        return {tr("Node %1 is slow").arg(node()), tr("It takes longer to process each event."), whoWaitsForIt()};
+    }
+
+    CaptionText wrongClock() const {
+        const QString title = tr("Node %1's clock is skewed").arg(node());
+        if (!isLeaderless())
+            return {title, tr("This affects its sessions, TTLs and timeouts."),
+                    tr("Agreement and ordering do not depend on clocks.")};
+        return {title, tr("Its writes get skewed timestamps."),
+                m_index.shown().store().keepsSiblings
+                    ? tr("Concurrent writes are kept as siblings, regardless of timestamps.")
+                    : tr("With last-writer-wins, an earlier write can overwrite a later one.")};
+    }
+
+    /// The effect of the caption's node, which is slow, on others.
+    QString whoWaitsForIt() const {
+        if (isLeaderless()) return tr("This delays its clients and any request that needs its response.");
+        if (m_index.leader() == m_c.node) return tr("It is the leader, so every write is delayed.");
+        if (!hasQuorumOf([](const NodeView& node) { return node.cost.us == 0; }))
+            return tr("Every quorum includes a slow node, so every decision is delayed.");
+        return tr("Commits are not delayed, but its own clients are.");
+    }
+
+    std::vector<Link> disturbed() const { return disturbedLinks(m_c, m_index.shown()); }
+    CaptionText oneOfSeveral() const {
+        return {
+            tr("One link fault cleared"),
+            tr("Another fault still blocks or delays messages on %1.").arg(listLinks(disturbed(), m_index.tables())),
+            {}};
+    }
+
+    CaptionText mended() const {
+        if (!disturbed().empty()) return oneOfSeveral();
+        if (!m_c.links.empty())
+            return {tr("Link delay removed"), tr("Latency on %1 is back to normal.").arg(linkText()), {}};
+        if (trace::as<trace::TimersHeld>(m_c.record))
+            return {tr("Node %1's timers resumed").arg(node()), tr("They fire on schedule again."), {}};
+        if (trace::as<trace::ClockChanged>(m_c.record))
+            return {tr("Node %1's clock is back in sync").arg(node()), tr("It has no offset or drift."), {}};
+        if (trace::as<trace::DiskChanged>(m_c.record))
+            return {tr("Node %1's disk recovered").arg(node()), tr("Any data that it lost is not restored."), {}};
+        return {tr("Node %1 is no longer slow").arg(node()), tr("It processes events at normal speed."), {}};
+    }
+
+    /// Whether the nodes that fit contain a quorum; of acceptors if the ensemble runs Paxos.
+    template <class Fits>
+    bool hasQuorumOf(Fits fits) const {
+        const PaxosRules& paxos = m_index.setting().paxos;
+        const bool isPaxos = m_index.setting().protocol == Protocol::Paxos;
+        NodeSet quick;
+        for (const auto& [id, node] : m_index.nodes())
+            if ((node.voter || isPaxos) && fits(node)) quick.insert(id);
+        return isPaxos ? paxos.isQuorum(quick) : m_index.membership().isQuorum(quick);
+    }
+
+    /// The effect of the caption's disk, which is slow or waits, on others.
+    QString whoWaitsForDisk() const {
+        if (isLeaderless()) return tr("A write is acknowledged once enough servers have it on disk.");
+        const auto isQuick = [](const NodeView& node) {
+            return !node.disk.has(trace::DiskState::Slow) && !node.disk.has(trace::DiskState::Held);
+        };
+        return hasQuorumOf(isQuick) ? tr("Commits are not delayed.")
+                                    : tr("Every quorum includes a slow disk, so every decision is delayed.");
+    }
+
+    CaptionText diskFault() const {
+        QString title;
+        QString what = tr("A node exits when it hits a disk error.");
+        QString why = tr("It never acknowledges data that is not durable.");
+        const QString late = tr("Its ACKs wait for the disk.");
+        switch (m_c.event<trace::DiskChanged>().state) {
+            case trace::DiskState::Full:
+                title = tr("Node %1's disk is full");
+                break;
+            case trace::DiskState::Failing:
+                title = tr("Node %1's disk is failing");
+                break;
+            case trace::DiskState::Lying:
+                title = tr("Node %1's disk ignores fsync");
+                what = tr("It reports unsynced data as durable.");
+                why = tr("This is outside the fault model. A power failure can lose acknowledged writes.");
+                break;
+            case trace::DiskState::Slow:
+                title = tr("Node %1's disk is slow");
+                what = late;
+                why = whoWaitsForDisk();
+                break;
+            case trace::DiskState::Held:
+                title = tr("Node %1's disk is stalled");
+                what = late;
+                why = whoWaitsForDisk();
+                break;
+            case trace::DiskState::NoFiles:
+                title = tr("Node %1 is out of file handles");
+                break;
+            case trace::DiskState::Short:
+                title = tr("Node %1's disk does short writes");
+                what = tr("Each write is only half done at first.");
+                why = tr("Checksums detect incomplete writes.");
+                break;
+            case trace::DiskState::Ok:
+                title = tr("Node %1's disk recovered");
+                break;
+        }
+        return {title.arg(node()), what, why};
+    }
+
+    CaptionText diskChangedHands() const {
+        const auto* damaged = trace::as<trace::DiskDamaged>(m_c.record);
+        if (damaged && !damaged->readable)
+            return {tr("Node %1's disk is corrupted").arg(node()), tr("Its stored data was altered."),
+                    tr("Checksums detect this, and the node refuses to start from corrupt data.")};
+        return {tr("Node %1's disk lost data").arg(node()), tr("The data was supposed to be durable."),
+                isLeaderless()
+                    ? tr("This is outside the fault model. Writes stored only on this node are lost.")
+                    : tr("This is outside the fault model. Committed writes that relied on this disk may be lost.")};
+    }
+
+    // --- Faults of links -------------------------------------------------------------------------------------------
+
+    CaptionText linksCut() const {
+        const NodeSet side = cutOff();
+        if (side.empty()) {
+            const auto reach = isLeaderless() ? std::nullopt : reachOf(m_index.shown(), m_index.membership());
+            if (reach) return {reach->title, reach->whoLeads, standing()};
+            return {tr("%n link(s) cut", nullptr, linkCount()), tr("Messages on %1 are blocked.").arg(linkText()),
+                    standing()};
+        }
+        const NodeSet rest = m_index.membership().all().without(side);
+        const QString title =
+            side.size() == 1 ? tr("Node %1 is isolated from %2") : tr("Nodes %1 are partitioned from %2");
+        return {title.arg(spoken(side), spoken(rest)), tr("No messages can cross the partition."), standing()};
+    }
+
+    /// The smaller side of a partition, if the caption's links are exactly those between two sides of the ensemble;
+    /// else empty.
+    NodeSet cutOff() const {
+        const std::set<Link> links(m_c.links.begin(), m_c.links.end());
+        const NodeSet all = m_index.membership().all();
+        const NodeId first = all.nodes().front();
+        NodeSet other;
+        for (const NodeId node : all.nodes()) {
+            if (links.contains({first, node})) other.insert(node);
+        }
+        const NodeSet own = all.without(other);
+        if (all.size() < 3 || std::cmp_not_equal(links.size(), 2 * own.size() * other.size())) return {};
+        for (const auto& [from, to] : links) {
+            if (own.contains(from) == own.contains(to)) return {};
+        }
+        return own.size() < other.size() ? own : other;
+    }
+
+    CaptionText linksHealed() const {
+        if (!disturbed().empty()) return oneOfSeveral();
+        if (m_c.quorum) return {tr("All links healed"), tr("Queued messages arrive in order."), standing()};
+        return {tr("%n link(s) healed", nullptr, linkCount()),
+                tr("Healed: %1. Other links are still cut.").arg(linkText()), standing()};
+    }
+
+    CaptionText tampered() const {
+        const QString kind = latin(toString(m_c.message));
+        const bool lost = m_c.kind == CaptionKind::MessageLost;
+        const QString title =
+            lost ? tr("%n message(s) dropped", nullptr, m_c.count) : tr("%n message(s) duplicated", nullptr, m_c.count);
+        const QString what =
+            (lost ? tr("%1 was dropped on %2.") : tr("%1 was duplicated on %2.")).arg(kind, linkText());
+        if (isLeaderless())
+            return {title, what, tr("This is within the fault model. Servers retransmit and run anti-entropy.")};
+        if (m_c.message == trace::MessageKind::Notification)
+            return {title, what,
+                    tr("Votes are resent until a leader is elected, so this can only delay the election.")};
+        return {title, what, tr("This is outside the fault model. ZAB assumes reliable FIFO channels, such as TCP.")};
+    }
+
+    const Caption& m_c;
+    const TraceIndex& m_index;
+};
+
+}  // namespace
+
+std::vector<Link> disturbedLinks(const Caption& caption, const Picture& picture) {
+    std::vector<Link> out;
+    std::ranges::copy_if(caption.links, std::back_inserter(out), [&](const Link& link) {
+        const auto clog = picture.clogs().find(link);
+        return picture.cuts().contains(link) || picture.delays().contains(link) ||
+               (clog != picture.clogs().end() && clog->second > picture.now()) ||
+               std::ranges::any_of(picture.holds(), [&](const trace::HoldChanged& hold) {
+                   return hold.from == link.first && hold.to == link.second;
+               });
+    });
+    return out;
+}
+
+int countLinks(const std::vector<Link>& links) {
+    std::set<Link> pairs;
+    for (const auto& [a, b] : links)
+        pairs.insert(a < b ? Link{a, b} : Link{b, a});
+    return static_cast<int>(pairs.size());
+}
+
+QString listLinks(const std::vector<Link>& links, const trace::Tables& tables) {
+    constexpr qsizetype MaxListed = 4;
+    const std::set<Link> sorted(links.begin(), links.end());
+    QStringList out;
+    for (const auto& [from, to] : sorted) {
+        const bool both = sorted.contains({to, from});
+        if (both && to < from) continue;
+        const QString arrow =
+            both ? QCoreApplication::translate("Captions", "%1↔%2") : QCoreApplication::translate("Captions", "%1→%2");
+        out << arrow.arg(nameOf(from, tables), nameOf(to, tables));
+    }
+    const QString list = out.mid(0, MaxListed).join(QCoreApplication::translate("Captions", ", "));
+    return out.size() <= MaxListed ? list : QCoreApplication::translate("Captions", "%1 and others").arg(list);
+}
+
+CaptionText faultCaptionText(const Caption& caption, const TraceIndex& index) {
+    return FaultCaptions(caption, index).say();
+}
+
+}  // namespace qs::app

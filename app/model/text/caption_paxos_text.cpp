@@ -1,0 +1,323 @@
+#include "app/model/text/caption_paxos_text.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+
+#include "app/model/store/text.h"
+#include "app/model/text/caption_fault_text.h"
+#include "app/model/text/paxos_text.h"
+
+namespace qs::app {
+
+namespace {
+
+class PaxosCaptions {
+    Q_DECLARE_TR_FUNCTIONS(PaxosCaptions)
+public:
+    PaxosCaptions(const Caption& caption, const TraceIndex& index)
+        : m_c(caption),
+          m_index(index),
+          m_tables(index.tables()),
+          m_paxos(index.shown().paxos()),
+          m_rules(index.setting().paxos) {}
+
+    std::optional<CaptionText> say() const {
+        switch (m_c.kind) {
+            case CaptionKind::PaxosStep:
+                return step();
+            case CaptionKind::Killed:
+                return CaptionText{tr("%1 crashed").arg(node()), whatACrashLeaves(), standing()};
+            case CaptionKind::Restarted:
+                return CaptionText{tr("%1 restarted").arg(node()), whatAStartKnows(), standing()};
+            case CaptionKind::Frozen:
+                return CaptionText{tr("%1 is frozen").arg(node()), tr("Its process is paused and does not respond."),
+                                   standing()};
+            case CaptionKind::Thawed:
+                return CaptionText{tr("%1 resumed").arg(node()), tr("It continues where it left off."), standing()};
+            case CaptionKind::LinksCut:
+                return CaptionText{tr("%n link(s) cut", nullptr, linkCount()),
+                                   tr("Messages on %1 are blocked.").arg(linkText()), standing()};
+            case CaptionKind::LinksHealed:
+                if (!disturbedLinks(m_c, m_index.shown()).empty()) return {};
+                return CaptionText{tr("%n link(s) healed", nullptr, linkCount()),
+                                   tr("Messages flow again on %1.").arg(linkText()), standing()};
+            case CaptionKind::MessageLost:
+                return CaptionText{tr("%n message(s) dropped", nullptr, m_c.count),
+                                   tr("%1 was dropped on %2.").arg(latin(toString(m_c.message)), linkText()),
+                                   tr("Paxos tolerates message loss. Unanswered requests are sent again.")};
+            case CaptionKind::MessageRepeated:
+                return CaptionText{tr("%n message(s) duplicated", nullptr, m_c.count),
+                                   tr("%1 was duplicated on %2.").arg(latin(toString(m_c.message)), linkText()),
+                                   tr("Paxos tolerates duplicates. No acceptor is counted twice.")};
+            default:
+                return {};
+        }
+    }
+
+private:
+    QString node() const { return spokenName(m_c.node, m_tables); }
+    QString nodes() const { return spokenNames(m_c.nodes, m_tables); }
+    bool single() const { return m_c.nodes.size() == 1; }
+    QString text(trace::TextRef ref) const { return spelt(m_tables.text(ref)); }
+    QString standing() const { return standingSentence(m_index); }
+
+    /// Reason for which the rules of Paxos do not protect this run; empty: they do.
+    QString whyUnsafe() const {
+        if (m_rules.variant != ProtocolVariant::None) return tr("A bug is enabled, so safety is not guaranteed.");
+        if (m_c.paxos.hasLostVotes) return tr("An acceptor lost its votes, so safety is not guaranteed.");
+        return {};
+    }
+    QString unlessUnsafe(const QString& why) const {
+        const QString unsafe = whyUnsafe();
+        return unsafe.isEmpty() ? why : unsafe;
+    }
+
+    // --- Steps of the protocol -------------------------------------------------------------------------------------
+
+    std::optional<CaptionText> step() const {
+        const trace::Record& r = m_c.record;
+        if (const auto* e = trace::as<trace::ValueOffered>(r)) return offered(*e);
+        if (const auto* e = trace::as<trace::BallotBegun>(r)) return begun(*e);
+        if (const auto* e = trace::as<trace::BallotPromised>(r)) return promised(*e);
+        if (const auto* e = trace::as<trace::ValueProposed>(r)) return proposed(*e);
+        if (const auto* e = trace::as<trace::BallotAbandoned>(r)) return abandoned(*e);
+        if (const auto* e = trace::as<trace::ValueAccepted>(r)) return accepted(*e);
+        if (const auto* e = trace::as<trace::ValueChosen>(r)) return chosen(*e);
+        if (const auto* e = trace::as<trace::ValueLearned>(r)) return learned(*e);
+        if (trace::as<trace::VotesRead>(r)) return unreadable();
+        if (const auto* e = trace::as<trace::MessageReceived>(r)) return refused(*e);
+        return {};
+    }
+
+    /// A value that comes while a ballot is open begins none.
+    CaptionText offered(const trace::ValueOffered& e) const {
+        const PaxosNodeView& proposer = m_paxos.node(m_c.node);
+        const QString value = text(e.value);
+        const QString why =
+            proposer.proposes.index == 0
+                ? tr("It will propose %1 unless a promise reports another value.").arg(value)
+                : tr("It is proposing %1, so %2 must wait for a later ballot.").arg(text(proposer.proposes), value);
+        return {tr("%1 received %2").arg(node(), value),
+                tr("Ballot %1 is still in progress, so no new ballot starts.").arg(spelt(proposer.ballot)), why};
+    }
+
+    CaptionText begun(const trace::BallotBegun& e) const {
+        return {tr("%1 prepares ballot %2").arg(node(), spelt(e.ballot)),
+                tr("It asks the acceptors to reject lower ballots and report any accepted value."), standing()};
+    }
+
+    CaptionText promised(const trace::BallotPromised& e) const {
+        const QString title = single() ? tr("%1 promises ballot %2") : tr("%1 promise ballot %2");
+        const QString proposer = spokenName(e.ballot.proposer(), m_tables);
+        const auto ballot = m_paxos.ballots().find(e.ballot);
+        const bool isProposed = ballot != m_paxos.ballots().end() && ballot->second.value.index != 0;
+        const QString why =
+            isProposed ? standing()
+            : m_c.paxos.missing == 0
+                ? tr("A quorum has promised. %1 can propose once the promises arrive.").arg(proposer)
+                : tr("%1 needs %n more promise(s) to propose a value.", nullptr, m_c.paxos.missing).arg(proposer);
+        return {title.arg(nodes(), spelt(e.ballot)), whatThePromiseTells(proposer), why};
+    }
+
+    QString whatThePromiseTells(const QString& proposer) const {
+        if (m_c.paxos.isFaulty) return tr("A promise does not count if the acceptor cannot read its last vote.");
+        if (m_c.paxos.value.index == 0)
+            return single() ? tr("It will reject lower ballots and has no accepted value to report.")
+                            : tr("They will reject lower ballots and have no accepted value to report.");
+        if (m_rules.variant == ProtocolVariant::Notes)
+            return tr("Because of the injected bug, %1 does not learn about %2.").arg(proposer, text(m_c.paxos.value));
+        return (single() ? tr("It reports to %1 that it accepted %2 in ballot %3.")
+                         : tr("They report to %1 that they accepted %2 in ballot %3."))
+            .arg(proposer, text(m_c.paxos.value), spelt(m_c.paxos.ballot));
+    }
+
+    CaptionText proposed(const trace::ValueProposed& e) const {
+        const QString value = text(e.value);
+        if (!e.reporter && isHalf(e.ballot))
+            return {tr("%1 proposes %2").arg(node(), value),
+                    tr("The injected bug treats half of the acceptors as a quorum."),
+                    tr("The other half has not responded and may have accepted another value.")};
+        if (!e.reporter)
+            return {tr("%1 proposes %2").arg(node(), value),
+                    m_rules.variant == ProtocolVariant::Notes
+                        ? tr("The promises reported nothing, so it uses its own value.")
+                        : tr("No promise reported a value, so it can use its own."),
+                    tr("It asks the acceptors to accept %1 in ballot %2.").arg(value, spelt(e.ballot))};
+        const QString what =
+            m_c.paxos.isReportedByQuorum
+                ? tr("A quorum of acceptors reported accepting it in ballot %1.").arg(spelt(e.from))
+                : (isOneOfSeveral(e) ? tr("%1 accepted it in ballot %2, the highest ballot reported.")
+                                     : tr("%1 accepted it in ballot %2 and reported it in its promise."))
+                      .arg(spokenName(e.reporter, m_tables), spelt(e.from));
+        const bool knows = m_c.paxos.isReportedByQuorum || m_c.paxos.hasLearned;
+        if (m_c.paxos.value.index == 0 || m_c.paxos.value == e.value)
+            return {tr("%1 proposes %2 again").arg(node(), value), what,
+                    knows ? tr("%1 knows that a value is already chosen.").arg(node())
+                          : tr("It may already be chosen, so later ballots must not change it.")};
+        const QString why = knows ? tr("%1 must adopt the value of the highest-numbered accepted ballot reported, not "
+                                       "%2. It also knows that a value is already chosen.")
+                                  : tr("%1 cannot rule out that it is already chosen, so it drops its own value, %2.");
+        return {tr("%1 must propose %2").arg(node(), value), what, why.arg(node(), text(m_c.paxos.value))};
+    }
+
+    /// Whether the ballot has the promises of half of the acceptors alone, which a bug takes for a quorum.
+    bool isHalf(const Ballot& ballot) const {
+        const auto found = m_paxos.ballots().find(ballot);
+        return m_rules.variant == ProtocolVariant::Half && found != m_paxos.ballots().end() &&
+               2 * found->second.promised.size() == m_rules.acceptors.size();
+    }
+
+    /// Whether an acceptor that promised the ballot has accepted another value than the one that is proposed.
+    bool isOneOfSeveral(const trace::ValueProposed& e) const {
+        const auto ballot = m_paxos.ballots().find(e.ballot);
+        if (ballot == m_paxos.ballots().end()) return false;
+        const std::vector<NodeId> promised = ballot->second.promised.nodes();
+        return std::ranges::any_of(promised, [&](NodeId node) {
+            const trace::TextRef accepted = m_paxos.node(node).accepted;
+            return accepted.index != 0 && accepted != e.value;
+        });
+    }
+
+    CaptionText abandoned(const trace::BallotAbandoned& e) const {
+        constexpr int Many = 3;
+        const bool retries = m_c.paxos.value.index != 0 && !m_c.paxos.hasLearned;
+        const QString why = !retries ? tr("%1 has nothing left to propose, so it does not retry.").arg(node())
+                            : m_c.paxos.inVain >= Many
+                                ? tr("%n ballot(s) in a row failed because the proposers preempt each other. This "
+                                     "livelock is safe, but can last forever.",
+                                     nullptr, m_c.paxos.inVain)
+                                : tr("%1 retries with a higher ballot.").arg(node());
+        return {tr("Ballot %1 is rejected").arg(spelt(e.ballot)),
+                tr("%1 has promised a higher ballot, %2.").arg(spokenName(e.by, m_tables), spelt(e.promised)), why};
+    }
+
+    CaptionText accepted(const trace::ValueAccepted& e) const {
+        const QString title = single() ? tr("%1 accepts %2") : tr("%1 accept %2");
+        return {title.arg(nodes(), text(e.value)),
+                single() ? tr("It has not promised a ballot higher than %1.").arg(spelt(e.ballot))
+                         : tr("They have not promised a ballot higher than %1.").arg(spelt(e.ballot)),
+                whatItStillTakes(e.value)};
+    }
+
+    QString whatItStillTakes(trace::TextRef value) const {
+        if (m_c.paxos.missing == 0) return standing();
+        if (std::ranges::find(m_paxos.chosen(), value, &ChosenValue::value) != m_paxos.chosen().end())
+            return tr("The value is already chosen. This ballot only repeats it.");
+        return tr("The value needs %n more acceptor(s) in this ballot to be chosen.", nullptr, m_c.paxos.missing);
+    }
+
+    CaptionText refused(const trace::MessageReceived& e) const {
+        const trace::SentBallot& late = *std::get<trace::MessageSent>(m_index.records().at(e.sent).event).ballot();
+        const QString value = text(late.value);
+        // The picture shows a promise once it is on disk. The acceptor holds to it before.
+        const bool isWritten = std::ranges::all_of(
+            m_c.nodes.nodes(), [&](NodeId each) { return m_paxos.node(each).promised > late.ballot; });
+        if (!single())
+            return {tr("%1 reject %2").arg(nodes(), value),
+                    isWritten ? tr("They have promised a higher ballot.")
+                              : tr("They are already persisting a promise for a higher ballot."),
+                    standing()};
+        return {tr("%1 rejects %2").arg(node(), value),
+                tr("It promised ballot %1, but %2 was sent in ballot %3.")
+                    .arg(spelt(m_paxos.node(m_c.node).bound()), value, spelt(late.ballot)),
+                standing()};
+    }
+
+    CaptionText chosen(const trace::ValueChosen& e) const {
+        const NodeSet by{e.acceptors};
+        const QString value = text(e.value);
+        const QString what = tr("%1 accepted %2 in ballot %3, forming a quorum (%4 of %5).")
+                                 .arg(spokenNames(by, m_tables), value, spelt(e.ballot), QString::number(by.size()),
+                                      QString::number(m_rules.acceptors.size()));
+        if (m_c.paxos.earlier.index != 0)
+            return {tr("A second value is chosen"), what,
+                    tr("%1 was already chosen, so this violates agreement.").arg(text(m_c.paxos.earlier)) + u' ' +
+                        whyUnsafe()};
+        const QString why =
+            m_c.about ? tr("%1 wants %2, but every quorum includes %3 and will report the chosen value.")
+                            .arg(spokenName(m_c.about, m_tables), text(m_c.paxos.value), eitherName(by, m_tables))
+                      : tr("Every quorum includes %1, so every later ballot will find %2.")
+                            .arg(eitherName(by, m_tables), value);
+        return {tr("Chosen"), what, unlessUnsafe(why)};
+    }
+
+    CaptionText learned(const trace::ValueLearned& e) const {
+        const auto& records = m_index.records();
+        const auto* cause = records.contains(m_c.record.cause)
+                                ? trace::as<trace::MessageReceived>(records.at(m_c.record.cause))
+                                : nullptr;
+        const QString title = single() ? tr("%1 learns that %2 is chosen") : tr("%1 learn that %2 is chosen");
+        const QString what = cause && cause->kind == MessageKind::Accepted
+                                 ? tr("A quorum reported accepting it in ballot %1.").arg(spelt(e.ballot))
+                             : cause ? tr("%1 announced it.").arg(spokenName(cause->from, m_tables))
+                                     : tr("It was chosen in ballot %1.").arg(spelt(e.ballot));
+        return {title.arg(nodes(), text(e.value)), what, standing()};
+    }
+
+    CaptionText unreadable() const {
+        return {tr("%1 cannot read its accepted value").arg(node()),
+                tr("Its promises do not count until it accepts again."),
+                tr("That value may be chosen, so it must not claim to have accepted nothing.")};
+    }
+
+    // --- Faults ----------------------------------------------------------------------------------------------------
+
+    QString whatACrashLeaves() const {
+        if (m_rules.acceptors.contains(m_c.node)) {
+            if (m_index.shown().node(m_c.node).disk.has(trace::DiskState::Lying))
+                return tr("Its disk ignores fsync, so a power failure can lose promises and votes.");
+            return m_rules.variant == ProtocolVariant::Forgetful
+                       ? tr("Because of the injected bug, it forgets its promises.")
+                       : tr("Its promises and accepted values are on disk.");
+        }
+        if (!m_rules.proposers.contains(m_c.node)) return tr("It loses the learned value, but can learn it again.");
+        const bool isHeard =
+            std::ranges::any_of(m_index.flights(), [this](const auto& each) { return each.second.from == m_c.node; });
+        return isHeard ? tr("Its messages are still in flight.") : QString();
+    }
+
+    QString whatAStartKnows() const {
+        if (m_rules.acceptors.contains(m_c.node)) {
+            const Ballot forgotten = forgottenPromise();
+            return forgotten ? tr("It forgot its promise for ballot %1, so it may accept a lower ballot.")
+                                   .arg(spelt(forgotten))
+                             : tr("It restores its promises and votes from disk.");
+        }
+        if (!m_rules.proposers.contains(m_c.node)) return tr("It asks the acceptors what they have accepted.");
+        return m_paxos.node(m_c.node).hasLostDisk ? tr("Its disk lost data, so it may reuse a ballot, which is unsafe.")
+                                                  : tr("It has lost its value, but never reuses a ballot.");
+    }
+
+    /// The highest ballot that the acceptor has promised, if a bug that is switched on has made it forget that. Its
+    /// disk has only the promise that comes with an acceptance.
+    Ballot forgottenPromise() const {
+        if (m_rules.variant != ProtocolVariant::Forgetful) return {};
+        const auto& ballots = m_paxos.ballots();
+        const auto last = std::find_if(ballots.rbegin(), ballots.rend(), [this](const auto& each) {
+            return each.second.promised.contains(m_c.node) || each.second.accepted.contains(m_c.node);
+        });
+        const bool isKept = last == ballots.rend() || last->second.accepted.contains(m_c.node);
+        return isKept ? Ballot{} : last->first;
+    }
+
+    int linkCount() const { return countLinks(m_c.links); }
+    QString linkText() const { return listLinks(m_c.links, m_tables); }
+
+    const Caption& m_c;
+    const TraceIndex& m_index;
+    const trace::Tables& m_tables;
+    const PaxosPicture& m_paxos;  ///< the ensemble at the moment shown
+    const PaxosRules& m_rules;
+};
+
+}  // namespace
+
+std::optional<CaptionText> paxosCaptionText(const Caption& caption, const TraceIndex& index) {
+    std::optional<CaptionText> text = PaxosCaptions(caption, index).say();
+    if (!text) return {};
+    for (QString* each : {&text->title, &text->what, &text->why})
+        if (!each->isEmpty()) each->front() = each->front().toUpper();  // "node 2" may begin it
+    return text;
+}
+
+}  // namespace qs::app

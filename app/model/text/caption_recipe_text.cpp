@@ -1,0 +1,129 @@
+#include "app/model/text/caption_recipe_text.h"
+
+#include <QCoreApplication>
+
+#include "app/model/store/text.h"
+#include "app/model/text/paxos_text.h"
+
+namespace qs::app {
+
+namespace {
+
+class RecipeCaptions {
+    Q_DECLARE_TR_FUNCTIONS(RecipeCaptions)
+public:
+    static CaptionText say(const trace::LockBelieved& e, const QString& client, bool hasExpired) {
+        if (hasExpired)
+            return {(e.recipe == command::Recipe::Election ? tr("%1 believes it is the leader", "a client")
+                                                           : tr("%1 believes it holds the lock", "a client"))
+                        .arg(client),
+                    tr("Its session expired while the response was in flight, so its znode is gone."),
+                    tr("Only checking its fencing token, %1, can stop its writes.").arg(spelt(e.token))};
+        if (e.recipe == command::Recipe::Election)
+            return {tr("%1 is the leader", "a client").arg(client),
+                    tr("Its znode has the lowest sequence number. Its token is %1.").arg(spelt(e.token)),
+                    tr("If it is partitioned, it may act as leader after another client takes over.")};
+        return {tr("%1 holds the lock", "a client").arg(client),
+                tr("Its znode has the lowest sequence number. Its token is %1.").arg(spelt(e.token)),
+                tr("It first sends its token to the shared resource so that older tokens can be rejected.")};
+    }
+
+    static CaptionText say(const trace::ClientLearned& e, const QString& client, const QString& what) {
+        switch (e.recipe) {
+            case command::Recipe::Registry:
+                return {tr("%1 read the registry", "a client").arg(client),
+                        what.isEmpty() ? tr("No instances were registered.")
+                                       : tr("It believes these instances are up: %1.").arg(what),
+                        tr("A watch notifies it when the list changes, and it reads the list again.")};
+            case command::Recipe::Config:
+                return {tr("%1 read the configuration", "a client").arg(client),
+                        what.isEmpty() ? tr("No value was set.") : tr("It now uses %1.").arg(what),
+                        tr("A watch notification does not include the new value, so the client reads it again.")};
+            default:
+                break;
+        }
+        return {tr("%1 received a name", "a client").arg(client), tr("It was assigned %1.").arg(what),
+                tr("Sequence numbers are unique unless the parent is deleted or committed writes are lost.")};
+    }
+
+    static CaptionText say(const trace::FileWritten& e, const QString& client) {
+        const QString token = spelt(e.token);
+        const QString highest = spelt(e.highest);
+        if (e.refused)
+            return {tr("Stale token rejected"),
+                    tr("%1 wrote with token %2, but the resource has seen %3.", "a client").arg(client, token, highest),
+                    tr("A token is rejected once the shared resource has seen a higher one.")};
+        if (e.token == e.highest)
+            return {tr("Write without the lock"),
+                    tr("%1 wrote with token %2, the newest the resource has seen.", "a client").arg(client, token),
+                    tr("The next holder has not written yet, so fencing cannot detect the lost lock.")};
+        return {tr("Newer data overwritten"),
+                tr("%1 wrote with token %2 after the resource had seen %3.", "a client").arg(client, token, highest),
+                tr("Both clients believe they hold the lock. Fencing would reject the old token.")};
+    }
+
+    static CaptionText say(const trace::ClientChanged& e, const QString& client, bool isLeaderless) {
+        switch (e.state) {
+            case trace::ClientState::Frozen:
+                return {tr("%1 is frozen", "a client").arg(client),
+                        tr("Its process is paused, but its connection stays open."),
+                        isLeaderless ? tr("The servers are not affected.")
+                                     : tr("It sends no heartbeats, so its session expires if a leader is serving.")};
+            case trace::ClientState::Dead:
+                return {tr("%1 crashed", "a client").arg(client),
+                        isLeaderless ? tr("The data that it wrote remains.")
+                                     : tr("Its ephemeral znodes remain until a leader expires its session."),
+                        tr("The ensemble cannot tell a crash from a slow network.")};
+            case trace::ClientState::Running:
+                break;
+        }
+        return {tr("%1 resumed", "a client").arg(client), tr("It continues where it left off."),
+                tr("It is unaware of what happened while it was frozen.")};
+    }
+
+    static CaptionText say(const trace::ClientLinkChanged& e, const QString& client, const TraceIndex& index) {
+        if (const NodeSet cut{e.cutFrom}; !cut.empty()) {
+            const bool isAlone = index.membership().all().without(cut).empty();
+            return {(isAlone ? tr("%1 is isolated", "a client") : tr("%1 is partly isolated", "a client")).arg(client),
+                    tr("It cannot communicate with %1.", "nodes").arg(spokenNames(cut, index.tables())),
+                    index.shown().isLeaderless() ? tr("It can use any server that it can still reach.")
+                    : isAlone ? tr("If this outlasts its session timeout, the leader expires the session.")
+                              : tr("To keep its session, it must reach a server that is in contact with the leader.")};
+        }
+        if (e.delay.us != 0)
+            return {tr("%1 has a slow link", "a client").arg(client),
+                    tr("Its messages are delayed by %1 in each direction.").arg(spelt(formatDuration(e.delay))),
+                    tr("It cannot tell a slow network from a slow server.")};
+        return {tr("%1 is no longer isolated or delayed", "a client").arg(client),
+                tr("Its links to the nodes are back to normal."),
+                {}};
+    }
+};
+
+}  // namespace
+
+CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index, const RequestLedger& requests) {
+    const trace::Tables& tables = index.tables();
+    const auto nameOf = [&](const auto& event) {
+        return spelt(requests.presentName(tables.text(event.client), caption.record.seq));
+    };
+    if (const auto* believed = trace::as<trace::LockBelieved>(caption.record)) {
+        const auto& clients = index.shown().recipes().clients();
+        const auto client = clients.find(tables.text(believed->client));
+        // The picture can be ahead of the caption, so check that it still shows this attempt.
+        const bool hasExpired =
+            client != clients.end() && client->second.hasExpired && client->second.heldSince == caption.record.at;
+        return RecipeCaptions::say(*believed, nameOf(*believed), hasExpired);
+    }
+    if (const auto* written = trace::as<trace::FileWritten>(caption.record))
+        return RecipeCaptions::say(*written, nameOf(*written));
+    if (const auto* learned = trace::as<trace::ClientLearned>(caption.record))
+        return RecipeCaptions::say(*learned, nameOf(*learned), spelt(tables.text(learned->what)));
+    if (const auto* link = trace::as<trace::ClientLinkChanged>(caption.record))
+        return RecipeCaptions::say(*link, RecipeCaptions::tr("Client %1").arg(nameOf(*link)), index);
+    const auto& changed = caption.event<trace::ClientChanged>();
+    return RecipeCaptions::say(changed, RecipeCaptions::tr("Client %1").arg(nameOf(changed)),
+                               index.shown().isLeaderless());
+}
+
+}  // namespace qs::app

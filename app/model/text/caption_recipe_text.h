@@ -1,0 +1,11 @@
+// The words for captions about clients of this program that run recipes.
+#pragma once
+
+#include "app/model/text/caption_text.h"
+
+namespace qs::app {
+
+/// Requires: the caption is a RecipeStep.
+CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index, const RequestLedger& requests);
+
+}  // namespace qs::app

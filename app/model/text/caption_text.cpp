@@ -1,0 +1,457 @@
+#include "app/model/text/caption_text.h"
+
+#include <QCoreApplication>
+
+#include "app/model/clients/client_facts.h"
+#include "app/model/store/text.h"
+#include "app/model/store/txn_text.h"
+#include "app/model/store/znode_text.h"
+#include "app/model/text/caption_fault_text.h"
+#include "app/model/text/caption_paxos_text.h"
+#include "app/model/text/caption_recipe_text.h"
+#include "app/model/text/paxos_text.h"
+#include "app/model/text/status_sentence.h"
+
+namespace qs::app {
+
+namespace {
+
+using trace::Role;
+
+class Captions {
+    Q_DECLARE_TR_FUNCTIONS(Captions)
+public:
+    Captions(const Caption& caption, const TraceIndex& index, const RequestLedger& requests)
+        : m_c(caption),
+          m_index(index),
+          m_membership(index.membership()),
+          m_tables(index.tables()),
+          m_requests(requests) {}
+
+    CaptionText say() const {
+        switch (m_c.kind) {
+            case CaptionKind::ElectionBegun:
+                return m_c.was == Role::Leading ? stepsDown() : electionBegun();
+            case CaptionKind::VotesChanged:
+                return votesChanged();
+            case CaptionKind::LeaderElected:
+                return elected();
+            case CaptionKind::EpochEstablished:
+                return established();
+            case CaptionKind::SyncChosen:
+                return sync();
+            case CaptionKind::Joined:
+                return joined();
+            case CaptionKind::FirstProposal:
+                return proposal();
+            case CaptionKind::Stranded:
+                return stranded();
+            case CaptionKind::Committed:
+                return committed();
+            case CaptionKind::SessionClosed:
+                return sessionClosed();
+            case CaptionKind::SessionExpired:
+                return expired();
+            case CaptionKind::SessionMoved:
+                return moved();
+            case CaptionKind::ClientPlaced:
+                return placed();
+            case CaptionKind::ClientReset:
+                return {tr("%1 was disconnected from node %2", "a client").arg(client(*m_c.clients.begin()), node()),
+                        tr("Its session is still valid, and it reconnects automatically."), outlives()};
+            case CaptionKind::Answered:
+                return answered();
+            case CaptionKind::GivenUp:
+                return givenUp();
+            case CaptionKind::WatchFired:
+                return watchFired();
+            case CaptionKind::AnswersLost:
+                return answersLost();
+            case CaptionKind::RecipeStep:
+                return recipeCaptionText(m_c, m_index, m_requests);
+            case CaptionKind::Killed:
+            case CaptionKind::Restarted:
+            case CaptionKind::Frozen:
+            case CaptionKind::Thawed:
+            case CaptionKind::LinksCut:
+            case CaptionKind::LinksHealed:
+            case CaptionKind::Held:
+            case CaptionKind::HoldEnded:
+            case CaptionKind::MessageLost:
+            case CaptionKind::MessageRepeated:
+            case CaptionKind::Slowed:
+            case CaptionKind::Mended:
+            case CaptionKind::DiskFault:
+            case CaptionKind::DiskEnded:
+            case CaptionKind::DiskChangedHands:
+            case CaptionKind::ReadOnly:
+            case CaptionKind::PaxosStep:  // paxosCaptionText() has it
+                return faultCaptionText(m_c, m_index);
+        }
+        return {};
+    }
+
+private:
+    QString node() const { return spelt(m_c.node); }
+    QString about() const { return spelt(m_c.about); }
+    bool single() const { return m_c.nodes.size() == 1; }
+    QString nodes() const { return spoken(m_c.nodes); }
+    int voters() const { return m_membership.voters.size(); }
+    QString standing() const { return standingSentence(m_index); }
+
+    // --- Elections -------------------------------------------------------------------------------------------------
+
+    CaptionText electionBegun() const {
+        if (m_c.was == Role::Down)
+            return {(single() ? tr("Node %1 started") : tr("Nodes %1 started")).arg(nodes()),
+                    single() ? tr("It is looking for a leader.") : tr("They are looking for a leader."), standing()};
+        const QString title =
+            single() ? tr("Node %1 is looking for a leader") : tr("Nodes %1 are looking for a leader");
+        return {title.arg(nodes()), whyTheyLook(), standing()};
+    }
+
+    QString whyTheyLook() const {
+        const TimeLimits& limits = m_index.setting().limits;
+        switch (m_c.why) {
+            case GiveUp::LeaderSilent:
+                return (single() ? tr("It received nothing from node %1 for %2 s.")
+                                 : tr("They received nothing from node %1 for %2 s."))
+                    .arg(about(), seconds(limits.syncTimeout()));
+            case GiveUp::ConnectionLost:
+                return tr("The connection to the leader, node %1, was closed.").arg(about());
+            case GiveUp::NotSynchronised:
+                return tr("Syncing with node %1 timed out after %2 s.").arg(about(), seconds(limits.initTimeout()));
+            case GiveUp::NoConnection:
+                return tr("Node %1 was elected but is not accepting connections.").arg(about());
+            case GiveUp::NoQuorumHeard:
+            case GiveUp::NoFollowers:
+            case GiveUp::CounterUsedUp:
+            case GiveUp::Unknown:
+                break;
+        }
+        return m_c.about ? (single() ? tr("It no longer follows node %1.") : tr("They no longer follow node %1."))
+                               .arg(about())
+                         : tr("There was no previous leader.", "leader");
+    }
+
+    static QString seconds(VirtualTime time) { return QString::number(static_cast<double>(time.us) / 1e6); }
+
+    CaptionText stepsDown() const {
+        const TimeLimits& limits = m_index.setting().limits;
+        QString what = tr("It is now looking for a leader.");
+        if (m_c.why == GiveUp::NoQuorumHeard) what = tr("It lost contact with a quorum.");
+        if (m_c.why == GiveUp::NoFollowers)
+            what = tr("A quorum did not sync with it within %1 s.").arg(seconds(limits.initTimeout()));
+        if (m_c.why == GiveUp::CounterUsedUp) what = tr("It ran out of zxids for its epoch.");
+        return {tr("Node %1 stepped down").arg(node()), what,
+                m_c.open == 0
+                    ? standing()
+                    : tr("Its %n uncommitted write(s) may be committed later or discarded.", nullptr, m_c.open)};
+    }
+
+    CaptionText votesChanged() const {
+        const QString title = single() ? tr("Node %1 now votes for node %2") : tr("Nodes %1 now vote for node %2");
+        return {title.arg(nodes(), about()), tr("The most up-to-date node wins. Ties go to the higher node ID."),
+                standing()};
+    }
+
+    CaptionText elected() const {
+        if (!m_c.quorum)
+            return {tr("Node %1 believes it was elected").arg(node()),
+                    tr("It has votes from %1.").arg(shortOfQuorum(m_c.nodes, m_membership)), standing()};
+        return {tr("Node %1 is elected").arg(node()),
+                tr("It has votes from %1 of %2 nodes.").arg(m_c.nodes.size()).arg(voters()),
+                tr("It cannot accept writes until a quorum syncs with its history.")};
+    }
+
+    CaptionText established() const {
+        const QString epoch = spelt(m_c.event<trace::EpochEstablished>().epoch);
+        if (!m_c.quorum)
+            return {tr("Epoch %1 started without a quorum").arg(epoch),
+                    tr("Node %1 synced with only %2.").arg(node(), shortOfQuorum(m_c.nodes, m_membership)),
+                    tr("Two leaders can now commit conflicting writes, which violates an invariant.")};
+        return {tr("Node %1 leads epoch %2").arg(node(), epoch),
+                tr("%1 of %2 nodes have synced with its history.").arg(m_c.nodes.size()).arg(voters()),
+                fateOfOlderProposals()};
+    }
+
+    /// The sentence on the proposals that no leader had decided when the epoch began.
+    QString fateOfOlderProposals() const {
+        QString kept = tr("This commits %n pending write(s) in that history.", nullptr, m_c.open);
+        QString dropped = tr("%n pending write(s) not in that history will be discarded.", nullptr, m_c.dropped);
+        if (m_c.open > 0 && m_c.dropped > 0) return tr("%1 %2", "two sentences").arg(kept, dropped);
+        if (m_c.open > 0) return kept;
+        if (m_c.dropped > 0) return dropped;
+        return tr("Earlier leaders can no longer commit anything.");
+    }
+
+    CaptionText sync() const {
+        const auto& e = m_c.event<trace::SyncChosen>();
+        const QString zxid = spelt(e.zxid);
+        const int missing = static_cast<int>(e.replayed);
+        switch (e.mode) {
+            case trace::SyncMode::Diff:
+                if (missing == 0)
+                    return {(single() ? tr("Node %1 is up to date") : tr("Nodes %1 are up to date")).arg(nodes()),
+                            tr("Node %1 has no missing writes to send.").arg(node()), standing()};
+                return {tr("Node %1 catches up").arg(nodes()),
+                        tr("The leader, node %1, sends it %n write(s) (DIFF).", nullptr, missing).arg(node()),
+                        tr("Nothing is removed from its log.")};
+            case trace::SyncMode::Trunc:
+                return {tr("Node %1 truncates its log to %2").arg(nodes(), zxid),
+                        tr("The leader, node %1, does not have the later writes (TRUNC).").arg(node()),
+                        tr("Those writes were never committed, unless a majority of disks lost data.")};
+            case trace::SyncMode::Snap:
+                break;
+        }
+        return {tr("Node %1 receives a snapshot").arg(nodes()),
+                tr("The leader, node %1, sends it the full state as of %2 (SNAP).").arg(node(), zxid),
+                tr("Its last write is not in the leader's recent log, so its state is replaced.")};
+    }
+
+    CaptionText joined() const {
+        if (m_c.was == Role::Observing)
+            return {(single() ? tr("Node %1 observes node %2") : tr("Nodes %1 observe node %2")).arg(nodes(), about()),
+                    tr("Observers receive committed writes but do not vote."), standing()};
+        return {(single() ? tr("Node %1 follows node %2") : tr("Nodes %1 follow node %2")).arg(nodes(), about()),
+                standing(), tr("A read from a follower can be stale.")};
+    }
+
+    // --- Writes ----------------------------------------------------------------------------------------------------
+
+    CaptionText proposal() const {
+        const auto& e = m_c.event<trace::Proposed>();
+        const bool plain = m_membership.weights.empty() && m_membership.groups.empty();
+        return {tr("Node %1 proposes a write").arg(node()),
+                tr("%1, with zxid %2.").arg(TxnText::brief(m_tables.txn(e.txn)->body), spelt(e.zxid)),
+                plain ? tr("The leader commits it once %1 of %2 nodes confirm it is on disk.")
+                            .arg(voters() / 2 + 1)
+                            .arg(voters())
+                      : tr("The leader commits it once a quorum confirms it is on disk.")};
+    }
+
+    /// Whether the caption's node reached no other voter.
+    bool isAlone() const {
+        NodeSet others = m_c.nodes;
+        others.erase(m_c.node);
+        return others.empty();
+    }
+
+    CaptionText stranded() const {
+        const QString write = TxnText::brief(m_tables.txn(m_c.event<trace::Proposed>().txn)->body);
+        return {tr("Node %1 cannot commit").arg(node()),
+                isAlone()
+                    ? tr("It proposes %1 but cannot reach any other node.").arg(write)
+                    : tr("It proposes %1 but can reach only %2.").arg(write, shortOfQuorum(m_c.nodes, m_membership)),
+                tr("The client gets no response, but the write may still be committed later.")};
+    }
+
+    CaptionText committed() const {
+        const auto& e = m_c.event<trace::Committed>();
+        const tree::TxnBody& body = m_tables.txn(e.txn)->body;
+        if (!m_c.quorum)
+            return {tr("Committed without a quorum"),
+                    tr("Write %1 is on disk on only %2.").arg(spelt(e.zxid), shortOfQuorum(m_c.nodes, m_membership)),
+                    tr("A future leader may not have it, which violates an invariant.")};
+        const QString where = whoHas(e);
+        if (m_c.count > 1)
+            return {tr("%n write(s) committed", nullptr, m_c.count),
+                    tr("The latest is %1; %2.").arg(spelt(e.zxid), where), safe()};
+        const QString inOrder = tr("A failed write changes nothing, but is still ordered with all other writes.");
+        if (const auto* error = std::get_if<tree::ErrorTxn>(&body))
+            return {tr("Write failed"), tr("%1 (%2).").arg(asClause(errorReasonText(error->code)), spelt(error->code)),
+                    inOrder};
+        if (const auto* multi = std::get_if<tree::MultiTxn>(&body); multi && multi->failed())
+            return {tr("Write failed"), tr("One operation in the multi failed, so none was applied."), inOrder};
+        return {std::holds_alternative<tree::DeleteTxn>(body) ? tr("Deleted") : tr("Committed"),
+                tr("%1: %2.").arg(TxnText::outcome(body), where), safe()};
+    }
+
+    /// The voters whose acks the leader has at the moment shown; of an older write, those whose acks committed it.
+    QString whoHas(const trace::Committed& e) const {
+        NodeSet have = m_c.nodes;
+        for (const ProposalView& p : m_index.proposals())
+            if (p.txn == e.txn) have = p.confirmed().intersect(m_membership.voters);
+        if (have.size() > 1 && have == m_membership.all()) return tr("all %1 nodes acknowledged it").arg(have.size());
+        if (have.size() == 1) return tr("only node %1 has it").arg(spoken(have));
+        return tr("%1 of %2 nodes acknowledged it (%3)").arg(have.size()).arg(voters()).arg(spoken(have));
+    }
+
+    static QString asClause(QString reason) {
+        reason[0] = reason.at(0).toUpper();
+        return reason;
+    }
+
+    static QString safe() { return tr("Every future leader will have it unless these disks lose data."); }
+
+    CaptionText answered() const {
+        const auto& e = m_c.event<trace::ClientReturn>();
+        const QString path = TxnText::shortened(m_tables.text(m_c.text));
+        const QString why = tr("Reads are served locally by one node, so they can be stale.");
+        if (e.error == tree::ErrorCode::NoNode)
+            return {tr("Read"), tr("Node %1 does not have %2.").arg(node(), path), why};
+        if (e.error != tree::ErrorCode::Ok)
+            return {tr("Failed"), tr("%1 (%2).").arg(asClause(errorReasonText(e.error)), spelt(e.error)), {}};
+        return {tr("Read"), tr("On node %1, %2.").arg(node(), TxnText::value(path, m_c.data)), why};
+    }
+
+    /// In the past tense: the sentence may stand while the node finds a leader.
+    CaptionText givenUp() const {
+        const auto refused = [&](const QString& what) {
+            return CaptionText{tr("Rejected"), what, tr("It had no effect.") + u' ' + standing()};
+        };
+        switch (m_c.event<trace::RequestGivenUp>().outcome) {
+            case trace::GivenUp::NoServer:
+                return refused(tr("Node %1 did not respond.").arg(node()));
+            case trace::GivenUp::NoQuorum:
+                if (isAlone()) return refused(tr("Node %1 could not reach any other node.").arg(node()));
+                return refused(tr("Node %1 could reach only %2.").arg(node(), shortOfQuorum(m_c.nodes, m_membership)));
+            case trace::GivenUp::NoLeader:
+                return refused(tr("Node %1 had no leader.").arg(node()));
+            case trace::GivenUp::Unknown:
+                break;
+        }
+        return {tr("Connection loss"), tr("The request to node %1 may or may not have been applied.").arg(node()),
+                tr("The outcome is unknown. Read the znode to find out.")};
+    }
+
+    CaptionText answersLost() const {
+        return {tr("Connection loss"), tr("%n write(s) may or may not have been applied.", nullptr, m_c.unanswered),
+                tr("Node %1 closed the connection before responding. Read the znode to find out.").arg(node())};
+    }
+
+    // --- Sessions and watches --------------------------------------------------------------------------------------
+
+    /// The client of the session, at the begin of a sentence.
+    QString client(SessionId session) const {
+        QString name = clientName(session, m_requests);
+        if (name.isEmpty()) return tr("Client %1").arg(toText(session));
+        if (name.startsWith(QLatin1String("client "))) name[0] = QLatin1Char('C');
+        return name;
+    }
+
+    int clients() const { return static_cast<int>(m_c.clients.size()); }
+
+    CaptionText sessionClosed() const {
+        if (m_c.count > 1)
+            return {m_c.expired ? tr("%n session(s) expired", nullptr, m_c.count)
+                                : tr("%n session(s) closed", nullptr, m_c.count),
+                    tr("Their ephemeral znodes were deleted."), m_c.expired ? whySilent() : goTogether()};
+        const tree::Txn& txn = *m_tables.txn(m_c.event<trace::Committed>().txn);
+        const auto& gone = std::get<tree::CloseSessionTxn>(txn.body).paths;
+        const QString title =
+            (m_c.expired ? tr("%1 lost its session", "a client") : tr("%1 closed its session", "a client"))
+                .arg(client(txn.session));
+        const QString why = m_c.expired ? whySilent() : goTogether();
+        if (gone.empty() && m_c.expired) return {title, tr("It had no ephemeral znodes."), why};
+        if (gone.empty()) return {title, tr("The session ended normally."), tr("It had no ephemeral znodes.")};
+        return {
+            title,
+            tr("This deleted %n ephemeral znode(s): %1.", nullptr, static_cast<int>(gone.size())).arg(pathsText(gone)),
+            why};
+    }
+
+    static QString goTogether() {
+        return tr("Every node deletes a session's ephemeral znodes in a single transaction.");
+    }
+
+    static QString pathsText(const std::vector<std::string>& paths) {
+        constexpr std::size_t Most = 3;
+        QStringList out;
+        for (std::size_t i = 0; i < paths.size() && i < Most; ++i)
+            out << TxnText::shortened(paths[i]);
+        if (paths.size() > Most) out << QStringLiteral("...");
+        return out.join(tr(", "));
+    }
+
+    /// In the past tense: the sentence may stand while the fault is healed.
+    QString whySilent() const {
+        switch (m_c.silence) {
+            case Silence::Client:
+                break;
+            case Silence::Ordered:
+                return tr("A command forced the session to expire.");
+            case Silence::NodeDown:
+                return tr("Its server, node %1, crashed, and it did not reconnect in time.").arg(about());
+            case Silence::NodeFrozen:
+                return tr("Its server, node %1, was frozen, and it did not reconnect in time.").arg(about());
+            case Silence::NodeCut:
+                return tr("Its server, node %1, was partitioned from the leader, node %2.").arg(about(), node());
+        }
+        return tr("The leader, node %1, got no heartbeat within the session timeout.").arg(node());
+    }
+
+    CaptionText expired() const {
+        if (m_c.silence == Silence::Ordered)
+            return {tr("A command expired the session of %1", "a client")
+                        .arg(shortSessionName(m_c.event<trace::SessionExpired>().session, m_requests)),
+                    tr("The leader, node %1, closed the session as if it had timed out.").arg(node()),
+                    tr("The client may still be running, unaware of this.")};
+        return {tr("%1 timed out", "a client").arg(client(m_c.event<trace::SessionExpired>().session)), whySilent(),
+                tr("The client may be alive and unaware. Pending requests have unknown outcomes.")};
+    }
+
+    CaptionText moved() const {
+        const QString who = client(m_c.event<trace::SessionOpened>().session);
+        QString title = tr("%1 connected to node %2", "a client").arg(who, node());
+        if (m_c.about == m_c.node) title = tr("%1 reconnected to node %2", "a client").arg(who, node());
+        if (m_c.clients.size() > 1) title = tr("%n client(s) moved to other nodes", nullptr, clients());
+        if (m_c.unanswered > 0)
+            return {title, tr("%n write(s) got no response, so the outcome is unknown.", nullptr, m_c.unanswered),
+                    standing()};
+        return {title, standing(), outlives()};
+    }
+
+    /// A session of an AP store owns nothing.
+    QString outlives() const {
+        if (m_index.shown().isLeaderless()) return {};
+        return tr("A session survives a reconnect, along with its watches and ephemeral znodes.");
+    }
+
+    CaptionText placed() const {
+        const QString who = tr("Client %1").arg(spelt(m_tables.text(m_c.text)).section(u' ', 1, 1));
+        return {tr("%1 connected to node %2", "a client").arg(who, node()), serviceThere(), standing()};
+    }
+
+    /// The service that the caption's node gives its clients at the moment shown.
+    QString serviceThere() const {
+        const NodeView& view = m_index.node(m_c.node);
+        if (!view.alive || view.frozen) return tr("Node %1 is not responding.").arg(node());
+        if (view.zab.readOnly) return tr("Node %1 has no leader and serves only reads.").arg(node());
+        if (!view.serving) return tr("Node %1 has no leader and is not serving clients.").arg(node());
+        if (m_index.shown().isLeaderless())
+            return (m_index.shown().store().isAlone() ? tr("Node %1 responds without contacting other nodes.")
+                                                      : tr("Node %1 responds after contacting other replicas."))
+                .arg(node());
+        if (view.zab.leader == m_c.node) return tr("Node %1 is the leader and orders all writes.").arg(node());
+        return tr("Node %1 serves its reads and forwards its writes to the leader, node %2.")
+            .arg(node(), spelt(view.zab.leader));
+    }
+
+    CaptionText watchFired() const {
+        const auto& e = m_c.event<trace::WatchFired>();
+        const QString path = TxnText::shortened(m_tables.text(e.path));
+        const QString type = spelt(e.type);
+        return {tr("Watch fired on %1").arg(path),
+                m_c.clients.size() == 1
+                    ? tr("%1 was notified by node %2 (%3).", "a client").arg(client(e.session), node(), type)
+                    : tr("Notified %n client(s) (%1).", nullptr, clients()).arg(type),
+                tr("The event carries no data. The client must read again and may miss some changes.")};
+    }
+
+    const Caption& m_c;
+    const TraceIndex& m_index;
+    const Membership& m_membership;
+    const trace::Tables& m_tables;
+    const RequestLedger& m_requests;
+};
+
+}  // namespace
+
+CaptionText captionText(const Caption& caption, const TraceIndex& index, const RequestLedger& requests) {
+    if (index.setting().protocol == Protocol::Paxos)
+        if (const auto text = paxosCaptionText(caption, index)) return *text;
+    return Captions(caption, index, requests).say();
+}
+
+}  // namespace qs::app

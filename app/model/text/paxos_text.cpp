@@ -1,0 +1,116 @@
+#include "app/model/text/paxos_text.h"
+
+#include <QCoreApplication>
+
+#include "app/model/store/text.h"
+#include "app/model/text/status_sentence.h"
+
+namespace qs::app {
+
+namespace {
+
+class PaxosText {
+    Q_DECLARE_TR_FUNCTIONS(Paxos)
+public:
+    PaxosText(const Picture& picture, const trace::Tables& tables)
+        : m_paxos(picture.paxos()), m_tables(tables), m_outlook(m_paxos.outlook(tables)) {}
+
+    PaxosStanding standing() const {
+        const auto& chosen = m_paxos.chosen();
+        if (chosen.empty()) return undecided();
+        const trace::TextRef value = chosen.front().value;
+        if (chosen.size() > 1)
+            return {tr("%1 and %2 are both chosen, which violates agreement").arg(text(value), text(chosen[1].value)),
+                    {},
+                    true};
+        const bool isSafe = !m_outlook.isKnown || m_outlook.values == std::vector{value};
+        if (!isSafe) return {tr("%1 is chosen, but another value can still be chosen").arg(text(value)), value, true};
+        return {whoKnows(value).arg(text(value)), value};
+    }
+
+private:
+    QString text(trace::TextRef ref) const { return spelt(m_tables.text(ref)); }
+
+    /// The chosen value stands for %1.
+    QString whoKnows(trace::TextRef value) const {
+        constexpr int MostNames = 3;
+        const NodeSet knowing = m_paxos.knowing(value);
+        const int count = knowing.size();
+        if (count == 0)
+            return m_paxos.wasLearned() ? tr("%1 is chosen, but no running node knows it")
+                                        : tr("%1 is chosen, but no node knows it yet");
+        if (knowing == m_paxos.rules().all()) return tr("%1 is chosen, and every node knows it");
+        if (count > MostNames) return tr("%1 is chosen and known to %n node(s)", nullptr, count);
+        const QString pattern = count == 1 ? tr("%1 is chosen, and %2 knows it") : tr("%1 is chosen, and %2 know it");
+        return pattern.arg(QStringLiteral("%1"), spokenNames(knowing, m_tables));
+    }
+
+    PaxosStanding undecided() const {
+        if (m_paxos.values().empty()) return {tr("No proposals yet: any value can be chosen")};
+        if (!m_outlook.isKnown || (!m_outlook.any && m_outlook.values.empty())) return {tr("Nothing is chosen yet")};
+        if (m_outlook.any) return {tr("Nothing is chosen yet: any value can still win")};
+        const trace::TextRef first = m_outlook.values.front();
+        if (m_outlook.values.size() == 1) return {tr("Only %1 can be chosen now").arg(text(first)), first};
+        QStringList values;
+        for (const trace::TextRef value : m_outlook.values)
+            values << text(value);
+        const QString last = values.takeLast();
+        return {tr("Nothing is chosen yet: %1 or %2 can win").arg(values.join(tr(", ", "between values")), last)};
+    }
+
+    const PaxosPicture& m_paxos;
+    const trace::Tables& m_tables;
+    const PaxosOutlook m_outlook;
+};
+
+/// `lastTwo`: joins the last name to those before it.
+QString joined(NodeSet nodes, const trace::Tables& tables, const QString& lastTwo) {
+    QStringList names;
+    for (const NodeId node : nodes.nodes())
+        names << nameOf(node, tables);
+    if (names.size() < 2) return names.join(QString());
+    const QString last = names.takeLast();
+    return lastTwo.arg(names.join(QCoreApplication::translate("Text", ", ", "between the numbers of nodes")), last);
+}
+
+/// Puts "node" before a number, and "nodes" before several.
+QString inSentence(NodeSet nodes, const QString& names) {
+    if (names.isEmpty() || !names.front().isDigit()) return names;
+    return (nodes.size() == 1 ? PaxosText::tr("node %1") : PaxosText::tr("nodes %1")).arg(names);
+}
+
+}  // namespace
+
+QString nameOf(NodeId node, const trace::Tables& tables) {
+    return spelt(tables.nameOf(node));
+}
+
+QString plainNames(NodeSet nodes, const trace::Tables& tables) {
+    return joined(nodes, tables, QCoreApplication::translate("Text", "%1 and %2", "the last two numbers of nodes"));
+}
+
+QString spokenNames(NodeSet nodes, const trace::Tables& tables) {
+    return inSentence(nodes, plainNames(nodes, tables));
+}
+
+QString spokenName(NodeId node, const trace::Tables& tables) {
+    NodeSet only;
+    only.insert(node);
+    return spokenNames(only, tables);
+}
+
+QString eitherName(NodeSet nodes, const trace::Tables& tables) {
+    return inSentence(nodes, joined(nodes, tables, PaxosText::tr("%1 or %2", "the last two names of nodes")));
+}
+
+PaxosStanding paxosStanding(const Picture& picture, const trace::Tables& tables) {
+    return PaxosText(picture, tables).standing();
+}
+
+QString standingSentence(const TraceIndex& index) {
+    if (index.setting().protocol == Protocol::Paxos)
+        return asSentence(paxosStanding(index.shown(), index.tables()).text);
+    return statusSentence(index.shown(), index.membership());
+}
+
+}  // namespace qs::app

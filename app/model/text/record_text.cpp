@@ -1,0 +1,53 @@
+#include "app/model/text/record_text.h"
+
+#include "app/model/clients/client_facts.h"
+#include "app/model/store/command_sink.h"
+#include "app/model/store/text.h"
+#include "engine/trace/text/describe.h"
+
+namespace qs::app {
+
+namespace {
+
+/// Refers to clients by name and shortens long commands.
+class GuiPresentation : public trace::Presentation {
+public:
+    GuiPresentation(const ClientFacts* clients, std::uint64_t seq) : m_clients(clients), m_seq(seq) {}
+
+    std::string clientOf(SessionId session) const override {
+        return m_clients && session ? clientName(session, m_clients->requests).toStdString() : std::string();
+    }
+    SessionId sessionOf(ConnectionId connection) const override {
+        const ConnectionSpan* span = m_clients ? m_clients->sessions.connection(connection) : nullptr;
+        return span ? span->session : SessionId{};
+    }
+    std::string currentName(const std::string& client) const override {
+        return m_clients ? m_clients->requests.presentName(client, m_seq) : client;
+    }
+    std::string command(const std::string& text) const override {
+        QString brief = briefCommand(spelt(text));
+        if (m_clients && brief.startsWith(u"name conn ")) {
+            const QString name = brief.section(u' ', -1);
+            const QString before = spelt(m_clients->requests.nameAt(currentName(name.toStdString()), m_seq - 1));
+            if (before != name) brief = RecordText::tr("%1 (%2 renamed to %3)").arg(brief, before, name);
+        }
+        return brief.toStdString();
+    }
+    bool explainsKeywords() const override { return true; }
+
+private:
+    const ClientFacts* m_clients;  ///< null if the clients are unknown
+    std::uint64_t m_seq;           ///< the record being described
+};
+
+}  // namespace
+
+QString RecordText::describe(const trace::Record& record, const trace::Tables& tables, const ClientFacts* clients) {
+    return inWindowLanguage(trace::describe(record, tables, GuiPresentation(clients, record.seq)));
+}
+
+QString RecordText::line(const trace::Record& record, const trace::Tables& tables, const ClientFacts* clients) {
+    return inWindowLanguage(trace::describeLine(record, tables, GuiPresentation(clients, record.seq)));
+}
+
+}  // namespace qs::app

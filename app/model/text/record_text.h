@@ -1,0 +1,24 @@
+// Shows trace records in the GUI's language. The sentences are in engine/trace/text/describe.cpp.
+#pragma once
+
+#include <QCoreApplication>
+#include <QString>
+
+#include "engine/trace/record/tables.h"
+
+namespace qs::app {
+
+class ClientFacts;
+
+class RecordText {
+    Q_DECLARE_TR_FUNCTIONS(RecordText)
+public:
+    /// Translates trace::describe(): "leads epoch 2". Without `clients`, connections and sessions appear as numbers
+    /// instead of client names.
+    static QString describe(const trace::Record& record, const trace::Tables& tables,
+                            const ClientFacts* clients = nullptr);
+    /// Translates trace::describeLine(): "12.345 s  node 3  leads epoch 2".
+    static QString line(const trace::Record& record, const trace::Tables& tables, const ClientFacts* clients = nullptr);
+};
+
+}  // namespace qs::app

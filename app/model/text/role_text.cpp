@@ -1,0 +1,56 @@
+#include "app/model/text/role_text.h"
+
+#include <QCoreApplication>
+
+namespace qs::app {
+
+namespace {
+
+class RoleText {
+    Q_DECLARE_TR_FUNCTIONS(Role)
+public:
+    static QString text(const NodeView& node, const StoreRules& store) {
+        if (!node.alive) return node.started ? tr("Crashed") : tr("Not started");
+        if (node.frozen) return tr("Frozen");
+        switch (node.zab.role) {
+            case trace::Role::Looking:
+                return node.voter ? tr("LOOKING") : tr("No leader");
+            case trace::Role::Following:
+                if (node.zab.leader) return tr("FOLLOWING");
+                return store.isAlone() ? tr("Serves locally") : tr("Serves with peers");
+            case trace::Role::Leading:
+                return node.serving ? tr("LEADING") : tr("Prospective leader");
+            case trace::Role::Observing:
+                return tr("OBSERVING");
+            case trace::Role::Down:
+                break;
+        }
+        return tr("Starting");
+    }
+};
+
+}  // namespace
+
+QString roleText(const NodeView& node, const StoreRules& store) {
+    return RoleText::text(node, store);
+}
+
+QStringList allRoleLabels() {
+    using enum trace::Role;
+    NodeView node;
+    QStringList out{roleText(node)};
+    node.started = true;
+    out << roleText(node);
+    node.alive = true;
+    for (const trace::Role role : {Down, Looking, Following, Leading, Observing}) {
+        node.zab.role = role;
+        out << roleText(node);
+    }
+    node.zab.role = Leading;
+    node.serving = true;
+    out << roleText(node);
+    node.frozen = true;
+    return out << roleText(node);
+}
+
+}  // namespace qs::app

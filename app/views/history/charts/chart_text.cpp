@@ -1,0 +1,165 @@
+#include <QLocale>
+
+#include "app/views/history/charts/chart_content.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+QString idOf(ChartKind kind) {
+    switch (kind) {
+        case ChartKind::Throughput:
+            return u"throughput"_s;
+        case ChartKind::Latency:
+            return u"latency"_s;
+        case ChartKind::Lag:
+            return u"lag"_s;
+        case ChartKind::Elections:
+            return u"elections"_s;
+        case ChartKind::Queues:
+            return u"queues"_s;
+        case ChartKind::Availability:
+            break;
+    }
+    return u"availability"_s;
+}
+
+QString ChartText::title(ChartKind kind) {
+    switch (kind) {
+        case ChartKind::Throughput:
+            return tr("Throughput");
+        case ChartKind::Latency:
+            return tr("Write latency");
+        case ChartKind::Lag:
+            return tr("Commit lag");
+        case ChartKind::Elections:
+            return tr("Elections");
+        case ChartKind::Queues:
+            return tr("Queues");
+        case ChartKind::Availability:
+            break;
+    }
+    return tr("Availability");
+}
+
+QString ChartText::unit(ChartKind kind) {
+    switch (kind) {
+        case ChartKind::Throughput:
+            return tr("commits per second");
+        case ChartKind::Latency:
+            return tr("ms");
+        case ChartKind::Lag:
+            return tr("transactions behind");
+        case ChartKind::Elections:
+            return tr("epochs established");
+        case ChartKind::Queues:
+            return tr("messages in flight");
+        case ChartKind::Availability:
+            break;
+    }
+    return tr("by node");
+}
+
+QString ChartText::meaning(ChartKind kind) {
+    switch (kind) {
+        case ChartKind::Throughput:
+            return tr("Transactions committed by leaders per virtual second.");
+        case ChartKind::Latency:
+            return tr(
+                "Virtual time from when a node receives a write until it responds. p50 is the median, and p99 is the "
+                "99th percentile.");
+        case ChartKind::Lag:
+            return tr(
+                "Transactions that a leader has committed but this node has not applied. For a crashed node, this is "
+                "what it has missed so far. A starting node counts as having applied nothing until it syncs with the "
+                "leader.");
+        case ChartKind::Elections:
+            return tr("Number of epochs established since the run started. Each one is marked with a vertical line.");
+        case ChartKind::Queues:
+            return tr(
+                "Messages in flight to each node (excluding heartbeats) and uncommitted proposals. Shows the maximum "
+                "for each interval.");
+        case ChartKind::Availability:
+            break;
+    }
+    return tr(
+        "When each node was serving client requests. A node without a leader does not serve requests. Serving does not "
+        "guarantee that a write commits, because a commit requires a quorum.");
+}
+
+QString ChartText::empty(ChartKind kind) {
+    switch (kind) {
+        case ChartKind::Throughput:
+            return tr("No commits in this time range. Write to a znode to see one.");
+        case ChartKind::Latency:
+            return tr("No writes completed in this time range.");
+        case ChartKind::Lag:
+            return tr("No node lagged in this time range.");
+        case ChartKind::Elections:
+            return tr("No leader has established an epoch yet.");
+        case ChartKind::Queues:
+            return tr("Only heartbeats were sent in this time range.");
+        case ChartKind::Availability:
+            break;
+    }
+    return tr("The run has not started.");
+}
+
+QString ChartText::service(Service service) {
+    switch (service) {
+        case Service::Serving:
+            return tr("serving");
+        case Service::ReadOnly:
+            return tr("read-only");
+        case Service::NotServing:
+            return tr("not serving");
+        case Service::Frozen:
+            return tr("frozen");
+        case Service::Down:
+            break;
+    }
+    return tr("crashed");
+}
+
+QString ChartText::fault(const FaultBand& band) {
+    switch (band.kind) {
+        case FaultKind::Dead:
+            return tr("node %1 crashed").arg(band.from.value);
+        case FaultKind::Frozen:
+            return tr("node %1 frozen").arg(band.from.value);
+        case FaultKind::Cut:
+            return tr("link %1→%2 cut").arg(band.from.value).arg(band.to.value);
+        case FaultKind::Hold:
+            return tr("link %1→%2 held").arg(band.from.value).arg(band.to.value);
+        case FaultKind::Delay:
+            return tr("link %1→%2 delayed").arg(band.from.value).arg(band.to.value);
+        case FaultKind::Clog:
+            return tr("link %1→%2 clogged").arg(band.from.value).arg(band.to.value);
+        case FaultKind::Slow:
+            return tr("node %1 slow").arg(band.from.value);
+        case FaultKind::Disk:
+            return tr("node %1 disk fault").arg(band.from.value);
+        case FaultKind::Clock:
+            break;
+    }
+    return tr("node %1 clock skew").arg(band.from.value);
+}
+
+QString ChartText::nodeName(NodeId node) {
+    return tr("node %1").arg(node.value);
+}
+
+QString ChartText::openProposals() {
+    return tr("pending proposals");
+}
+
+ChartTopic ChartText::topic(ChartKind kind) {
+    const bool isWhole = kind == ChartKind::Lag || kind == ChartKind::Elections || kind == ChartKind::Queues;
+    return {idOf(kind), title(kind), unit(kind), meaning(kind), empty(kind), isWhole, kind == ChartKind::Availability};
+}
+
+QString ChartTopic::text(double value) const {
+    return QLocale::c().toString(value, 'f', isWhole || value >= 100 ? 0 : 1);
+}
+
+}  // namespace qs::app

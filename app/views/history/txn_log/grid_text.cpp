@@ -1,0 +1,88 @@
+#include "app/views/history/txn_log/grid_text.h"
+
+#include <algorithm>
+
+#include "app/model/state/picture.h"
+#include "app/model/store/text.h"
+#include "app/model/store/txn_text.h"
+
+namespace qs::app {
+
+QString GridText::step(EntryStep step) {
+    switch (step) {
+        case EntryStep::Absent:
+            break;
+        case EntryStep::Written:
+            return tr("logged");
+        case EntryStep::Durable:
+            return tr("durable");
+        case EntryStep::Acked:
+            return tr("acked");
+        case EntryStep::Committed:
+            return tr("committed");
+        case EntryStep::Applied:
+            return tr("applied");
+        case EntryStep::Removed:
+            return tr("removed");
+    }
+    return {};
+}
+
+QString GridText::title(trace::TxnRef txn) const {
+    const tree::Txn& content = *m_records.tables().txn(txn);
+    return tr("%1: %2").arg(spelt(content.zxid), TxnText::describe(content.body));
+}
+
+/// The time of the record `seq` since the proposal of `txn`; if the trace has no earlier proposal, since the start of
+/// the run.
+QString GridText::since(std::uint64_t seq, trace::TxnRef txn) const {
+    const VirtualTime at = m_records.at(seq).at;
+    const std::uint64_t proposed = m_records.proposedAt(txn);
+    if (proposed == 0 || proposed > seq) return tr("at %1").arg(spelt(at));
+    const double ms = static_cast<double>((at - m_records.at(proposed).at).us) / 1000.0;
+    return tr("+%1 ms").arg(QString::number(ms, 'f', ms < 10 ? 1 : 0));
+}
+
+QString GridText::removal(std::uint64_t seq) const {
+    const trace::Record& r = m_records.at(seq);
+    if (const auto* e = trace::as<trace::Persisted>(r)) {
+        return e->what == trace::DurableKind::Truncation ? tr("truncated (not in the leader's history)")
+                                                         : tr("replaced by a snapshot that does not contain it");
+    }
+    if (trace::as<trace::DiskLost>(r)) return tr("lost in a disk failure");
+    return tr("lost in a crash before it was synced");
+}
+
+QList<GridText::Line> GridText::story(std::uint64_t seq, std::size_t row, trace::TxnRef txn) const {
+    const EntryFacts facts = m_ledger.facts(seq, row, txn);
+    QList<Line> lines;
+    const auto add = [&](std::uint64_t fact, const QString& what) {
+        if (fact != 0) lines.append({tr("%1 %2").arg(what, since(fact, txn)), fact});
+    };
+    add(facts.written, tr("appended to the log"));
+    const auto* durable = facts.durable == 0 ? nullptr : trace::as<trace::Persisted>(m_records.at(facts.durable));
+    const bool snapshot = durable && durable->what == trace::DurableKind::Snapshot;
+    add(facts.durable, snapshot ? tr("persisted in a snapshot") : tr("synced to disk"));
+    add(facts.acked, tr("ACK received by the leader"));
+    add(facts.committed, tr("committed by the leader"));
+    add(facts.applied, tr("applied to the data tree"));
+    if (facts.removed != 0) add(facts.removed, removal(facts.removed));
+    std::stable_sort(lines.begin(), lines.end(), [](const Line& a, const Line& b) { return a.seq < b.seq; });
+    return lines;
+}
+
+QString GridText::explain(std::uint64_t seq, std::size_t row, trace::TxnRef txn) const {
+    const auto node = m_ledger.replicas()[row].value;
+    QStringList lines{title(txn)};
+    if (opensSession(txn, m_records.tables()))
+        lines << tr("A client opened a session. This is logged as a transaction but does not change any znode.");
+    const QList<Line> facts = story(seq, row, txn);
+    const bool here = std::any_of(facts.begin(), facts.end(),
+                                  [&](const Line& line) { return line.seq != m_ledger.committedAt(txn, seq); });
+    lines << (here ? tr("On node %1:").arg(node) : tr("Node %1 does not have this transaction.").arg(node));
+    for (const Line& line : facts)
+        lines << line.text;
+    return lines.join(QLatin1Char('\n'));
+}
+
+}  // namespace qs::app

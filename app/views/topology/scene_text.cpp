@@ -1,0 +1,345 @@
+#include "app/views/topology/scene_text.h"
+
+#include "app/model/clients/client_facts.h"
+#include "app/model/clients/window_client.h"
+#include "app/model/store/text.h"
+#include "app/model/store/txn_text.h"
+#include "app/model/text/paxos_text.h"
+#include "app/model/text/record_text.h"
+#include "app/views/topology/paxos_scene.h"
+#include "app/views/topology/timer_arcs.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString milliseconds(VirtualTime span) {
+    const double ms = static_cast<double>(span.us) / 1000;
+    return QString::number(ms, 'f', span.us % 1000 == 0 ? 0 : 1);
+}
+
+}  // namespace
+
+// --- Short words ---------------------------------------------------------------------------------------------------
+
+QString SceneText::details(const NodeView& n) {
+    if (!n.alive || n.zab.role == trace::Role::Down || n.zab.role == trace::Role::Looking) return {};
+    if (n.zab.phase == trace::Phase::Discovery) return tr("discovery");
+    if (n.zab.phase == trace::Phase::Synchronization) return tr("syncing");
+    return n.zab.epoch == Epoch{} ? QString() : tr("epoch %1").arg(n.zab.epoch.value);  // an AP store has none
+}
+
+QString SceneText::vote(const NodeView& n) {
+    return tr("votes for %1").arg(n.zab.vote.leader.value);
+}
+
+QString SceneText::title(const ProposalView& p) {
+    if (p.endsSession) return tr("close session");
+    return (p.committed ? tr("%1 committed") : tr("%1 proposed")).arg(spelt(p.zxid));
+}
+
+QString SceneText::share(const ProposalView& p, const Membership& membership) {
+    return tr("%1 of %2 ACKs").arg(p.confirmed().intersect(membership.voters).size()).arg(membership.voters.size());
+}
+
+QString SceneText::disk(trace::DiskState disk) {
+    switch (disk) {
+        case trace::DiskState::Ok:
+            break;
+        case trace::DiskState::Full:
+            return tr("disk full");
+        case trace::DiskState::Failing:
+            return tr("disk failing");
+        case trace::DiskState::Lying:
+            return tr("syncs skipped");
+        case trace::DiskState::Slow:
+            return tr("disk slow");
+        case trace::DiskState::Held:
+            return tr("syncs held");
+        case trace::DiskState::NoFiles:
+            return tr("fd limit hit");
+        case trace::DiskState::Short:
+            return tr("short writes");
+    }
+    return {};
+}
+
+QStringList SceneText::faults(const NodeView& n) {
+    QStringList out;
+    for (const trace::DiskChanged& fault : n.disk.changes())
+        out << disk(fault.state);
+    if (n.cost.us != 0) out << tr("slow: %1 ms/event").arg(milliseconds(n.cost));
+    if (n.ahead.us != 0) out << tr("wall clock %1").arg(offset(n.ahead));
+    if (n.clockPerMille != 1000) out << tr("clock rate %1%").arg(n.clockPerMille / 10.0, 0, 'g', 4);
+    return out;
+}
+
+QString SceneText::hold(const trace::HoldChanged& h, const trace::Tables& tables) {
+    QString what = h.anyKind ? tr("all") : latin(toString(h.kind));
+    if (h.zxid != Zxid{}) what += QLatin1Char(' ') + spelt(h.zxid);
+    const std::string& path = tables.text(h.path);
+    if (!path.empty()) what += QLatin1Char(' ') + QString::fromStdString(path);
+    return tr("%1→%2 held: %3").arg(nameOf(h.from, tables), nameOf(h.to, tables), what);
+}
+
+QString SceneText::delay(const trace::LinkDelayed& d) {
+    const QString text = d.spread == trace::Spread::None ? tr("%1→%2 +%3 ms") : tr("%1→%2 about +%3 ms");
+    return text.arg(d.from.value).arg(d.to.value).arg(milliseconds(d.by));
+}
+
+QString SceneText::clog(DirectedLink link, VirtualTime left) {
+    return tr("%1→%2 clogged, %3 s left")
+        .arg(link.first.value)
+        .arg(link.second.value)
+        .arg(static_cast<double>(left.us) / 1e6, 0, 'f', 1);
+}
+
+QString SceneText::offset(VirtualTime span) {
+    return span.us < 0 ? tr("-%1 ms").arg(milliseconds(VirtualTime{-span.us})) : tr("+%1 ms").arg(milliseconds(span));
+}
+
+QString SceneText::age(VirtualTime span) {
+    const std::int64_t seconds = span.us / 1'000'000;
+    return seconds < 120 ? tr("%1 s").arg(seconds) : tr("%1 min").arg(seconds / 60);
+}
+
+QString SceneText::timer(TimerKind kind) {
+    switch (kind) {
+        case TimerKind::Notification:
+            return tr("resends its vote");
+        case TimerKind::FinalizeWait:
+            return tr("stops waiting for a better vote");
+        case TimerKind::Init:
+            return tr("times out joining (initLimit)");
+        case TimerKind::LeaderTick:
+            return tr("pings followers and checks for a quorum");
+        case TimerKind::LearnerSilence:
+            return tr("times out waiting for the leader (syncLimit)");
+        case TimerKind::Redial:
+            return tr("retries connecting to the leader");
+        case TimerKind::SessionTick:
+            return tr("checks for expired sessions");
+        case TimerKind::ContainerTick:
+            return tr("checks for empty containers");
+        case TimerKind::ReadOnlyWait:
+            return tr("enters read-only mode");
+        case TimerKind::Repeat:
+            return tr("resends unanswered messages");
+        case TimerKind::Backoff:
+            return tr("starts its next ballot");
+        case TimerKind::Ask:
+            return tr("asks for the chosen value");
+        case TimerKind::Compare:
+            return tr("sends its digest to its peers (anti-entropy)");
+    }
+    return {};
+}
+
+QString SceneText::nodes(NodeSet set) {
+    return set.empty() ? tr("none") : listed(set);
+}
+
+// --- Sentences -----------------------------------------------------------------------------------------------------
+
+QString SceneText::sentence(const NodeView& n) {
+    if (!n.alive) return tr("Node %1 is down. Data synced to its disk is preserved.").arg(n.id.value);
+    if (n.frozen)
+        return tr("Node %1 is frozen. It processes nothing, and the other nodes are not notified.").arg(n.id.value);
+    switch (n.zab.role) {
+        case trace::Role::Leading:
+            return tr("Node %1 is the leader in epoch %2. Its last zxid is %3.")
+                .arg(n.id.value)
+                .arg(n.zab.epoch.value)
+                .arg(spelt(n.logged));
+        case trace::Role::Following:
+        case trace::Role::Observing:
+            return tr("Node %1 is following node %2 in epoch %3. Its last zxid is %4.")
+                .arg(n.id.value)
+                .arg(n.zab.leader.value)
+                .arg(n.zab.epoch.value)
+                .arg(spelt(n.logged));
+        case trace::Role::Looking:
+            return n.zab.vote.leader
+                       ? tr("Node %1 is LOOKING in election round %2. It votes for node %3, whose last zxid is %4.")
+                             .arg(n.id.value)
+                             .arg(n.zab.vote.round)
+                             .arg(n.zab.vote.leader.value)
+                             .arg(spelt(n.zab.vote.zxid))
+                       : tr("Node %1 is looking for a leader.").arg(n.id.value);
+        case trace::Role::Down:
+            break;
+    }
+    return tr("Node %1").arg(n.id.value);
+}
+
+/// The last transactions in the log of the node, oldest first, and up to where they are applied.
+QString SceneText::log(const NodeView& n, const trace::Tables& tables) {
+    constexpr qsizetype Longest = 4;
+    QStringList last;
+    trace::TxnRef at = n.log;
+    for (; at && last.size() < Longest; at = tables.previous(at))
+        last.prepend(spelt(tables.zxid(at)));
+    if (last.isEmpty()) return tr("The log is empty.");
+    if (at) last.prepend(u"..."_s);
+    const QString text = last.join(u", "_s);
+    if (!n.alive) return tr("On disk: %1").arg(text);
+    if (n.applied >= tables.zxid(n.log)) return tr("Log: %1 (all applied)").arg(text);
+    return tr("Log: %1 (applied up to %2)").arg(text, spelt(n.applied));
+}
+
+/// The votes that the looking node has received for its own election round, and its own vote: a line for each
+/// candidate.
+QStringList SceneText::votes(const NodeView& n, const Membership& membership) {
+    if (!n.alive || n.zab.role != trace::Role::Looking || !n.zab.vote.leader) return {};
+    std::map<std::pair<NodeId, Zxid>, NodeSet> voters;
+    voters[{n.zab.vote.leader, n.zab.vote.zxid}].insert(n.id);
+    for (const auto& [peer, vote] : n.zab.heard)
+        if (peer != n.id && vote.leader && vote.round == n.zab.vote.round)
+            voters[{vote.leader, vote.zxid}].insert(peer);
+    QStringList out;
+    for (const auto& [candidate, who] : voters) {
+        const QString line = membership.isQuorum(who) ? tr("Votes for node %1 (last zxid %2): %3 (quorum)")
+                                                      : tr("Votes for node %1 (last zxid %2): %3 (no quorum)");
+        out << line.arg(candidate.first.value).arg(spelt(candidate.second), listed(who));
+    }
+    return out;
+}
+
+QStringList SceneText::state(const NodeView& n, const TraceIndex& index) {
+    QStringList lines;
+    if (index.setting().protocol == Protocol::Paxos) {
+        const QString name = nameOf(n.id, index.tables());
+        if (!n.alive) lines << tr("Node %1 is down. Data synced to its disk is preserved.").arg(name);
+        if (n.frozen)
+            lines << tr("Node %1 is frozen. It processes nothing, and the other nodes are not notified.").arg(name);
+        return lines << explainPaxosNode(n.id, index);
+    }
+    lines << sentence(n) << votes(n, index.membership()) << log(n, index.tables());
+    if (n.alive) {
+        const auto folded = static_cast<quint32>(n.tree.digest() ^ (n.tree.digest() >> 32));
+        lines << tr("Data tree digest: %1").arg(folded, 8, 16, QLatin1Char('0'));
+    }
+    return lines;
+}
+
+QString SceneText::explain(const NodeView& n, const TraceIndex& index, VirtualTime now) {
+    QStringList lines = state(n, index);
+    lines << faults(n);
+    for (const TimerArc& arc : timerArcs(n, now))
+        lines << tr("%1: %2").arg(offset(arc.due - now), timer(arc.kind));
+    return lines.join(QLatin1Char('\n'));
+}
+
+QString SceneText::explain(const FlightView& f, const TraceIndex& index, VirtualTime now, bool byHand) {
+    const trace::Record record{f.sent, f.startAt, 0, f.from, f.message};
+    const QString receiver = nameOf(f.message.to, index.tables());
+    QString content = RecordText::describe(record, index.tables());
+    if (const QString way = u" -> "_s + receiver; content.endsWith(way)) content.chop(way.size());
+    QStringList lines{tr("%1 → %2: %3").arg(nameOf(f.from, index.tables()), receiver, content)};
+    const VirtualTime sent = index.records().contains(f.sent) ? index.records().at(f.sent).at : f.startAt;
+    lines << tr("Sent %1 ms ago.").arg(milliseconds(now - sent));
+    lines << (f.held   ? tr("Blocked by a cut link or a hold. Delivery resumes when that is cleared.")
+              : byHand ? tr("Waiting for manual delivery.")
+                       : tr("Arrives in %1 ms.")
+                             .arg(milliseconds(VirtualTime{std::max<std::int64_t>(0, (f.endAt - now).us)})));
+    return lines.join(QLatin1Char('\n'));
+}
+
+QString SceneText::explain(const ProposalView& p, const TraceIndex& index) {
+    const NodeSet voters = index.membership().voters;
+    const NodeSet acked = p.acked.intersect(voters);
+    const NodeSet durable = p.durable.intersect(voters);
+    QStringList lines{tr("Proposal %1: %2").arg(spelt(p.zxid), TxnText::describe(index.tables().txn(p.txn)->body))};
+    lines << tr("Proposed by node %1, %2 ms ago.").arg(p.leader.value).arg(milliseconds(index.now() - p.proposedAt));
+    lines << tr("On disk at: %1").arg(nodes(durable));
+    lines << tr("Leader has ACKs from: %1").arg(nodes(acked));
+    if (p.committed) {
+        lines << tr("Commit latency: %1").arg(offset(p.committedAt - p.proposedAt));
+    } else if (index.membership().isQuorum(acked)) {
+        lines << tr("Acknowledged by a quorum. Waiting for earlier proposals to commit.");
+    } else {
+        lines << tr("No quorum yet. The proposal can still be lost.");
+    }
+    return lines.join(QLatin1Char('\n'));
+}
+
+QString SceneText::explain(const ClientView& c, const RequestLedger& requests) {
+    QStringList lines{tr("%1, on node %2").arg(shortSessionName(c.session, requests), QString::number(c.node.value))};
+    if (isWindowClient(requests.clientOf(c.session))) lines << tr("The Write button uses this client.");
+    if (c.outside) lines << tr("This is an external client.");
+    lines << tr("Session %1, timeout %2 ms.").arg(spelt(c.session)).arg(c.timeoutMs);
+    return lines.join(QLatin1Char('\n'));
+}
+
+QString SceneText::explain(IslandState state) {
+    switch (state) {
+        case IslandState::CanWrite:
+            return tr("This side has a quorum and an active leader, so writes are committed.");
+        case IslandState::Electing:
+            return tr("This side has a quorum but no active leader yet. Clients wait until one is elected.");
+        case IslandState::LostLeader:
+            return tr(
+                "This side has a quorum but cannot reach the leader. Its nodes will time out and elect a new one.");
+        case IslandState::CannotCommit:
+            return tr(
+                "The nodes on this side have not yet detected the loss of quorum. They still accept writes but cannot "
+                "commit them.");
+        case IslandState::ReadsOnly:
+            return tr("This side has no quorum. It serves reads from local data, which may be stale.");
+        case IslandState::Unconfirmed:
+            return tr(
+                "This side has too few nodes to acknowledge requests. It still stores writes, which may win when the "
+                "partition heals.");
+        case IslandState::Refuses:
+            return tr("This side has no quorum, so its nodes do not serve clients.");
+    }
+    return {};
+}
+
+QString SceneText::cut(const QString& age) {
+    return tr("Partitioned for %1. No messages pass between the sides.").arg(age);
+}
+
+QStringList SceneText::faults(DirectedLink link, const TraceIndex& index) {
+    QStringList out;
+    for (const trace::HoldChanged& h : index.holds())
+        if (DirectedLink{h.from, h.to} == link) out << hold(h, index.tables());
+    if (const auto it = index.delays().find(link); it != index.delays().end()) out << delay(it->second);
+    if (const auto it = index.clogs().find(link); it != index.clogs().end() && it->second > index.now())
+        out << clog(link, it->second - index.now());
+    return out;
+}
+
+QString SceneText::explain(DirectedLink link, const TraceIndex& index) {
+    const auto [from, to] = link;
+    const bool isPaxos = index.setting().protocol == Protocol::Paxos;
+    const QString open = isPaxos ? tr("Link %1 → %2: messages may be dropped, duplicated or reordered.")
+                                 : tr("Link %1 → %2: a FIFO channel.");
+    const QString cut = isPaxos ? tr("Link %1 → %2 is cut. Messages are queued.")
+                                : tr("Link %1 → %2 is cut. Data is queued in order, and neither end sees an error.");
+    const QString text =
+        (index.linkCut(from, to) ? cut : open).arg(nameOf(from, index.tables()), nameOf(to, index.tables()));
+    return (QStringList{text} + faults(link, index)).join(u'\n');
+}
+
+QString SceneText::all(const TraceIndex& index, const RequestLedger& requests) {
+    QStringList parts{tr("At %1:").arg(spelt(index.now()))};
+    for (const auto& [id, node] : index.nodes())
+        parts << explain(node, index, index.now());
+    for (const auto& [from, a] : index.nodes())
+        for (const auto& [to, b] : index.nodes()) {
+            const DirectedLink link{from, to};
+            if (index.linkCut(from, to) || !faults(link, index).empty()) parts << explain(link, index);
+        }
+    for (const ProposalView& proposal : index.proposals())
+        parts << explain(proposal, index);
+    for (const auto& [sent, flight] : index.flights())
+        if (!trace::isHeartbeat(flight.message.kind)) parts << explain(flight, index, index.now());
+    for (const auto& [connection, client] : index.clients())
+        parts << explain(client, requests);
+    return parts.join(u"\n\n"_s) + u'\n';
+}
+
+}  // namespace qs::app

@@ -1,0 +1,73 @@
+#include "app/workspaces/compare/cap_text.h"
+
+#include <QCoreApplication>
+
+#include "app/workspaces/compare/compare_text.h"
+
+namespace qs::app {
+
+namespace {
+
+class CapText {
+    Q_DECLARE_TR_FUNCTIONS(CompareText)
+};
+
+/// Empty: every request was answered.
+QString availabilityGivenUp(const CutCost& cost, int servers) {
+    if (cost.asked.answered == cost.asked.due) return {};
+    if (cost.noWrite.empty()) return CapText::tr("availability briefly");
+    if (cost.noWrite.size() == servers) return CapText::tr("availability on all nodes");
+    return CapText::tr("availability on %1").arg(atNodes(cost.noWrite));
+}
+
+/// Empty: no client can tell that anything was given up.
+QString consistencyGivenUp(const CutCost& cost) {
+    const bool losesWrites = cost.lost + cost.atRisk > 0;
+    if (cost.oldReads == 0) return losesWrites ? CapText::tr("acknowledged writes") : QString();
+    return losesWrites || cost.isForked ? CapText::tr("consistency") : CapText::tr("fresh reads");
+}
+
+}  // namespace
+
+QString capMeaning() {
+    return CapText::tr(
+        "CAP does not mean picking two out of three. Network partitions (P) happen. During a partition, no system can "
+        "both respond to every request on every node (availability, A) and behave like a single copy of the data "
+        "(consistency, C). A system may also give up some of each. \"Fresh reads\" are part of C: a system that gives "
+        "up only fresh reads still keeps writes in a single order, but may return stale values.");
+}
+
+QString conclusionOn(const ComparedMoment& moment, std::size_t cut) {
+    NodeSet stopped;
+    for (const ComparedSystem& system : moment.systems)
+        stopped = stopped.unite(system.meters.cuts.at(cut).stopped);
+    const QString sizes = sizesOf(moment.cuts[cut]);
+    const QString sentence = stopped.empty()
+                                 ? CapText::tr("CAP, partition %1: %2.").arg(sizes)
+                                 : CapText::tr("CAP, partition %1 with %2 down: %3.").arg(sizes, atNodes(stopped));
+    QStringList parts;
+    for (const ComparedSystem& system : moment.systems) {
+        const auto servers = static_cast<int>(system.scene.nodes.size());
+        const CutCost& cost = system.meters.cuts.at(cut);
+        if (!cost.isTelling) return sentence.arg(CapText::tr("too few requests so far to measure the impact"));
+        const QString name = systemCalled(system.plan);
+        const QString first = availabilityGivenUp(cost, servers);
+        const QString second = consistencyGivenUp(cost);
+        if (first.isEmpty() && second.isEmpty()) {
+            parts << CapText::tr("clients of %1 were unaffected").arg(name);
+        } else if (first.isEmpty() || second.isEmpty()) {
+            parts << CapText::tr("%1 gave up %2").arg(name, first + second);
+        } else {
+            parts << CapText::tr("%1 gave up %2 as well as %3").arg(name, first, second);
+        }
+    }
+    return sentence.arg(parts.join(CapText::tr("; ", "clause separator")));
+}
+
+QString conclusionOf(const ComparedMoment& moment) {
+    const compare::Cut* cut = moment.lastCut();
+    return cut ? conclusionOn(moment, static_cast<std::size_t>(cut - moment.cuts.data()))
+               : CapText::tr("CAP is about what a system gives up during a network partition. None has occurred yet.");
+}
+
+}  // namespace qs::app

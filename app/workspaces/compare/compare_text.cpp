@@ -1,0 +1,514 @@
+#include "app/workspaces/compare/compare_text.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+#include <functional>
+
+#include "app/model/store/text.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+class CompareText {
+    Q_DECLARE_TR_FUNCTIONS(CompareText)
+};
+
+QString millisOf(VirtualTime span) {
+    return CompareText::tr("%1 ms").arg((span.us + 500) / 1000);
+}
+
+QString secondsOf(VirtualTime span) {
+    return CompareText::tr("%1 s").arg(static_cast<double>(span.us) / 1e6, 0, 'f', 1);
+}
+
+/// Formats a positive duration in a unit that does not round it to zero.
+QString ageOf(VirtualTime span) {
+    if (span < VirtualTime::ofMs(1)) return CompareText::tr("less than 1 ms");
+    return span < VirtualTime::ofMs(1000) ? millisOf(span) : secondsOf(span);
+}
+
+/// The servers that left requests without an answer.
+struct Gaps {
+    NodeSet silent;   ///< neither a read nor a write was answered
+    NodeSet noWrite;  ///< no write was answered; those that are silent, too
+    NodeSet noRead;   ///< writes were answered, and no read
+    NodeSet some;     ///< at least one request was not answered; those above, too
+};
+
+Gaps gapsIn(const compare::Availability& asked) {
+    Gaps out;
+    for (const auto& [node, all] : asked.byServer) {
+        const auto found = asked.writes.find(node);
+        const compare::Share writes = found == asked.writes.end() ? compare::Share() : found->second;
+        const compare::Share reads{all.due - writes.due, all.answered - writes.answered};
+        const bool noWrite = writes.due > 0 && writes.answered == 0;
+        const bool noRead = reads.due > 0 && reads.answered == 0;
+        if (noWrite && noRead) out.silent.insert(node);
+        if (noWrite) out.noWrite.insert(node);
+        if (noRead && !noWrite) out.noRead.insert(node);
+        if (all.answered < all.due) out.some.insert(node);
+    }
+    return out;
+}
+
+/// The servers that answered a far smaller part of their requests than the others did; empty: there are none.
+NodeSet leftBehind(const compare::Availability& asked) {
+    constexpr int Far = 15;  // percent, more than an election costs
+    int best = 0;
+    for (const auto& [node, all] : asked.byServer)
+        best = std::max(best, all.percent());
+    NodeSet out;
+    for (const auto& [node, all] : asked.byServer)
+        if (all.percent() + Far <= best) out.insert(node);
+    return out;
+}
+
+compare::Share shareOf(const compare::Availability& asked, const NodeSet& nodes) {
+    compare::Share out;
+    for (const auto& [node, all] : asked.byServer) {
+        if (!nodes.contains(node)) continue;
+        out.due += all.due;
+        out.answered += all.answered;
+    }
+    return out;
+}
+
+MeterLine answeredLine(const ComparedMeters& meters) {
+    const compare::Share& lately = meters.lately.together;
+    const compare::Share& whole = meters.whole.together;
+    MeterLine out{CompareText::tr("Availability"), {}, {}, {}, {}};
+    out.tip = CompareText::tr(
+                  "The percentage of requests in the last two seconds that succeeded before their deadline. Since the "
+                  "start, %1 of %2 have succeeded.")
+                  .arg(whole.answered)
+                  .arg(whole.due) +
+              u' ' + CompareText::tr("Requests to crashed or frozen nodes are not counted.");
+    const NodeSet& stopped = meters.lately.stopped;
+    if (lately.due == 0 && !stopped.empty()) {
+        out.value = CompareText::tr("%1%").arg(0);
+        out.details = CompareText::tr("no node is running");
+        out.gauge = MeterLine::Gauge{0, 100};
+        out.isBad = true;
+        return out;
+    }
+    if (lately.due == 0) {
+        out.value = CompareText::tr("...", "unknown");
+        out.details = CompareText::tr("waiting for responses");
+        return out;
+    }
+    out.gauge = MeterLine::Gauge{lately.percent(), 100};
+    out.value = CompareText::tr("%1%").arg(lately.percent());
+    out.isBad = lately.answered < lately.due;
+    const Gaps gaps = gapsIn(meters.lately);
+    const auto at = [&meters](const NodeSet& nodes, const QString& all, const QString& some) {
+        return nodes.size() == std::ssize(meters.lately.byServer) ? all : some.arg(atNodes(nodes));
+    };
+    if (gaps.some.empty()) {
+        out.details =
+            stopped.empty() ? CompareText::tr("all nodes respond") : CompareText::tr("all running nodes respond");
+    } else if (gaps.noWrite != gaps.silent) {
+        out.details = at(gaps.noWrite, CompareText::tr("no node accepts writes"), CompareText::tr("writes fail on %1"));
+    } else if (!gaps.silent.empty()) {
+        out.details = at(gaps.silent, CompareText::tr("no node responds"), CompareText::tr("no response from %1"));
+    } else if (!gaps.noRead.empty()) {
+        out.details = CompareText::tr("reads fail on %1").arg(atNodes(gaps.noRead));
+    } else {
+        out.details = at(gaps.some, CompareText::tr("some requests fail on all nodes"),
+                         CompareText::tr("some requests fail on %1"));
+    }
+    return out;
+}
+
+MeterLine consistencyLine(const ComparedMeters& meters) {
+    const QString tip =
+        CompareText::tr("The strongest consistency model that is satisfied by all reads and writes since the start.");
+    const auto line = [&tip](int strength, const QString& value, const QString& details) {
+        return MeterLine{CompareText::tr("Consistency"), value, details, tip, MeterLine::Gauge{strength, 3}};
+    };
+    switch (meters.consistency) {
+        case compare::Consistency::Linearizable:
+            return line(3, CompareText::tr("linearizable"), CompareText::tr("every read so far was up to date"));
+        case compare::Consistency::Sequential:
+            return line(2, CompareText::tr("sequential"), CompareText::tr("reads lag but follow a single order"));
+        case compare::Consistency::Undecided:
+            return line(1, CompareText::tr("per session"), CompareText::tr("monotonic reads; possibly sequential"));
+        case compare::Consistency::PerSession:
+            return line(1, CompareText::tr("per session"), CompareText::tr("no single order explains all reads"));
+        case compare::Consistency::None:
+            break;
+    }
+    return line(0, CompareText::tr("none"), CompareText::tr("a client's reads went back in time"));
+}
+
+MeterLine oldReadsLine(const ComparedMeters& meters) {
+    MeterLine out{CompareText::tr("Stale reads"), QString::number(meters.oldReads.count), {}, {}, {}};
+    out.tip = CompareText::tr(
+        "The number of reads since the start that returned an old value even though a newer write had been "
+        "acknowledged before the read began.");
+    out.details = meters.oldReads.count == 0
+                      ? CompareText::tr("no read missed an acknowledged write")
+                      : CompareText::tr("since the start; up to %1 stale").arg(ageOf(meters.oldReads.oldest));
+    return out;
+}
+
+/// Whether a cut has healed so recently that writes of both sides are still on their way.
+bool isExchanging(const ComparedMoment& moment) {
+    constexpr VirtualTime Exchange = VirtualTime::ofMs(500);
+    return moment.lastCut() && !moment.cut() && moment.now - moment.lastCut()->until < Exchange;
+}
+
+MeterLine lostLine(const ComparedSystem& system, const ComparedMoment& moment) {
+    const ComparedMeters& meters = system.meters;
+    const compare::Lost& lost = meters.lost;
+    const std::size_t gone = lost.withoutCrossed();
+    MeterLine out{CompareText::tr("Lost writes"), QString::number(gone), {}, {}, {}};
+    out.tip = CompareText::tr(
+        "Acknowledged writes that no longer exist. A write is lost if it is overwritten by the other side of a "
+        "partition, overwritten by a write that was acknowledged before it began, or lost from disk. A write is at "
+        "risk if healing the partition now would lose it. Writes overwritten by a concurrent write without a partition "
+        "are counted separately, because clients cannot distinguish that from an ordinary overwrite.");
+    out.isBad = gone > 0;
+    if (isExchanging(moment) && system.plan.config.protocol == Protocol::Eventual) {
+        out.value = CompareText::tr("...", "unknown");
+        out.details = CompareText::tr("the sides are exchanging writes");
+    } else if (meters.atRisk > 0) {
+        out.isBad = true;
+        out.value = gone == 0
+                        ? CompareText::tr("%1 at risk").arg(meters.atRisk)
+                        : CompareText::tr("%1 lost, %2 at risk", "numbers of writes").arg(gone).arg(meters.atRisk);
+        out.details = CompareText::tr("will be lost when the partition heals");
+    } else if (const compare::LostWrite* last = exampleIn(system, moment)) {
+        const QString text = last->to.empty()      ? CompareText::tr("key %1 = %2 on node %3 was lost")
+                             : last->toUnconfirmed ? CompareText::tr("key %1 = %2 on node %3 overwritten by unacked %4")
+                                                   : CompareText::tr("key %1 = %2 on node %3 overwritten by %4");
+        out.details = text.arg(last->write.key).arg(spelt(last->write.value)).arg(last->write.node.value);
+        if (!last->to.empty()) out.details = out.details.arg(spelt(last->to));
+    } else if (meters.settled > 0 && !meters.siblings.empty()) {
+        QStringList values;
+        for (const std::string& value : meters.siblings)
+            values << spelt(value);
+        out.details =
+            CompareText::tr("clients read siblings %n time(s), e.g. %1", nullptr, static_cast<int>(meters.settled))
+                .arg(values.join(u" | "_s));
+    } else if (lost.toOwnSide > 0) {
+        out.details = CompareText::tr("overwritten by concurrent writes: %1").arg(lost.toOwnSide);
+    } else {
+        out.details = CompareText::tr("no acknowledged write was lost");
+    }
+    return out;
+}
+
+MeterLine latencyLine(const ComparedMeters& meters) {
+    MeterLine out{CompareText::tr("Latency"), CompareText::tr("...", "unknown"), {}, {}, {}};
+    out.tip = CompareText::tr(
+        "Time from request to response since the last fault was injected or cleared. The first value is the median "
+        "write latency.");
+    if (meters.writes.count == 0) return out;
+    out.value = CompareText::tr("%1 per write").arg(millisOf(meters.writes.median));
+    out.details =
+        meters.reads.count == 0
+            ? CompareText::tr("p99 %1; no successful reads").arg(millisOf(meters.writes.most99))
+            : CompareText::tr("p99 %1; %2 per read").arg(millisOf(meters.writes.most99), millisOf(meters.reads.median));
+    return out;
+}
+
+/// The part of a sentence that says where the system answered these requests; empty: nobody knows yet.
+QString whereItAnswers(const ComparedSystem& system, const compare::Availability& asked) {
+    const QString name = systemCalled(system.plan);
+    if (asked.together.due == 0)
+        return asked.stopped.empty() ? QString() : CompareText::tr("%1 had no running nodes").arg(name);
+    const Gaps gaps = gapsIn(asked);
+    const auto isAll = [&asked](const NodeSet& nodes) { return nodes.size() == std::ssize(asked.byServer); };
+    if (isAll(gaps.silent)) return CompareText::tr("%1 was unavailable").arg(name);
+    if (isAll(gaps.noWrite)) return CompareText::tr("%1 accepted no writes").arg(name);
+    if (gaps.noWrite != gaps.silent)
+        return CompareText::tr("%1 accepted no writes on %2").arg(name, atNodes(gaps.noWrite));
+    if (!gaps.silent.empty()) return CompareText::tr("%1 was unavailable on %2").arg(name, atNodes(gaps.silent));
+    if (!gaps.noRead.empty()) return CompareText::tr("%1 served no reads on %2").arg(name, atNodes(gaps.noRead));
+    const NodeSet behind = leftBehind(asked);
+    if (!behind.empty() && behind != gaps.some) {
+        NodeSet others;
+        for (const auto& [node, all] : asked.byServer)
+            if (!behind.contains(node)) others.insert(node);
+        return (asked.stopped.empty()
+                    ? CompareText::tr("%1 served %2% of requests on %3 and %4% elsewhere")
+                    : CompareText::tr("%1 served %2% of requests on %3 and %4% on the other running nodes"))
+            .arg(name)
+            .arg(shareOf(asked, behind).percent())
+            .arg(atNodes(behind))
+            .arg(shareOf(asked, others).percent());
+    }
+    if (!gaps.some.empty()) return CompareText::tr("%1 failed some requests on %2").arg(name, atNodes(gaps.some));
+    if (!asked.stopped.empty()) return CompareText::tr("%1 was available on all running nodes").arg(name);
+    return CompareText::tr("%1 was fully available").arg(name);
+}
+
+QString writeTime(const ComparedSystem& system) {
+    const ComparedMeters& meters = system.meters;
+    if (meters.writes.count == 0) return {};
+    QString usual =
+        CompareText::tr("a write to %1 takes %2").arg(systemCalled(system.plan), millisOf(meters.writes.median));
+    if (meters.slow.empty()) return usual;
+    return CompareText::tr("%1 (%2 on %3)", "median write latency, latency on the slow nodes, those nodes")
+        .arg(usual, millisOf(meters.slowest), atNodes(meters.slow));
+}
+
+QString risk(const ComparedSystem& system) {
+    if (system.meters.atRisk == 0)
+        return CompareText::tr("%1 has no acknowledged writes at risk").arg(systemCalled(system.plan));
+    return CompareText::tr("%1 has %n acknowledged write(s) at risk", nullptr, static_cast<int>(system.meters.atRisk))
+        .arg(systemCalled(system.plan));
+}
+
+QString totalLoss(const ComparedSystem& system) {
+    const int count = static_cast<int>(system.meters.lost.withoutCrossed());
+    return CompareText::tr("%1 lost %n acknowledged write(s)", nullptr, count).arg(systemCalled(system.plan));
+}
+
+QString loss(const ComparedSystem& system) {
+    const compare::Lost& lost = system.meters.lost;
+    const int count = static_cast<int>(lost.withoutCrossed());
+    if (count == 0) return CompareText::tr("%1 lost no acknowledged writes").arg(systemCalled(system.plan));
+    if (lost.toOtherSide == lost.withoutCrossed())
+        return CompareText::tr("%1 lost %n acknowledged write(s) to the partition", nullptr, count)
+            .arg(systemCalled(system.plan));
+    QString all = totalLoss(system);
+    if (lost.toOtherSide == 0) return all;
+    return CompareText::tr("%1, %2 of them due to a partition").arg(all).arg(lost.toOtherSide);
+}
+
+/// Like loss(), but separates the last partition, which the CAP conclusion describes, from the rest of the run.
+QString lossAfterHealing(const ComparedSystem& system) {
+    const std::size_t last = system.meters.cuts.back().lost;
+    if (last == system.meters.lost.withoutCrossed()) return loss(system);
+    return last == 0 ? CompareText::tr("%1 in total, none due to the last partition").arg(totalLoss(system))
+                     : CompareText::tr("%1 in total, %2 due to the last partition").arg(totalLoss(system)).arg(last);
+}
+
+/// Whether nothing is wrong but that links are longer.
+bool isOnlyFar(const ComparedMoment& moment) {
+    return !moment.faults.isEmpty() && std::ranges::all_of(moment.faults, [](const ActiveFault& fault) {
+        return std::holds_alternative<command::Delay>(fault.remedy);
+    });
+}
+
+/// Words on all systems. `part`: those on one of them; if they are empty, so are all.
+QString joined(const ComparedMoment& moment, QString (*part)(const ComparedSystem&)) {
+    QStringList out;
+    for (const ComparedSystem& system : moment.systems) {
+        out << part(system);
+        if (out.back().isEmpty()) return {};
+    }
+    return out.join(CompareText::tr("; ", "clause separator"));
+}
+
+QString together(const ComparedMoment& moment, QString (*part)(const ComparedSystem&)) {
+    return asSentence(joined(moment, part));
+}
+
+/// The writes that were lost, also without a cut; while none is, the time that a write takes.
+QString price(const ComparedMoment& moment) {
+    const bool isPaid = std::ranges::any_of(
+        moment.systems, [](const ComparedSystem& system) { return system.meters.lost.withoutCrossed() > 0; });
+    return together(moment, isPaid ? loss : writeTime);
+}
+
+/// A sentence on what the systems answered, and the time of which that is true.
+QString answersLately(const ComparedMoment& moment) {
+    const bool isWhole = std::ranges::all_of(moment.systems, [](const ComparedSystem& system) {
+        const compare::Share& lately = system.meters.lately.together;
+        return lately.due > 0 && lately.answered == lately.due && lately.excluded == 0;
+    });
+    const auto answersNow = [](const ComparedSystem& system) { return whereItAnswers(system, system.meters.lately); };
+    const QString answers = isWhole ? CompareText::tr("both systems were fully available") : joined(moment, answersNow);
+    if (answers.isEmpty()) return CompareText::tr("Waiting for responses.");
+    const bool isOld = moment.isPast() || moment.isOver;
+    const bool isSinceChange = moment.systems.front().meters.isSinceChange;
+    const QString when = isOld                     ? CompareText::tr("just before that, %1")
+                         : !isSinceChange          ? CompareText::tr("in the last two seconds, %1")
+                         : moment.faults.isEmpty() ? CompareText::tr("since recovery, %1")
+                                                   : CompareText::tr("since then, %1");
+    return asSentence(when.arg(answers));
+}
+
+/// One of the writes that were lost; empty: none was.
+QString exampleOfLoss(const ComparedMoment& moment) {
+    for (const ComparedSystem& system : moment.systems)
+        if (const compare::LostWrite* last = exampleIn(system, moment))
+            return asSentence(CompareText::tr("for example, %1", "a lost write").arg(lostWriteText(*last))) + u' ' +
+                   CompareText::tr("Click Why? to jump there.");
+    return {};
+}
+
+}  // namespace
+
+QString atNodes(const NodeSet& nodes) {
+    return nodes.size() == 1 ? CompareText::tr("node %1").arg(spoken(nodes))
+                             : CompareText::tr("nodes %1").arg(spoken(nodes));
+}
+
+const compare::LostWrite* exampleIn(const ComparedSystem& system, const ComparedMoment& moment) {
+    VirtualTime since;
+    for (const ComparedFault& span : moment.story)
+        if (span.from <= moment.now) since = span.from;
+    const compare::LostWrite* out = nullptr;
+    int best = 0;
+    for (const compare::LostWrite& lost : system.lost) {
+        const int fits =
+            (lost.at >= since ? 4 : 0) + (lost.toOtherSide ? 2 : 0) + (lost.write.key == ShownRegister ? 1 : 0);
+        if (out && fits < best) continue;
+        out = &lost;
+        best = fits;
+    }
+    return out;
+}
+
+QString lostWriteText(const compare::LostWrite& lost) {
+    const QString what =
+        lost.to.empty() ? CompareText::tr("key %1 = %2, acknowledged by node %3, was lost")
+        : lost.toUnconfirmed
+            ? CompareText::tr("key %1 = %2, acknowledged by node %3, was overwritten by the unacknowledged write %4")
+        : lost.toEarlier
+            ? CompareText::tr("key %1 = %2, acknowledged by node %3, was overwritten by the earlier write %4")
+            : CompareText::tr("key %1 = %2, acknowledged by node %3, was overwritten by %4");
+    const QString text = what.arg(lost.write.key).arg(spelt(lost.write.value)).arg(lost.write.node.value);
+    return lost.to.empty() ? text : text.arg(spelt(lost.to));
+}
+
+QString sizesOf(const compare::Cut& cut) {
+    std::vector<int> sizes;
+    for (const NodeSet& side : cut.sides)
+        sizes.push_back(side.size());
+    std::ranges::sort(sizes, std::greater());
+    QStringList out;
+    for (const int size : sizes)
+        out << QString::number(size);
+    return out.join(QStringLiteral(" | "));
+}
+
+std::vector<MeterLine> meterLinesOf(const ComparedSystem& system, const ComparedMoment& moment) {
+    const ComparedMeters& meters = system.meters;
+    std::vector<MeterLine> out{answeredLine(meters), consistencyLine(meters), oldReadsLine(meters),
+                               lostLine(system, moment), latencyLine(meters)};
+    if (meters.writes.count + meters.reads.count + meters.whole.together.due > 0) return out;
+    for (MeterLine& line : out)  // nobody has been answered yet, so there is nothing to judge
+        line = {line.name, CompareText::tr("...", "unknown"), {}, line.tip, {}};
+    return out;
+}
+
+QString shortAvailabilityText(const AnswerSpan& span, int servers) {
+    const int answering = servers - span.silent.size() - span.stopped.size();
+    if (!span.silent.empty() || span.readsOnly.empty())
+        return answering == servers
+                   ? QString()
+                   : CompareText::tr("%1 of %2", "number of available servers").arg(answering).arg(servers);
+    if (span.readsOnly.size() == answering) return CompareText::tr("read-only");
+    return CompareText::tr("%1/%2 writable", "number of servers that accept writes")
+        .arg(answering - span.readsOnly.size())
+        .arg(servers);
+}
+
+QString availabilityText(const AnswerSpan& span, int servers) {
+    const int answering = servers - span.silent.size() - span.stopped.size();
+    if (span.stopped.size() == servers) return CompareText::tr("no node is running");
+    if (answering == 0) return CompareText::tr("no node responds");
+    if (!span.silent.empty()) return CompareText::tr("%1 of %2 nodes available").arg(answering).arg(servers);
+    if (!span.readsOnly.empty()) return CompareText::tr("%1 read-only").arg(atNodes(span.readsOnly));
+    return span.stopped.empty() ? CompareText::tr("all nodes respond") : CompareText::tr("all running nodes respond");
+}
+
+QString verdictOf(const ComparedSystem& system) {
+    QStringList out{
+        asSentence(whereItAnswers(system, system.meters.whole)),
+        asSentence(CompareText::tr("observed consistency: %1 (%2)", "consistency model, explanation")
+                       .arg(consistencyLine(system.meters).value, consistencyLine(system.meters).details)),
+        system.meters.lost.withoutCrossed() == 0 && system.meters.atRisk > 0 ? QString() : asSentence(loss(system)),
+        system.meters.atRisk > 0 ? asSentence(risk(system)) : QString(), asSentence(writeTime(system))};
+    out.removeAll(QString());
+    return out.join(u' ').replace(u"。 "_s, u"。"_s);
+}
+
+QString faultText(const ComparedMoment& moment) {
+    if (moment.faults.isEmpty()) return {};
+    if (const compare::Cut* cut = moment.cut())
+        return CompareText::tr("Partition %1", "sizes of the sides").arg(sizesOf(*cut));
+    if (isOnlyFar(moment)) {
+        const std::map<NodeId, VirtualTime>& all = moment.distance().toQuorum;
+        VirtualTime farthest;
+        for (const auto& [node, distance] : all)
+            farthest = std::max(farthest, distance);
+        NodeSet far;
+        for (const auto& [node, distance] : all)
+            if (distance == farthest) far.insert(node);
+        return far.size() == std::ssize(all) ? CompareText::tr("%1 quorum round trip", "a time").arg(millisOf(farthest))
+                                             : CompareText::tr("Distant: %1", "the nodes").arg(atNodes(far));
+    }
+    const ActiveFault& first = moment.faults.first();
+    if (moment.faults.size() == 1) return first.brief.isEmpty() ? first.label : first.brief;
+    return CompareText::tr("%n fault(s)", nullptr, static_cast<int>(moment.faults.size()));
+}
+
+QString anomalyText(const ComparedSystem& system) {
+    if (system.breach.empty()) return {};
+    const QString text =
+        system.meters.consistency == compare::Consistency::None
+            ? CompareText::tr("%1 violated monotonic reads: a client had already seen a newer value",
+                              "within a sentence")
+        : compare::oldReadsIn(system.breach).count > 0
+            ? CompareText::tr(
+                  "%1 is not linearizable: the last read returned a value that had already been overwritten")
+            : CompareText::tr("%1 is not linearizable: no order of these operations is consistent with real time");
+    const QString name = systemName(system.plan);
+    const bool isZab = system.plan.config.protocol == Protocol::Zab;
+    return text.arg(isZab ? CompareText::tr("%1 (CP for writes only)").arg(name) : name);
+}
+
+QString operationText(const compare::Operation& op) {
+    const auto second = [](VirtualTime moment) {
+        return QString::number(static_cast<double>(moment.us) / 1e6, 'f', 3);
+    };
+    const QString value = op.value.empty() ? CompareText::tr("(no value)") : spelt(op.value);
+    const QString what =
+        op.isWrite ? CompareText::tr("node %1 writes key %2 = %3") : CompareText::tr("node %1 reads key %2 = %3");
+    const QString text = what.arg(op.node.value).arg(op.key).arg(value);
+    if (op.outcome != compare::Outcome::Ok) return CompareText::tr("from %1 s: %2").arg(second(op.asked), text);
+    return CompareText::tr("%1 to %2 s: %3").arg(second(op.asked), second(op.ended), text);
+}
+
+Sentence sentenceOf(const ComparedMoment& moment, bool hasBegun, const QString& event) {
+    if (!hasBegun)
+        return {CompareText::tr("Ready."), CompareText::tr("Both systems get the same workload and the same faults."),
+                CompareText::tr(
+                    "Click Start. Each node then receives %1 requests per second from its own reader and writer.")
+                    .arg(moment.plan.load.rate)};
+    const QString what = answersLately(moment);
+    if (moment.isPast())
+        return {CompareText::tr("Viewing history at %1.", "a time").arg(secondsOf(moment.now)),
+                event.isEmpty() ? what : asSentence(event), CompareText::tr("Paused until you click Go to live.")};
+    if (moment.isOver)
+        return {CompareText::tr("Comparison finished."), what, CompareText::tr("Click Start over to run a new one.")};
+    const QString fault = asSentence(faultText(moment));
+    if (moment.cut()) return {fault, what, together(moment, risk)};
+    if (isOnlyFar(moment)) {
+        const QString cost = price(moment);
+        const QString time = together(moment, writeTime);
+        return {fault, time, cost == time ? what : cost};
+    }
+    if (!fault.isEmpty()) return {fault, what, price(moment)};
+    if (!moment.nextCommand().isNever())
+        return {CompareText::tr("No faults for now."), what,
+                CompareText::tr("The next fault is at %1. Click Heal to cancel it.", "a time")
+                    .arg(secondsOf(moment.nextCommand()))};
+    if (isExchanging(moment))
+        return {CompareText::tr("Healed."), CompareText::tr("The sides are exchanging writes."), what};
+    if (moment.lastCut()) {
+        const QString example = exampleOfLoss(moment);
+        return {CompareText::tr("Healed."), together(moment, lossAfterHealing), example.isEmpty() ? what : example};
+    }
+    return {CompareText::tr("No faults."), what, price(moment)};
+}
+
+}  // namespace qs::app

@@ -1,0 +1,91 @@
+#include "app/workspaces/compare/system_text.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+
+namespace qs::app {
+
+namespace {
+
+struct SystemTexts {
+    Q_DECLARE_TR_FUNCTIONS(CompareText)
+
+public:
+    static SystemTexts forZab(const compare::SystemPlan& system);
+    static SystemTexts forStore(const StoreRules& rules);
+
+    QString name;
+    QString nameInSentence;
+    QString summary;
+    QString description;
+};
+
+SystemTexts SystemTexts::forZab(const compare::SystemPlan& system) {
+    const QString zab =
+        tr("ZooKeeper's protocol. A leader orders all writes and a quorum acknowledges each one, so a side without a "
+           "quorum accepts no writes. This makes writes consistent (the C in CAP). ZAB is CP only for writes: reads do "
+           "not go through a quorum, so ZAB as a whole is not linearizable.") +
+        u' ';
+    if (system.syncsReads)
+        return {tr("ZAB with sync"), tr("ZAB with sync", "within a sentence"), tr("sync, then read (CP for writes)"),
+                zab + tr("In this variant, each client calls sync before it reads. Its node first catches up with the "
+                         "leader, so reads are slower and a side without a leader serves none. A stale read is "
+                         "possible only through a leader that has not yet detected that it is isolated.")};
+    if (system.config.readOnly)
+        return {
+            tr("ZAB, read-only"), tr("ZAB in read-only mode", "within a sentence"), tr("reads on any node"),
+            zab + tr("In this variant, a node starts serving reads to read-only sessions two seconds after it loses "
+                     "its leader. Those reads may return stale values or writes that were never acknowledged.")};
+    return {tr("ZAB"), tr("ZAB", "within a sentence"), tr("needs a majority (CP for writes)"),
+            zab + tr("Reads are served by the client's local node and may be stale.")};
+}
+
+SystemTexts SystemTexts::forStore(const StoreRules& rules) {
+    if (!rules.isAlone())
+        return {tr("Leaderless r=%1 w=%2").arg(rules.reads).arg(rules.writes),
+                tr("the leaderless store", "within a sentence"),
+                tr("needs %n node(s)", nullptr, std::max(rules.reads, rules.writes)),
+                tr("There is no leader. The read quorum is %1 and the write quorum is %2, so a side with fewer nodes "
+                   "cannot serve that kind of request. An unacknowledged write can still take effect.")
+                        .arg(rules.reads)
+                        .arg(rules.writes) +
+                    u' ' +
+                    (rules.keepsSiblings ? tr("Concurrent writes are kept as siblings.")
+                                         : tr("The write with the latest timestamp wins (last-writer-wins). With clock "
+                                              "skew, an earlier write can win."))};
+    if (rules.keepsSiblings)
+        return {tr("AP store, siblings"), tr("the store with siblings", "within a sentence"), tr("keeps siblings (AP)"),
+                tr("Every node serves reads and writes without contacting other nodes. This makes the store available "
+                   "(the A in CAP). Concurrent writes are kept as siblings, so a write is lost only if it is lost from "
+                   "disk. After a partition, a read can return several values. A write replaces the values that its "
+                   "client has read, so each client reads before it writes.")};
+    return {
+        tr("AP store"), tr("the AP store", "within a sentence"), tr("always available (AP)"),
+        tr("Every node serves reads and writes without contacting other nodes. This makes the store available (the A "
+           "in CAP). During a partition the sides diverge. Afterward, only one value survives (last-writer-wins).")};
+}
+
+SystemTexts textsOf(const compare::SystemPlan& system) {
+    return system.config.protocol == Protocol::Eventual ? SystemTexts::forStore(system.config.eventual.rules)
+                                                        : SystemTexts::forZab(system);
+}
+
+}  // namespace
+
+QString systemName(const compare::SystemPlan& system) {
+    return textsOf(system).name;
+}
+
+QString systemCalled(const compare::SystemPlan& system) {
+    return textsOf(system).nameInSentence;
+}
+
+QString systemSummary(const compare::SystemPlan& system) {
+    return textsOf(system).summary;
+}
+
+QString systemMeaning(const compare::SystemPlan& system) {
+    return textsOf(system).description;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,51 @@
+// Words for an entry of CallList: who asked what, and what came back.
+#pragma once
+
+#include <QString>
+
+#include "app/model/run/run.h"
+#include "app/views/topology/client_cards.h"
+
+namespace qs::app {
+
+struct CallText {
+    VirtualTime at;
+    QString client;  ///< as listedName() has it
+    QString verb;    ///< "set", "event", "connect"; empty: the client had no part in it
+    QString object;  ///< a path or a node; without a verb, what happened
+    QString answer;
+    AnswerSign sign = AnswerSign::Waits;
+    QString took;  ///< time from the request to the answer, or until now if there is none; empty: it was no request
+
+    QString request() const { return verb.isEmpty() || object.isEmpty() ? verb + object : verb + u' ' + object; }
+};
+
+/// Makes the words for the moment that the index of the run shows. Remembers the last tree of znodes that it needed,
+/// because neighbours in the list often have the same.
+class CallReader {
+public:
+    explicit CallReader(const Run& run) : m_run(run) {}
+    CallText read(const Call& call);
+    /// The name by which commands know the client that the entry is about; empty: it has none.
+    std::string clientOf(const Call& call) const;
+
+private:
+    /// The session that the entry is about; none: not known.
+    SessionId sessionOf(const Call& call) const;
+    void readRequest(const Call& call, const trace::ClientCall& asked, CallText& out);
+    void readExpiry(const Call& call, const trace::SessionExpired& expired, CallText& out);
+    void readEnd(const Call& call, const trace::ClientDisconnected& gone, CallText& out) const;
+    void readFault(const trace::ClientLinkChanged& fault, CallText& out) const;
+    QString goodAnswer(const Call& call, const trace::ClientCall& asked, const trace::ClientReturn& answer);
+    QString writtenAs(const tree::Txn& txn, const std::string& path) const;
+    const tree::Tree& treeAfter(trace::TxnRef txn);
+
+    const Run& m_run;
+    trace::TxnRef m_txn;
+    std::optional<tree::Tree> m_tree;  ///< the tree after m_txn
+};
+
+/// "3 ms", "2.6 s".
+QString elapsedText(VirtualTime span);
+
+}  // namespace qs::app

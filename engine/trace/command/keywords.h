@@ -1,0 +1,44 @@
+// Words of the command language for sets of nodes and for client operations, shared by parser and formatter.
+#pragma once
+
+#include <array>
+#include <string_view>
+#include <utility>
+
+#include "engine/trace/command/command.h"
+
+namespace qs::command {
+
+inline constexpr std::array<std::pair<std::string_view, NodeSelector::Kind>, 10> RoleKeywords{
+    {{"leader", NodeSelector::Kind::Leader},
+     {"follower", NodeSelector::Kind::Follower},
+     {"followers", NodeSelector::Kind::Followers},
+     {"observers", NodeSelector::Kind::Observers},
+     {"minority", NodeSelector::Kind::Minority},
+     {"majority", NodeSelector::Kind::Majority},
+     {"all", NodeSelector::Kind::All},
+     {"proposers", NodeSelector::Kind::Proposer},
+     {"acceptors", NodeSelector::Kind::Acceptor},
+     {"learners", NodeSelector::Kind::Learner}}};
+/// The letters before the number of a node among those with its role.
+inline constexpr std::array<std::pair<char, NodeSelector::Kind>, 3> RoleLetters{
+    {{'P', NodeSelector::Kind::Proposer}, {'A', NodeSelector::Kind::Acceptor}, {'L', NodeSelector::Kind::Learner}}};
+
+inline constexpr std::array<std::pair<std::string_view, ClientVerb>, 15> ClientVerbs{
+    {{"create", ClientVerb::Create},
+     {"set", ClientVerb::Set},
+     {"delete", ClientVerb::Delete},
+     {"get", ClientVerb::Get},
+     {"exists", ClientVerb::Exists},
+     {"ls", ClientVerb::List},
+     {"sync", ClientVerb::Sync},
+     {"close", ClientVerb::Close},
+     {"multi", ClientVerb::Multi},
+     {"check", ClientVerb::Check},
+     {"setacl", ClientVerb::SetAcl},
+     {"getacl", ClientVerb::GetAcl},
+     {"auth", ClientVerb::Auth},
+     {"addwatch", ClientVerb::AddWatch},
+     {"removewatches", ClientVerb::RemoveWatches}}};
+
+}  // namespace qs::command

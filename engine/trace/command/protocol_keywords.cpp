@@ -1,0 +1,175 @@
+#include "engine/trace/command/protocol_keywords.h"
+
+#include <algorithm>
+
+#include "engine/base/overload.h"
+#include "engine/base/phrases.h"
+
+namespace qs::command {
+
+namespace {
+
+constexpr unsigned Zab = 1;
+constexpr unsigned Paxos = 2;
+constexpr unsigned Store = 4;  ///< the AP store
+
+struct Row {
+    unsigned protocols;  ///< a bit for each
+    KeywordKind kind;
+    std::string_view keywords;  ///< apart by single blanks
+};
+
+constexpr Row Table[] = {
+    {Zab, KeywordKind::Verb, "recipe lock holder reset expire"},
+    {Zab | Store, KeywordKind::Verb, "client conn name skew"},
+    {Paxos, KeywordKind::Verb, "propose"},
+    {Zab, KeywordKind::Nodes, "observers"},
+    {Zab | Store, KeywordKind::Nodes, "leader follower followers"},
+    {Paxos, KeywordKind::Nodes, "proposers acceptors learners"},
+    {Zab, KeywordKind::Message,
+     "NOTIFICATION FOLLOWERINFO OBSERVERINFO LEADERINFO ACKEPOCH DIFF TRUNC SNAP SNAPDATA NEWLEADER ACK UPTODATE "
+     "PROPOSAL COMMIT INFORM REQUEST PING REVALIDATE SYNC END"},
+    {Paxos, KeywordKind::Message, "PREPARE PROMISE REJECT ACCEPT ACCEPTED CHOSEN ASK"},
+    {Store, KeywordKind::Message, "WRITE KEPT READ DIGEST LIST"},
+    {Zab, KeywordKind::Timer,
+     "notification finalizeWait initLimit leaderTick syncLimit redial sessionTick containers readOnlyWait"},
+    {Paxos, KeywordKind::Timer, "backoff ask"},
+    {Paxos | Store, KeywordKind::Timer, "repeat"},
+    {Store, KeywordKind::Timer, "compare"},
+    {Zab | Store, KeywordKind::Content, "zxid path"},
+    {Zab, KeywordKind::Event, "proposed logged durable acked committed applied looking established"},
+    {Zab | Store, KeywordKind::Event, "serving snapshot"},
+    {Paxos, KeywordKind::Event, "promised accepted chosen learned"},
+    {Zab, KeywordKind::Expectation, "leader committed epoch sync fired"},
+    {Zab | Store, KeywordKind::Expectation, "response responses present absent converged"},
+    {Paxos, KeywordKind::Expectation, "chosen learned ballots"},
+    {Zab, KeywordKind::Role, "looking leading observing"},
+    {Zab | Store, KeywordKind::Role, "following"},
+};
+
+/// The protocols that know the word, as bits; 0: all.
+unsigned ownersOf(KeywordKind kind, std::string_view keyword) {
+    for (const Row& row : Table) {
+        if (row.kind != kind) continue;
+        for (std::string_view rest = row.keywords; !rest.empty();) {
+            const auto end = std::min(rest.find(' '), rest.size());
+            if (rest.substr(0, end) == keyword) return row.protocols;
+            rest.remove_prefix(std::min(end + 1, rest.size()));
+        }
+    }
+    return 0;
+}
+
+/// 0: a protocol for tests alone, which is asked for nothing.
+unsigned bitOf(Protocol protocol) {
+    switch (protocol) {
+        case Protocol::Zab:
+            return Zab;
+        case Protocol::Paxos:
+            return Paxos;
+        case Protocol::Eventual:
+            return Store;
+    }
+    return 0;
+}
+
+Text namesOf(unsigned protocols) {
+    Text out;
+    const std::pair<unsigned, Text> names[] = {{Zab, "ZAB"}, {Paxos, "Paxos"}, {Store, say<Phrase::TheApStore>()}};
+    for (const auto& [bit, name] : names)
+        if ((protocols & bit) != 0) out = out.empty() ? name : say<Phrase::OneAndAnother>(out, name);
+    return out;
+}
+
+/// `table`: the word as the table has it, such as acceptors for A2.
+std::optional<UnsupportedKeyword> foreign(Protocol protocol, KeywordKind kind, std::string_view table,
+                                          const std::string& keyword) {
+    if (knows(protocol, kind, table)) return std::nullopt;
+    return UnsupportedKeyword{
+        keyword, say<Phrase::OfAnotherProtocol>(keyword, namesOf(ownersOf(kind, table)), namesOf(bitOf(protocol)))};
+}
+
+/// Finds the first word of a command that the protocol does not know.
+class Search {
+public:
+    explicit Search(Protocol protocol) : m_protocol(protocol) {}
+
+    void verb(const Command& command) {
+        const std::string_view keyword = std::visit(
+            overload{
+                [](const Propose&) { return "propose"; }, [](const Reset&) { return "reset"; },
+                [](const ExpireSession&) { return "expire"; }, [](const Skew&) { return "skew"; },
+                [](const RunRecipe&) { return "recipe"; },
+                [](const ClientAct& c) {
+                    return c.what == ClientAct::What::Release ? "lock" : c.client.empty() ? "holder" : "client";
+                },
+                [](const ClientStart&) { return "client"; }, [](const ClientRequest&) { return "client"; },
+                [](const ResetClient&) { return "client"; }, [](const NameClient&) { return "name"; },
+                [](const CutClient&) { return "client"; }, [](const HealClient&) { return "client"; },
+                [](const DelayClient&) { return "client"; }, [](const ConnectionOpen&) { return "conn"; },
+                [](const ConnectionSend&) { return "conn"; }, [](const ConnectionClose&) { return "conn"; },
+                [](const auto&) { return ""; },  // every protocol has computers, disks, links and messages
+            },
+            command);
+        look(KeywordKind::Verb, keyword, keyword);
+    }
+    void nodes(const Selection& selection) {
+        for (const auto* set : {&selection.set, &selection.except})
+            for (const NodeSelector& each : *set)
+                look(KeywordKind::Nodes, toString(NodeSelector{each.kind, {}}), toString(each));
+    }
+    void messages(const MessageSelector& selected) {
+        if (selected.kind) look(KeywordKind::Message, toString(*selected.kind), toString(*selected.kind));
+        if (selected.zxid) look(KeywordKind::Content, "zxid", "zxid");
+        if (!selected.path.empty()) look(KeywordKind::Content, "path", "path");
+        nodes(selected.from);
+        nodes(selected.to);
+    }
+    void timer(TimerKind timer) { look(KeywordKind::Timer, toString(timer), toString(timer)); }
+    const std::optional<UnsupportedKeyword>& found() const { return m_found; }
+
+private:
+    void look(KeywordKind kind, std::string_view table, std::string_view keyword) {
+        if (!m_found) m_found = foreign(m_protocol, kind, table, std::string(keyword));
+    }
+
+    Protocol m_protocol;
+    std::optional<UnsupportedKeyword> m_found;
+};
+
+}  // namespace
+
+bool knows(Protocol protocol, KeywordKind kind, std::string_view keyword) {
+    const unsigned owners = ownersOf(kind, keyword);
+    return owners == 0 || bitOf(protocol) == 0 || (owners & bitOf(protocol)) != 0;
+}
+
+std::optional<UnsupportedKeyword> findUnsupportedKeyword(Protocol protocol, KeywordKind kind,
+                                                         const std::string& keyword) {
+    return foreign(protocol, kind, keyword, keyword);
+}
+
+std::optional<UnsupportedKeyword> findUnsupportedKeyword(Protocol protocol, const Command& command) {
+    Search search(protocol);
+    search.verb(command);
+    std::visit(
+        [&](const auto& c) {
+            if constexpr (requires { c.messages; }) search.messages(c.messages);
+            if constexpr (requires { c.timer; }) search.timer(c.timer);
+            if constexpr (requires { c.nodes.set; }) search.nodes(c.nodes);
+            if constexpr (requires { c.from.set; }) {
+                search.nodes(c.from);
+                search.nodes(c.to);
+            }
+        },
+        command);
+    return search.found();
+}
+
+std::optional<UnsupportedKeyword> findUnsupportedKeyword(Protocol protocol, const Selection& nodes) {
+    Search search(protocol);
+    search.nodes(nodes);
+    return search.found();
+}
+
+}  // namespace qs::command

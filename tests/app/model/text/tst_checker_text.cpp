@@ -1,0 +1,56 @@
+// Tests that translators have the name and the promise of every check. tests/tidy/translations.py finds them in the
+// sources of the checks.
+#include <QFile>
+#include <QSet>
+#include <QTest>
+#include <QXmlStreamReader>
+
+#include "app/model/store/text.h"
+#include "engine/invariants/check.h"
+
+namespace tst_checker_text {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The texts of the context "Checks" in the file for translators.
+QSet<QString> textsOfChecks() {
+    QFile file(QStringLiteral(QS_SOURCE_DIR "/resources/translations/quorumscope_zh_CN.ts"));
+    if (!file.open(QIODevice::ReadOnly)) return {};
+    QXmlStreamReader xml(&file);
+    QSet<QString> out;
+    QString context;
+    while (!xml.atEnd()) {
+        xml.readNext();
+        if (!xml.isStartElement()) continue;
+        if (xml.name() == u"name"_s) context = xml.readElementText();
+        if (xml.name() == u"source"_s && context == u"Checks"_s) out.insert(xml.readElementText());
+    }
+    return out;
+}
+
+}  // namespace
+
+class TstCheckerText : public QObject {
+    Q_OBJECT
+
+private slots:
+    void everyCheckIsForTranslators() {
+        const QSet<QString> known = textsOfChecks();
+        const auto statuses = check::Suite(trace::Setting{Membership::ofSize(3, 0)}).statuses();
+        QVERIFY(statuses.size() > 30);
+        for (const trace::CheckStatus& status : statuses) {
+            QVERIFY2(known.contains(spelt(status.name)), status.name.data());
+            QVERIFY2(known.contains(spelt(status.description)), status.description.data());
+        }
+    }
+};
+
+QTEST_APPLESS_MAIN(TstCheckerText)
+
+}  // namespace tst_checker_text
+
+#include "tst_checker_text.moc"

@@ -1,0 +1,442 @@
+// Tests that the window describes records in the same English words as the engine: a record of each kind in each of its
+// forms, and all records of the scenarios in resources/ and tests/. exceptions() lists the intended differences.
+#include <QDir>
+#include <QTest>
+#include <QTranslator>
+#include <set>
+
+#include "app/model/store/txn_text.h"
+#include "app/model/text/record_text.h"
+#include "engine/base/phrases.h"
+#include "engine/simulation/scenario/runner.h"
+#include "engine/trace/record/kinds.h"
+#include "engine/trace/text/describe.h"
+#include "engine/trace/text/transcript.h"
+
+namespace tst_record_text {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+using trace::Phase;
+using trace::Role;
+
+namespace {
+
+constexpr NodeId One{1};
+constexpr NodeId Two{2};
+constexpr ConnectionId Connection{7};
+constexpr SessionId Session{0x100};
+constexpr Zxid At = Zxid::of(Epoch{2}, 5);
+
+/// Intended differences, as pairs of the engine's text and the window's text.
+const std::map<QString, QString>& exceptions() {
+    static const std::map<QString, QString> list{
+        {u"disk fault: nofiles"_s, u"is out of file descriptors"_s},
+        {u"disk fault: short"_s, u"disk is making partial writes"_s},
+    };
+    return list;
+}
+
+QString wanted(const trace::Record& record, const trace::Tables& tables) {
+    const QString english = QString::fromStdString(trace::describe(record, tables).english());
+    const auto better = exceptions().find(english);
+    return better == exceptions().end() ? english : better->second;
+}
+
+template <class T>
+std::vector<T> upTo(T last) {
+    std::vector<T> out;
+    for (int i = 0; i <= static_cast<int>(last); ++i)
+        out.push_back(static_cast<T>(i));
+    return out;
+}
+
+std::vector<tree::TxnBody> bodies() {
+    std::vector<tree::TxnBody> out;
+    const auto data = {tree::Data{}, tree::Data(""), tree::Data("x"), tree::Data("xy")};
+    for (const tree::Data& d : data) {
+        for (const auto kind : upTo(tree::ZnodeKind::Ttl))
+            out.emplace_back(tree::CreateTxn{"/a %1 %n", d, tree::openAcl(), kind, 1});
+        out.emplace_back(tree::SetDataTxn{"/a", d, 3});
+    }
+    out.emplace_back(tree::DeleteTxn{"/a"});
+    out.emplace_back(tree::DeleteTxn{"/a", true});
+    out.emplace_back(tree::SetAclTxn{"/a", tree::openAcl(), 2});
+    out.emplace_back(tree::MultiTxn{{tree::CheckTxn{"/a", 1}, tree::DeleteTxn{"/%2"}, tree::SetDataTxn{"/c", {}, 1},
+                                     tree::ErrorTxn{tree::ErrorCode::NoNode}}});
+    out.emplace_back(tree::MultiTxn{});
+    out.emplace_back(tree::CreateSessionTxn{4000});
+    for (const std::vector<std::string>& paths : {std::vector<std::string>{}, {"/a"}, {"/a", "/b"}})
+        out.emplace_back(tree::CloseSessionTxn{paths});
+    out.emplace_back(tree::ErrorTxn{tree::ErrorCode::BadVersion});
+    out.emplace_back(tree::ReconfigTxn{tree::Data("version=1")});
+    return out;
+}
+
+/// Events of every kind, in each form that has its own words.
+class Samples {
+public:
+    Samples() {
+        commandsAndNodes();
+        links();
+        messages();
+        disks();
+        elections();
+        broadcast();
+        clients();
+        sessionsAndWatches();
+        locks();
+        ballots();
+        versions();
+    }
+    std::vector<trace::Event> events;
+    trace::Interner tables;
+
+private:
+    void add(const trace::Event& event) { events.push_back(event); }
+    trace::TextRef text(const Text& words) { return tables.intern(words); }
+    trace::TxnRef txn() {
+        auto txn = std::make_shared<tree::Txn>();
+        txn->zxid = At;
+        txn->body = tree::CreateTxn{"/a", tree::Data("x"), tree::openAcl(), tree::ZnodeKind::Persistent, 1};
+        return tables.intern(txn, {});
+    }
+
+    void commandsAndNodes() {
+        for (const auto source : upTo(trace::CommandSource::Campaign))
+            add(trace::CommandIssued{source, text("kill 1 %1")});
+        add(trace::NodeStarted{1});
+        add(trace::NodeStarted{2});
+        add(trace::NodeKilled{1, false});
+        add(trace::NodeKilled{1, true});
+        add(trace::NodeFrozen{});
+        add(trace::NodeThawed{});
+        add(trace::NodeSlowed{});
+        add(trace::NodeSlowed{VirtualTime::ofMs(3)});
+        for (const int ahead : {-1500, 0, 1500})
+            for (const std::uint32_t rate : {1000U, 900U}) {
+                trace::ClockChanged clock{};
+                clock.ahead = VirtualTime::ofMs(ahead);
+                clock.perMille = rate;
+                add(clock);
+            }
+    }
+    void links() {
+        for (const auto state : upTo(trace::LinkState::Cut))
+            add(trace::LinkChanged{One, Two, state});
+        for (const bool on : {false, true})
+            for (const bool any : {false, true})
+                for (const Zxid zxid : {Zxid{}, At})
+                    for (const char* path : {"", "/a %2"})
+                        add(trace::HoldChanged{One, Two, on, any, MessageKind::Ack, zxid, text(path)});
+        add(trace::LinkDelayed{One, Two, {}, trace::Spread::None});
+        for (const auto spread : upTo(trace::Spread::Pareto))
+            add(trace::LinkDelayed{One, Two, VirtualTime::ofMs(20), spread});
+        add(trace::LinkClogged{One, Two, VirtualTime::ofMs(1234)});
+    }
+    void messages() {
+        trace::MessageSent m{};
+        m.to = Two;
+        for (const auto role : upTo(Role::Observing))
+            for (const NodeId vote : {NodeId{}, One}) {
+                m.kind = MessageKind::Notification;
+                m.content = trace::SentVote{At, Epoch{2}, 4, role, vote};
+                add(m);
+            }
+        for (const auto kind : upTo(LastMessageKind)) {
+            if (kind == MessageKind::Notification) continue;
+            m.kind = kind;
+            for (const auto& packet :
+                 {trace::SentPacket{}, trace::SentPacket{At, {}, 0, {}}, trace::SentPacket{At, {}, 0, txn()}}) {
+                m.content = packet;
+                add(m);
+            }
+        }
+        add(trace::MessageHeld{9});
+        add(trace::MessageReleased{9, {}});
+        add(trace::MessageReceived{9, One, MessageKind::Commit, trace::Channel::Quorum});
+        for (const auto reason : upTo(trace::DropReason::Lost))
+            add(trace::MessageDropped{9, reason});
+        add(trace::MessageRepeated{9, 11});
+        add(trace::ConnectionOpened{Two, trace::Channel::Quorum, 1});
+        add(trace::ConnectionClosed{Two, trace::Channel::Election, 1});
+        for (const auto timer : upTo(TimerKind::ReadOnlyWait)) {
+            add(trace::TimerSet{timer, {}});
+            add(trace::TimerFired{timer});
+        }
+        for (const bool on : {false, true})
+            add(trace::TimersHeld{on});
+    }
+    void ballots() {
+        const Ballot first = Ballot::of(1, One);
+        const Ballot second = Ballot::of(1, Two);
+        const trace::TextRef tea = text("tea %1");
+        for (const Ballot ballot : {Ballot{}, second}) {
+            for (const trace::SentBallot& content :
+                 {trace::SentBallot{ballot, {}, {}, false, false}, trace::SentBallot{ballot, {}, tea, false, false},
+                  trace::SentBallot{ballot, first, {}, false, false},
+                  trace::SentBallot{ballot, first, tea, false, false}, trace::SentBallot{ballot, {}, {}, true, false},
+                  trace::SentBallot{{}, {}, {}, false, true}}) {
+                trace::MessageSent sent{};
+                sent.to = Two;
+                sent.kind = trace::MessageKind::Promise;
+                sent.content = content;
+                add(sent);
+            }
+        }
+        add(trace::ValueOffered{tea});
+        add(trace::BallotBegun{first});
+        add(trace::ValueProposed{first, tea, {}, {}});
+        add(trace::ValueProposed{second, tea, first, Two});
+        add(trace::BallotAbandoned{first, second, Two});
+        add(trace::BallotPromised{first});
+        add(trace::ValueAccepted{first, tea});
+        add(trace::ValueChosen{first, tea, 0b110});
+        add(trace::ValueLearned{first, tea});
+        add(trace::VotesRead{{}, {}, {}, false});
+        add(trace::VotesRead{first, {}, {}, false});
+        add(trace::VotesRead{second, first, tea, false});
+        add(trace::VotesRead{second, {}, {}, true});
+    }
+
+    void versions() {
+        const trace::TextRef path = text("/a %1");
+        for (const trace::SentVersion& content : {trace::SentVersion{}, trace::SentVersion{At, txn(), {}},
+                                                  trace::SentVersion{At, {}, path}, trace::SentVersion{{}, {}, path}}) {
+            trace::MessageSent sent{};
+            sent.to = Two;
+            sent.kind = trace::MessageKind::Write;
+            sent.content = content;
+            add(sent);
+        }
+        add(trace::VersionKept{txn(), {}});
+        add(trace::VersionKept{txn(), At});
+        add(trace::DeletionForgotten{txn()});
+        for (const std::uint32_t count : {0U, 1U, 2U}) {
+            add(trace::VersionsRead{count, 0});
+            for (const bool away : {false, true})
+                add(trace::HandoffChanged{Two, away, count});
+        }
+        add(trace::RequestDeclined{{}, {}, text(say<Phrase::StoreHasNoSync>())});
+    }
+
+    void disks() {
+        add(trace::TxnLogged{txn(), At});
+        for (const auto what : upTo(trace::DurableKind::CurrentEpoch))
+            add(trace::Persisted{what, Epoch{3}, txn(), At});
+        add(trace::Persisted{trace::DurableKind::Txn, {}, {}, {}});
+        add(trace::SnapshotBegun{At});
+        for (const Zxid snapshot : {Zxid{}, At})
+            for (const Zxid last : {Zxid{}, At})
+                for (const bool torn : {false, true})
+                    for (const bool unfinished : {false, true})
+                        add(trace::DiskRead{snapshot, last, 1, torn, unfinished});
+        add(trace::DiskFailed{text(say<Phrase::DiskUnreadable>()), true});
+        add(trace::DiskLost{text(say<Phrase::DiskLostSynced>())});
+        for (const auto state : upTo(trace::DiskState::Short))
+            add(trace::DiskChanged{state, 10});
+        for (const bool readable : {false, true})
+            add(trace::DiskDamaged{text(say<Phrase::DiskNoise>("log.1", 512)), readable});
+    }
+    void elections() {
+        for (const auto role : upTo(Role::Observing))
+            for (const auto phase : upTo(Phase::Broadcast))
+                add(trace::RoleChanged{role, phase, Two, Epoch{3}, At});
+        add(trace::VoteChanged{One, At, Epoch{3}, 2});
+        add(trace::VoteChanged{});
+        add(trace::EpochProposed{Epoch{3}});
+        add(trace::EpochEstablished{Epoch{3}, txn(), 0b110});
+        for (const auto mode : upTo(trace::SyncMode::Snap))
+            for (const std::uint32_t replayed : {0U, 1U, 2U})
+                add(trace::SyncChosen{Two, mode, At, replayed});
+        for (const auto reason : upTo(trace::Refusal::NotLooking))
+            add(trace::PacketRefused{Two, MessageKind::Ack, reason});
+        add(trace::Noted{text(say<Phrase::LeaderNotHeard>())});
+        add(trace::Noted{text("free-form text %1")});
+    }
+    void broadcast() {
+        add(trace::Proposed{txn(), At});
+        add(trace::ProposalAcked{Two, At});
+        add(trace::Committed{txn(), At, 0b1110});
+        add(trace::Applied{txn(), At});
+        add(trace::TreeReset{txn(), At});
+        add(trace::ServingStarted{Epoch{3}, txn(), At});
+        add(trace::ServingStopped{});
+        for (const bool on : {false, true})
+            add(trace::ReadOnlyChanged{on, At});
+    }
+    void clients() {
+        for (const bool outside : {false, true})
+            add(trace::ClientConnected{Connection, outside});
+        add(trace::ClientDisconnected{Connection, Session, text(say<Phrase::ClientHasSeenMore>(At))});
+        for (const std::int32_t opcode : {1, 4, 999})
+            for (const char* path : {"", "/a"}) {
+                add(trace::ClientCall{Connection, Session, 1, opcode, text(path)});
+                add(trace::ClientReturn{Connection, Session, 1, opcode, tree::ErrorCode::NoNode, At});
+            }
+        add(trace::UnsupportedOpcode{Connection, Session, 999});
+        trace::Authenticated authenticated{};
+        authenticated.connection = Connection;
+        add(authenticated);
+        add(trace::AnswerArrived{Session, tree::ErrorCode::Ok, At});
+        using enum trace::GivenUp;
+        for (const auto outcome : {Unknown, NoServer, NoQuorum, NoLeader})
+            add(trace::RequestGivenUp{text("ada"), 2, outcome});
+    }
+    void sessionsAndWatches() {
+        for (const bool resumed : {false, true})
+            add(trace::SessionOpened{Connection, Session, 4000, resumed});
+        add(trace::SessionExpired{Session});
+        const trace::TextRef path = text("/a %3");
+        add(trace::WatchSet{Connection, Session, tree::WatchKind::DataWatch, path});
+        add(trace::WatchFired{Connection, Session, tree::WatchEventType::NodeDeleted, path});
+        add(trace::WatchRemoved{Connection, Session, tree::WatcherType::DataWatches, path});
+        add(trace::WatchRestored{Connection, Session, tree::WatchKind::ChildWatch, At, path});
+    }
+    void locks() {
+        const trace::TextRef ada = text("ada");
+        for (const auto recipe : upTo(command::Recipe::Names)) {
+            add(trace::SessionNamed{ada, Session, recipe});
+            for (const bool is : {false, true})
+                add(trace::RecipeChanged{recipe, text("/lock"), 5, is, is, 3});
+        }
+        for (const auto recipe : {command::Recipe::Lock, command::Recipe::Election})
+            for (const Zxid token : {Zxid{}, At})
+                add(trace::LockBelieved{ada, recipe, token});
+        for (const auto recipe : {command::Recipe::Registry, command::Recipe::Config, command::Recipe::Names})
+            for (const char* what : {"", "cem dan"})
+                add(trace::ClientLearned{ada, recipe, text(what)});
+        for (const Zxid highest : {Zxid{}, Zxid{At.value + 1}})
+            add(trace::FileWritten{ada, At, highest, false});
+        add(trace::FileWritten{ada, At, Zxid{At.value + 1}, true});
+        for (const auto state : upTo(trace::ClientState::Dead))
+            add(trace::ClientChanged{ada, state});
+        for (const std::uint64_t cutFrom : {0U, 0b1110U})
+            for (const VirtualTime delay : {VirtualTime{}, VirtualTime::ofMs(20)})
+                add(trace::ClientLinkChanged{ada, cutFrom, delay});
+    }
+};
+
+/// The text in which a record gives a reason. None: a record of this kind has no such text.
+std::optional<trace::TextRef> reasonOf(const trace::Record& r) {
+    if (const auto* e = trace::as<trace::Noted>(r)) return e->text;
+    if (const auto* e = trace::as<trace::ClientDisconnected>(r)) return e->reason;
+    if (const auto* e = trace::as<trace::DiskFailed>(r)) return e->reason;
+    if (const auto* e = trace::as<trace::DiskLost>(r)) return e->reason;
+    if (const auto* e = trace::as<trace::DiskDamaged>(r)) return e->what;
+    return std::nullopt;
+}
+
+/// Translates each pattern and phrase into itself, marked with the initial of its context.
+class MarkingTranslator : public QTranslator {
+public:
+    QString translate(const char* context, const char* source, const char*, int) const override {
+        return QString::fromUtf8(context, 1) + u'<' + QString::fromUtf8(source) + u'>';
+    }
+    bool isEmpty() const override { return false; }
+};
+
+}  // namespace
+
+class TstRecordText : public QObject {
+    Q_OBJECT
+
+private slots:
+    void everyRecordKindMatchesEngineText() {
+        const Samples samples;
+        std::set<std::size_t> kinds;
+        for (const trace::Event& event : samples.events) {
+            kinds.insert(event.index());
+            for (const NodeId node : {NodeId{}, One}) {
+                const trace::Record record{1, VirtualTime::ofMs(12345), 0, node, event};
+                QCOMPARE(RecordText::describe(record, samples.tables), wanted(record, samples.tables));
+            }
+        }
+        QCOMPARE(kinds.size(), trace::Kinds::Count);
+    }
+
+    void everyExceptionIsMet() {
+        const Samples samples;
+        std::set<QString> english;
+        for (const trace::Event& event : samples.events)
+            english.insert(QString::fromStdString(trace::describe({1, {}, 0, One, event}, samples.tables).english()));
+        for (const auto& [engine, window] : exceptions())
+            QVERIFY2(english.contains(engine), qPrintable(engine));
+    }
+
+    void transactionsMatchEngineText() {
+        for (const tree::TxnBody& body : bodies())
+            QCOMPARE(TxnText::describe(body), QString::fromStdString(trace::describeTxn(body).english()));
+    }
+
+    void aLineHasTimeAndNode() {
+        const trace::Tables tables;
+        const trace::Record ofNode{1, VirtualTime::ofMs(12345), 0, NodeId{3}, trace::NodeFrozen{}};
+        QCOMPARE(RecordText::line(ofNode, tables), u"12.345 s  node 3  was frozen"_s);
+        const trace::Record ofNone{1, VirtualTime::ofMs(12345), 0, {}, trace::LinkChanged{One, Two, {}}};
+        QCOMPARE(RecordText::line(ofNone, tables), QString::fromStdString(trace::transcriptLine(ofNone, tables)));
+    }
+
+    void usesNamesOfPaxosNodes() {
+        trace::Tables tables;
+        tables.setRoles(PaxosRules::apart(1, 3, 1));
+        const trace::Record record{1, {}, 0, Two, trace::MessageReceived{9, One, MessageKind::Prepare, {}}};
+        QCOMPARE(RecordText::line(record, tables), u"0.000 s  A1  received PREPARE from P1"_s);
+    }
+
+    void formsEnglishPlurals() {
+        const auto create = [](const char* data) {
+            return tree::CreateTxn{"/x(s)", tree::Data(data), tree::openAcl()};
+        };
+        QCOMPARE(TxnText::describe(tree::MultiTxn{{create(""), create("a"), create("ab")}}),
+                 u"multi [create /x(s) (0 bytes); create /x(s) (1 byte); create /x(s) (2 bytes)]"_s);
+    }
+
+    void translatesNestedPatternsAndPhrases() {
+        MarkingTranslator translator;
+        QVERIFY(QCoreApplication::installTranslator(&translator));
+        QCOMPARE(TxnText::describe(tree::SetDataTxn{"/%2", tree::Data("ab"), 3}),
+                 u"T<set /%2 (T<2 bytes>, version 3)>"_s);
+        const trace::Record record{1, {}, 0, One, trace::PacketRefused{Two, MessageKind::Ack, trace::Refusal::Stale}};
+        QCOMPARE(RecordText::describe(record, trace::Tables()),
+                 u"T<rejected ACK from 2: P<%1>>"_s.arg(QString::fromUtf8(englishOf(Phrase::RefusedStale))));
+    }
+
+    void recordsOfScenarios_data() {
+        QTest::addColumn<QString>("file");
+        for (const char* folder : {"/resources/scenarios", "/tests/scenarios"}) {
+            const QDir files(QStringLiteral(QS_SOURCE_DIR) + QLatin1String(folder));
+            for (const QString& name : files.entryList({u"*.scenario"_s}, QDir::Files, QDir::Name))
+                QTest::newRow(qPrintable(name)) << files.filePath(name);
+        }
+    }
+    void recordsOfScenarios() {
+        QFETCH(QString, file);
+        QFile source(file);
+        QVERIFY(source.open(QIODevice::ReadOnly));
+        const auto parsed = scenario::parse(source.readAll().toStdString(), file.toStdString());
+        QVERIFY2(parsed, parsed ? "" : parsed.error().message().c_str());
+        for (const scenario::Scenario& future : scenario::futures(*parsed)) {
+            scenario::Runner runner(future);
+            runner.run();
+            const trace::Batch batch = runner.takeBatch();
+            trace::Tables tables;
+            tables.append(batch.texts, batch.txns);
+            QVERIFY(!batch.records.empty());
+            for (const trace::Record& record : batch.records) {
+                QCOMPARE(RecordText::describe(record, tables), wanted(record, tables));
+                if (const auto reason = reasonOf(record)) {
+                    const Text& text = tables.said(*reason);
+                    QVERIFY2(text.phrase != Phrase::None, text.english.c_str());
+                }
+            }
+        }
+    }
+};
+
+QTEST_GUILESS_MAIN(TstRecordText)
+
+}  // namespace tst_record_text
+
+#include "tst_record_text.moc"

@@ -1,0 +1,200 @@
+// Tests that every text of every dialog, error messages included, fits into its widget in both languages, and that the
+// Chinese dialogs show no English. The dialog for a new ensemble must also fit a screen of 1440x900 pixels at a scale
+// factor of 2.
+#include <QApplication>
+#include <QDialog>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QScreen>
+#include <QTabWidget>
+#include <QTest>
+#include <functional>
+
+#include "app/model/clients/window_client.h"
+#include "app/shell/guide_window.h"
+#include "app/shell/key_sheet.h"
+#include "app/shell/language_choice.h"
+#include "app/shell/preferences.h"
+#include "app/shell/settings_dialog.h"
+#include "app/shell/theme_choice.h"
+#include "app/views/playback/run_until_dialog.h"
+#include "app/views/znodes/actions/acl_dialog.h"
+#include "app/views/znodes/actions/create_znode_dialog.h"
+#include "app/views/znodes/actions/delete_dialog.h"
+#include "app/views/znodes/actions/import_dialog.h"
+#include "app/views/znodes/actions/target_dialog.h"
+#include "app/views/znodes/editor/merge_dialog.h"
+#include "app/workspaces/start/local_ensemble_dialog.h"
+#include "app/workspaces/start/new_ensemble_dialog.h"
+#include "tests/support/clipped_text.h"
+#include "tests/support/own_settings.h"
+#include "tests/support/said_text.h"
+
+namespace tst_dialog_text {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+class TestDialogText : public QObject {
+    Q_OBJECT
+private:
+    using Make = std::function<QDialog*()>;
+
+    /// Waits until the dialog has read the chosen folder, and so shows the ensemble that it would start.
+    static QDialog* looked(LocalEnsembleDialog* dialog) {
+        const auto* look = dialog->findChild<FolderLook*>();
+        if (!QTest::qWaitFor([look] { return !look->looking(); })) qFatal("the folder scan timed out");
+        return dialog;
+    }
+
+    QList<std::pair<const char*, Make>> dialogs() {
+        return {
+            {"new ensemble", [] { return new NewEnsembleDialog({}); }},
+            {"local cluster",
+             [] {
+                 return looked(new LocalEnsembleDialog({3, 0, 2181, u"/nowhere/e"_s, {}}, false));
+             }},
+            {"local cluster with ports out of range",
+             [] {
+                 return looked(new LocalEnsembleDialog({3, 0, 65535, u"/nowhere/e"_s, u"dataDir=/d"_s}, false));
+             }},
+            {"new ensemble with an unsaved run",
+             [] {
+                 auto* dialog = new NewEnsembleDialog({});
+                 dialog->setUnsaved(true);
+                 return dialog;
+             }},
+            {"new ensemble with invalid input", [] { return refused(u"newTick"_s, u"never"_s); }},
+            {"new ensemble without a quorum", [] { return refused(u"newWeights"_s, u"1:0,2:0,3:0"_s); }},
+            {"settings", [this] { return new SettingsDialog(m_preferences, m_theme, *m_language); }},
+            {"run until", [] { return new RunUntilDialog(NodeSet(0b1110), VirtualTime::ofMs(1500)); }},
+            {"keyboard shortcuts",
+             [] {
+                 auto* sheet = new KeySheet(nullptr);
+                 sheet->addKeys(KeySheet::tr("Keyboard shortcuts"),
+                                {{u"Ctrl+K"_s, KeySheet::tr("Keyboard shortcuts")}});
+                 return sheet;
+             }},
+            {"acl", [this] { return new AclDialog("/", *m_tree.find("/"), {}); }},
+            {"create znode", [] { return new CreateZnodeDialog("/"); }},
+            {"delete", [this] { return new DeleteDialog({u"/zookeeper"_s}, plan()); }},
+            {"import",
+             [this] {
+                 return new ImportDialog({"/app", Zxid{}, subtreeOf(m_tree, "/")}, "/app", m_tree);
+             }},
+            {"merge",
+             [] {
+                 return new MergeDialog(u"/app"_s, {"a", "b", "c", 1, 2}, {DataFormat::Text});
+             }},
+            {"move", [this] { return new TargetDialog(TargetDialog::Purpose::Move, "/zookeeper", m_tree); }},
+            {"duplicate", [this] { return new TargetDialog(TargetDialog::Purpose::Duplicate, "/zookeeper", m_tree); }},
+        };
+    }
+
+    static WritePlan plan() {
+        WritePlan out;
+        out.requests.push_back(deleteRequest("/app", 3));
+        out.deletes = 1;
+        return out;
+    }
+
+    static QDialog* refused(const QString& field, const QString& text) {
+        auto* dialog = new NewEnsembleDialog({});
+        auto* widget = dialog->findChild<QWidget*>(field);
+        auto* line = qobject_cast<QLineEdit*>(widget);
+        if (!line) line = widget->findChild<QLineEdit*>();
+        line->setText(text);
+        return dialog;
+    }
+
+    static void settle() {
+        for (int i = 0; i < 5; ++i)
+            QCoreApplication::processEvents();
+    }
+
+    template <class Look>
+    static void eachPage(QDialog& dialog, Look look) {
+        look();
+        for (QTabWidget* tabs : dialog.findChildren<QTabWidget*>()) {
+            for (int i = 0; i < tabs->count(); ++i) {
+                tabs->setCurrentIndex(i);
+                settle();
+                look();
+            }
+        }
+    }
+
+    test::OwnSettings m_settings;
+    Preferences m_preferences;
+    ThemeChoice m_theme;
+    std::unique_ptr<LanguageChoice> m_language;
+    tree::Tree m_tree;
+
+private slots:
+    void allTextFits_data() {
+        QTest::addColumn<QString>("language");
+        QTest::addColumn<int>("dialog");
+        m_theme.choose(u"light"_s);
+        for (const QString& language : {u"en"_s, u"zh_CN"_s}) {
+            const auto all = dialogs();
+            for (int i = 0; i < all.size(); ++i)
+                QTest::addRow("%s %s", qPrintable(language), all.at(i).first) << language << i;
+        }
+    }
+    void allTextFits() {
+        QFETCH(QString, language);
+        QFETCH(int, dialog);
+        m_language = std::make_unique<LanguageChoice>(language);
+        const std::unique_ptr<QDialog> shown(dialogs().at(dialog).second());
+        shown->show();
+        QVERIFY(QTest::qWaitForWindowExposed(shown.get()));
+        settle();
+        QStringList wrong;
+        eachPage(*shown, [&] { wrong << test::clippedTexts(*shown); });
+        if (language == u"zh_CN") wrong << test::englishIn(*shown);
+        if (language == u"zh_CN" && test::isEnglish(shown->windowTitle())) wrong << shown->windowTitle();
+        wrong.removeDuplicates();
+        QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
+        QVERIFY(!shown->windowTitle().isEmpty());
+    }
+
+    /// Pages of text are as high as many lines, but never higher than the screen.
+    void pagesOfTextFitTheScreen() {
+        m_language = std::make_unique<LanguageChoice>(u"en"_s);
+        const QFont usual = QApplication::font();
+        QFont large = usual;
+        large.setPointSize(3 * usual.pointSize());
+        QApplication::setFont(large);
+        const GuideWindow guide(nullptr);
+        const KeySheet keys(nullptr);
+        QApplication::setFont(usual);
+        for (const QDialog* dialog : {static_cast<const QDialog*>(&guide), static_cast<const QDialog*>(&keys)})
+            QVERIFY(dialog->height() < dialog->screen()->availableSize().height());
+    }
+
+    void whatBeginsARunFitsASmallScreen_data() {
+        QTest::addColumn<QString>("language");
+        QTest::newRow("en") << u"en"_s;
+        QTest::newRow("zh_CN") << u"zh_CN"_s;
+    }
+    void whatBeginsARunFitsASmallScreen() {
+        QFETCH(QString, language);
+        m_language = std::make_unique<LanguageChoice>(language);
+        NewEnsembleDialog dialog({});
+        dialog.setUnsaved(true);
+        dialog.show();
+        settle();
+        QVERIFY2(dialog.minimumSizeHint().height() <= 430,
+                 qPrintable(QString::number(dialog.minimumSizeHint().height())));
+        QVERIFY2(dialog.minimumSizeHint().width() <= 720,
+                 qPrintable(QString::number(dialog.minimumSizeHint().width())));
+    }
+};
+
+QTEST_MAIN(TestDialogText)
+
+}  // namespace tst_dialog_text
+
+#include "tst_dialog_text.moc"

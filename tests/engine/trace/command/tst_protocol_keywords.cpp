@@ -1,0 +1,85 @@
+// Tests the table of the words that only some protocols know.
+#include <QTest>
+
+#include "engine/trace/command/protocol_keywords.h"
+
+namespace tst_protocol_keywords {
+
+using namespace qs;
+using namespace qs::command;
+
+class TestProtocolKeywords : public QObject {
+    Q_OBJECT
+
+    /// Whether some protocol claims the word for itself.
+    static bool isClaimed(KeywordKind kind, std::string_view word) {
+        return !knows(Protocol::Zab, kind, word) || !knows(Protocol::Paxos, kind, word) ||
+               !knows(Protocol::Eventual, kind, word);
+    }
+
+private slots:
+    /// No two protocols share a kind of message. A kind that is new must be entered in the table.
+    void everyMessageAndTimerHasItsProtocol() {
+        for (int i = 0; i <= static_cast<int>(LastMessageKind); ++i) {
+            const std::string_view word = toString(static_cast<MessageKind>(i));
+            int owners = 0;
+            for (const Protocol protocol : {Protocol::Zab, Protocol::Paxos, Protocol::Eventual})
+                owners += knows(protocol, KeywordKind::Message, word) ? 1 : 0;
+            QVERIFY2(owners == 1, word.data());
+        }
+        for (int i = 0; i <= static_cast<int>(LastTimerKind); ++i) {
+            const std::string_view word = toString(static_cast<TimerKind>(i));
+            QVERIFY2(isClaimed(KeywordKind::Timer, word), word.data());
+        }
+    }
+
+    void detectsUnsupportedKeywords_data() {
+        QTest::addColumn<Protocol>("protocol");
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<QString>("word");
+        const auto row = [](Protocol protocol, const char* text, const char* word) {
+            QTest::addRow("%s: %s", toString(protocol).data(), text) << protocol << QString(text) << QString(word);
+        };
+        row(Protocol::Zab, "hold PROMISE 1->2", "PROMISE");
+        row(Protocol::Zab, "kill 1,A2", "A2");
+        row(Protocol::Zab, "cut 1->learners", "learners");
+        row(Protocol::Zab, "fire compare 1", "compare");
+        row(Protocol::Zab, "propose 1 tea", "propose");
+        row(Protocol::Zab, "release lock", "");
+        row(Protocol::Zab, "cut minority<->majority", "");
+        row(Protocol::Paxos, "drop WRITE A1->P1", "WRITE");
+        row(Protocol::Paxos, "hold ACCEPT P1->A1 path=/a", "path");
+        row(Protocol::Paxos, "kill leader", "leader");
+        row(Protocol::Paxos, "restart all not observers", "observers");
+        row(Protocol::Paxos, "client a: get /a", "client");
+        row(Protocol::Paxos, "kill client a", "client");
+        row(Protocol::Paxos, "skew A1 3s", "skew");
+        row(Protocol::Paxos, "fire repeat P1", "");
+        row(Protocol::Eventual, "hold PROPOSAL 1->2", "PROPOSAL");
+        row(Protocol::Eventual, "recipe lock /l", "recipe");
+        row(Protocol::Eventual, "kill holder", "holder");
+        row(Protocol::Eventual, "reset 1<->2", "reset");
+        row(Protocol::Eventual, "reset client a", "");
+        row(Protocol::Eventual, "cut leader<->followers", "");
+    }
+    void detectsUnsupportedKeywords() {
+        QFETCH(const Protocol, protocol);
+        QFETCH(const QString, text);
+        QFETCH(const QString, word);
+        const auto found = findUnsupportedKeyword(protocol, parse(text.toStdString()).value());
+        QCOMPARE(found ? QString::fromStdString(found->keyword) : QString(), word);
+    }
+
+    void theReasonNamesBothProtocols() {
+        QCOMPARE(findUnsupportedKeyword(Protocol::Paxos, KeywordKind::Timer, "compare")->problem.english,
+                 std::string("compare applies only to the AP store, but this ensemble runs Paxos"));
+        QCOMPARE(findUnsupportedKeyword(Protocol::Zab, KeywordKind::Timer, "repeat")->problem.english,
+                 std::string("repeat applies only to Paxos and the AP store, but this ensemble runs ZAB"));
+    }
+};
+
+QTEST_APPLESS_MAIN(TestProtocolKeywords)
+
+}  // namespace tst_protocol_keywords
+
+#include "tst_protocol_keywords.moc"
