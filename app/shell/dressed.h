@@ -1,14 +1,14 @@
 // Gives a view the theme, now and after each change of it.
 #pragma once
 
-#include "app/model/run/live_facts.h"
+#include "app/model/run/live_status.h"
 
 namespace qs::app {
 
 template <class View>
-View* dressed(View* view, const LiveFacts& live) {
+View* dressed(View* view, const LiveStatus& live) {
     const auto dress = [view, &live] { view->setTheme(live.looks().theme); };
-    QObject::connect(&live, &LiveFacts::looksChanged, view, dress);
+    QObject::connect(&live, &LiveStatus::looksChanged, view, dress);
     dress();
     return view;
 }

@@ -13,10 +13,10 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-EnsembleActions::EnsembleActions(const WindowFacts& facts, const Context& context, FaultHistory& history,
+EnsembleActions::EnsembleActions(const WindowInfo& info, const Context& context, FaultHistory& history,
                                  Transport& transport, std::function<void()> writeNext, QWidget& window)
     : QObject(&window),
-      m_facts(facts),
+      m_info(info),
       m_context(context),
       m_history(history),
       m_transport(transport),
@@ -29,10 +29,10 @@ void EnsembleActions::addUndoTo(QMenu& menu) {
     m_redo = menu.addAction(tr("&Redo"), QKeySequence::Redo);
     m_undo->setObjectName(u"undoFault"_s);
     m_redo->setObjectName(u"redoFault"_s);
-    if (m_facts.challenge.kind == Challenge::Kind::None) return followHistory();
+    if (m_info.challenge.kind == Challenge::Kind::None) return followHistory();
     m_undo->setText(tr("Und&o last move"));
-    setCanMoveBack(m_facts.challenge.replaced != nullptr);
-    connect(m_undo, &QAction::triggered, &m_context.live, &LiveFacts::moveBackAsked);
+    setCanMoveBack(m_info.challenge.replaced != nullptr);
+    connect(m_undo, &QAction::triggered, &m_context.live, &LiveStatus::moveBackAsked);
     m_redo->setVisible(false);
 }
 
@@ -62,7 +62,7 @@ void EnsembleActions::followHistory() {
 }
 
 void EnsembleActions::stepHistory(void (FaultHistory::*step)(), bool kills, const QString& question) {
-    if (!kills || m_facts.capabilities.inMemory) return (m_history.*step)();
+    if (!kills || m_info.capabilities.inMemory) return (m_history.*step)();
     auto* box = new QMessageBox(QMessageBox::Question, tr("Crash servers?"), question, QMessageBox::Cancel, &m_window);
     box->setObjectName(u"crashAgain"_s);
     box->setAttribute(Qt::WA_DeleteOnClose);
@@ -88,13 +88,13 @@ void EnsembleActions::addCommandsTo(QMenu& menu) {
         QAction* atAck = menu.addAction(tr("Crash leader at next &ACK"), m_luck, &Luck::killLeaderAtNextAck);
         QAction* votes = menu.addAction(tr("W&ithhold the best candidate's votes"), m_luck, &Luck::withholdBestVote);
         for (QAction* action : {atAck, votes})
-            action->setVisible(m_facts.capabilities.timeControl);
+            action->setVisible(m_info.capabilities.timeControl);
         addCommand(tr("F&reeze leader"), {}, command::Freeze{{NodeSelector::leader()}});
     }
     addCommand(tr("Restart all crashe&d nodes"), QKeySequence(u"Ctrl+Shift+R"_s),
                command::Restart{{NodeSelector::all()}});
     addCommand(tr("&Heal all links"), QKeySequence(u"Ctrl+Shift+H"_s), command::HealAll{});
-    if (!m_facts.capabilities.runsInBackground) return;
+    if (!m_info.capabilities.runsInBackground) return;
     menu.addSeparator();
     menu.addAction(tr("Stop clus&ter..."), this, &EnsembleActions::confirmStopServers)->setObjectName(u"endServers"_s);
 }
@@ -103,7 +103,7 @@ void EnsembleActions::confirmStopServers() {
     const auto answer = QMessageBox::question(
         &m_window, tr("Stop cluster"),
         tr("The servers in %1 will stop and their clients will be disconnected. The data will be kept.")
-            .arg(m_facts.folder),
+            .arg(m_info.folder),
         QMessageBox::Ok | QMessageBox::Cancel, QMessageBox::Cancel);
     if (answer == QMessageBox::Ok) emit stopServersRequested();
 }
@@ -134,7 +134,7 @@ void EnsembleActions::askForCaption() {
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setWindowTitle(tr("Add caption"));
     box->setLabelText(tr("Caption for the audience:"));
-    connect(box, &QInputDialog::textValueSelected, &m_context.live, &LiveFacts::sayAsked);
+    connect(box, &QInputDialog::textValueSelected, &m_context.live, &LiveStatus::sayAsked);
     box->open();
 }
 

@@ -6,7 +6,7 @@
 #include <functional>
 
 #include "app/model/run/context.h"
-#include "app/shell/window_facts.h"
+#include "app/shell/window_info.h"
 
 class QAction;
 class QMenu;
@@ -22,7 +22,7 @@ class EnsembleActions : public QObject {
     Q_OBJECT
 public:
     /// `writeNext` writes or proposes the next value. `window` owns this object and its dialogs.
-    EnsembleActions(const WindowFacts& facts, const Context& context, FaultHistory& history, Transport& transport,
+    EnsembleActions(const WindowInfo& info, const Context& context, FaultHistory& history, Transport& transport,
                     std::function<void()> writeNext, QWidget& window);
 
     /// Adds Undo and Redo. In a challenge, Undo takes back a move instead of a fault.
@@ -43,7 +43,7 @@ private:
     void confirmStopServers();
     void askForCaption();
 
-    const WindowFacts& m_facts;
+    const WindowInfo& m_info;
     const Context& m_context;
     FaultHistory& m_history;
     Transport& m_transport;

@@ -46,22 +46,22 @@ LiveSession::LiveSession(const World& world, ProgramWindow& screen, ThemeChoice&
     : m_handle(makeBackend(world)),
       m_sink(m_handle),
       m_run(settingOf(world)),
-      m_facts(factsOf(world)),
+      m_info(windowInfoFor(world)),
       m_begunWith(begunWith(world)),
       m_port(port),
       m_screen(screen),
       m_reopen(std::move(reopen)),
       m_theme(theme),
       m_language(language) {
-    m_facts.comparison = screen.comparison();
+    m_info.comparison = screen.comparison();
     m_wall.start();
     connectUp();
     if (begins == Begin::AtOnce) start();  // the ensemble runs while the window is built; its signals wait
     openWindow();
     m_window->restoreLayout();
-    if (m_facts.challenge.kind != Challenge::Kind::None) m_window->frame().panels().openOnly({u"inbox"_s});
+    if (m_info.challenge.kind != Challenge::Kind::None) m_window->frame().panels().openOnly({u"inbox"_s});
     if (begins == Begin::WhenNeeded) m_window->frame().open(u"start"_s);
-    if (m_facts.lesson) m_window->frame().open(u"learn"_s);
+    if (m_info.lesson) m_window->frame().open(u"learn"_s);
     presentAgain();
     m_nextBatch.setSingleShot(true);
     connect(&m_nextBatch, &QTimer::timeout, this, &LiveSession::takeBatch);
@@ -72,7 +72,7 @@ LiveSession::LiveSession(const World& world, ProgramWindow& screen, ThemeChoice&
     // language.
     connect(&language, &LanguageChoice::languageChanged, this, &LiveSession::rebuild, Qt::QueuedConnection);
     std::visit([this](const auto& options) { begin(options); }, world);
-    if (const QString warning = warningAbout(m_facts.listen); !warning.isEmpty()) emit m_live.noticed(warning);
+    if (const QString warning = warningAbout(m_info.listen); !warning.isEmpty()) emit m_live.noticed(warning);
 }
 
 /// Goes on in presenter mode if the main window before did. The new one must be shown first: widgets that have not been
@@ -135,7 +135,7 @@ void LiveSession::showMoment() {
 
 void LiveSession::openWindow() {
     m_live.setHintedStep({});
-    auto window = std::make_unique<MainWindow>(m_facts, Context{m_run, m_sink, m_live}, m_theme, m_language);
+    auto window = std::make_unique<MainWindow>(m_info, Context{m_run, m_sink, m_live}, m_theme, m_language);
     if (m_window) window->takeTextsOf(*m_window);
     m_window = std::move(window);
     connectDown();
@@ -215,23 +215,23 @@ void LiveSession::connectUp() {
     connect(&backend, &Backend::leaderChanged, this, [this](NodeId leader) {
         if (leader) m_window->files().rememberServers();
     });
-    connect(&backend, &Backend::usageMeasured, &m_live, &LiveFacts::setUsage);
+    connect(&backend, &Backend::usageMeasured, &m_live, &LiveStatus::setUsage);
     connect(&backend, &Backend::goalReached, this, &LiveSession::stopAt);
     connect(&backend, &Backend::runReported, this, [this](const QString& text) {
         if (m_nextTry) return beginNextTry(text);
         if (m_takesBack) return takeBack(text);
         m_window->files().save(text);
     });
-    connect(&m_live, &LiveFacts::moveBackAsked, this, [this] {
+    connect(&m_live, &LiveStatus::moveBackAsked, this, [this] {
         if (!std::exchange(m_takesBack, true)) m_handle.call(&RunRecorder::reportRun, {});
     });
     connect(&backend, &Backend::failed, this, &LiveSession::showFailure);
     connect(&backend, &Backend::portsBusy, this, &LiveSession::showFailure);
     connect(&backend, &Backend::lessonMoved, this, [this](const LessonPlace& place) {
-        if (m_facts.lesson) m_facts.lesson->setPlace(place);
+        if (m_info.lesson) m_info.lesson->setPlace(place);
     });
-    connect(&backend, &Backend::endpointsChanged, &m_live, &LiveFacts::setEndpoints);
-    connect(&backend, &Backend::clientsChanged, &m_live, &LiveFacts::setClients);
+    connect(&backend, &Backend::endpointsChanged, &m_live, &LiveStatus::setEndpoints);
+    connect(&backend, &Backend::clientsChanged, &m_live, &LiveStatus::setClients);
 }
 
 void LiveSession::connectDown() {
@@ -243,33 +243,33 @@ void LiveSession::connectDown() {
     connect(&time, &Transport::goalChosen, this,
             [this](const RunGoal& goal) { m_handle.call(&TimeControl::runUntil, goal); });
     connect(&time, &Transport::recordingAsked, this, &LiveSession::record);
-    connect(&m_live, &LiveFacts::sayAsked, m_window.get(),
+    connect(&m_live, &LiveStatus::sayAsked, m_window.get(),
             [this](const QString& what) { m_handle.call(&RunRecorder::say, what); });
-    if (const LessonFacts* lesson = m_facts.lesson.get()) {
+    if (const LessonState* lesson = m_info.lesson.get()) {
         const auto goOn = [this](void (LessonControl::*act)()) {
             if (m_live.pace().paused) m_window->transport().setPaused(false);
             m_handle.call(act);
         };
-        connect(lesson, &LessonFacts::goOnAsked, m_window.get(), [goOn] { goOn(&LessonControl::goOnInLesson); });
-        connect(lesson, &LessonFacts::taskAsked, m_window.get(), [goOn] { goOn(&LessonControl::doTask); });
+        connect(lesson, &LessonState::goOnAsked, m_window.get(), [goOn] { goOn(&LessonControl::goOnInLesson); });
+        connect(lesson, &LessonState::taskAsked, m_window.get(), [goOn] { goOn(&LessonControl::doTask); });
     }
     const RunFiles& files = m_window->files();
     connect(&files, &RunFiles::windowAsked, this, [this] { m_screen.openAnother(); });
-    connect(&files, &RunFiles::textAsked, this, [this] { m_handle.call(&RunRecorder::reportRun, m_facts.title); });
+    connect(&files, &RunFiles::textAsked, this, [this] { m_handle.call(&RunRecorder::reportRun, m_info.title); });
     // Queued, because the receiver may delete the window, and with it `files`, which emits this signal.
     connect(&files, &RunFiles::openAsked, this, &LiveSession::leaveFor, Qt::QueuedConnection);
 }
 
 /// Asks for the run before recording is switched off, because setRecording(false) forgets where the recording began.
 void LiveSession::record(bool on) {
-    if (!on) m_handle.call(&RunRecorder::reportRun, m_facts.title);
+    if (!on) m_handle.call(&RunRecorder::reportRun, m_info.title);
     m_handle.call(&RunRecorder::setRecording, on);
 }
 
 /// The next try of a challenge can be taken back, so it needs the moves of this one.
 void LiveSession::leaveFor(const Opening& what) {
     const auto* next = std::get_if<Challenge>(&what);
-    const bool isTry = m_facts.challenge.kind != Challenge::Kind::None && m_live.failure().isEmpty();
+    const bool isTry = m_info.challenge.kind != Challenge::Kind::None && m_live.failure().isEmpty();
     if (!next || !isTry) return m_reopen(what);
     const bool isAsked = m_nextTry.has_value();
     m_nextTry = *next;
@@ -278,14 +278,14 @@ void LiveSession::leaveFor(const Opening& what) {
 
 void LiveSession::beginNextTry(const QString& run) {
     const scenario::Scenario moves = scenario::parse(run.toStdString(), {}).value();
-    const bool isPlayed = !m_facts.challenge.isShown && withoutLastMove(moves);
-    m_nextTry->replaced = isPlayed ? std::make_shared<const ReplayedTry>(ReplayedTry{m_facts.challenge, moves})
-                                   : m_facts.challenge.replaced;
+    const bool isPlayed = !m_info.challenge.isShown && withoutLastMove(moves);
+    m_nextTry->replaced = isPlayed ? std::make_shared<const ReplayedTry>(ReplayedTry{m_info.challenge, moves})
+                                   : m_info.challenge.replaced;
     m_reopen(*m_nextTry);
 }
 
 void LiveSession::takeBack(const QString& run) {
-    const Challenge& present = m_facts.challenge;
+    const Challenge& present = m_info.challenge;
     const auto moves = present.isShown ? std::nullopt : withoutLastMove(scenario::parse(run.toStdString(), {}).value());
     if (!moves && present.replaced) return m_reopen(*present.replaced);
     if (!moves) {
@@ -293,8 +293,8 @@ void LiveSession::takeBack(const QString& run) {
         return emit m_live.noticed(MainWindow::tr("There is no move to undo."));
     }
     const auto isBy = [](const scenario::Step& step) { return std::holds_alternative<scenario::By>(step.action); };
-    if (std::ranges::all_of(moves->steps, isBy)) return m_reopen(m_facts.challenge);
-    m_reopen(ReplayedTry{m_facts.challenge, *moves});
+    if (std::ranges::all_of(moves->steps, isBy)) return m_reopen(m_info.challenge);
+    m_reopen(ReplayedTry{m_info.challenge, *moves});
 }
 
 /// Takes one batch. The timer m_nextBatch calls this function for the next one in a later turn of the event loop: at

@@ -12,12 +12,12 @@
 
 #include "app/backend/api/backend_handle.h"
 #include "app/backend/world.h"
-#include "app/model/run/live_facts.h"
+#include "app/model/run/live_status.h"
 #include "app/model/run/run.h"
 #include "app/model/store/command_sink.h"
 #include "app/shell/canvas_clock.h"
 #include "app/shell/opening.h"
-#include "app/shell/window_facts.h"
+#include "app/shell/window_info.h"
 #include "app/workspaces/start/profiles.h"
 
 namespace qs::app {
@@ -85,8 +85,8 @@ private:
     BackendHandle m_handle;
     EnsembleSink m_sink;
     Run m_run;
-    LiveFacts m_live;
-    WindowFacts m_facts;
+    LiveStatus m_live;
+    WindowInfo m_info;
     BegunWith m_begunWith;
     const std::optional<quint16> m_port;  ///< client port from the command line
     ProgramWindow& m_screen;

@@ -69,10 +69,10 @@ RunGoal firstResultOf(command::Recipe recipe) {
 
 }  // namespace
 
-MainWindow::MainWindow(const WindowFacts& facts, const Context& context, ThemeChoice& theme, LanguageChoice& language,
+MainWindow::MainWindow(const WindowInfo& info, const Context& context, ThemeChoice& theme, LanguageChoice& language,
                        QWidget* parent)
     : QMainWindow(parent),
-      m_facts(facts),
+      m_info(info),
       m_theme(theme),
       m_language(language),
       m_run(context.run),
@@ -82,7 +82,7 @@ MainWindow::MainWindow(const WindowFacts& facts, const Context& context, ThemeCh
       m_context{context.run, m_sink, context.live},
       m_transport(new Transport(m_run.index, m_run.state, m_live, *this)),
       m_actions(new EnsembleActions(
-          m_facts, m_context, *m_history, *m_transport, [this] { writeNext(); }, *this)),
+          m_info, m_context, *m_history, *m_transport, [this] { writeNext(); }, *this)),
       m_writer(new Writer(m_context, *this)),
       m_proposing(new Proposing(m_context, this)),
       m_narrator(new Narrator(m_context, this)),
@@ -91,27 +91,27 @@ MainWindow::MainWindow(const WindowFacts& facts, const Context& context, ThemeCh
       m_frame(makeFrame()),
       m_presenter(new PresenterMode(*this, *m_frame)) {
     setObjectName(u"mainWindow"_s);
-    const QString title = inWindowLanguage(facts.title);
+    const QString title = inWindowLanguage(info.title);
     setWindowTitle(title.isEmpty() ? tr("Quorumscope") : tr("%1 - Quorumscope").arg(abbreviated(title)));
     setMinimumSize(LeastSize.boundedTo(roomOnScreen(*this)));
     resize(UsualSize.boundedTo(roomOnScreen(*this)));
     m_timeline->setClients(m_run.clients);
-    m_live.setCapabilities(facts.capabilities);
-    m_files->setOver(!facts.capabilities.savesRuns);
-    if (facts.lesson) m_files->setIsLesson();
-    if (facts.challenge.kind != Challenge::Kind::None) m_files->setIsTry();
+    m_live.setCapabilities(info.capabilities);
+    m_files->setOver(!info.capabilities.savesRuns);
+    if (info.lesson) m_files->setIsLesson();
+    if (info.challenge.kind != Challenge::Kind::None) m_files->setIsTry();
     new EnterPresses(this);
-    connect(&m_sink, &PresentSink::refused, &m_live, &LiveFacts::noticed);
-    connect(m_files, &RunFiles::said, &m_live, &LiveFacts::noticed);
+    connect(&m_sink, &PresentSink::refused, &m_live, &LiveStatus::noticed);
+    connect(m_files, &RunFiles::said, &m_live, &LiveStatus::noticed);
     connect(m_transport, &Transport::stepByHandAsked, this, [this](const command::Command& it) { m_sink.submit(it); });
-    connect(&m_live, &LiveFacts::failed, this, [this] { m_files->setOver(true); });
-    connect(&m_live, &LiveFacts::outsideChanged, this, [this] { m_files->setEndpoints(m_live.endpoints()); });
-    connect(&m_live, &LiveFacts::challengeAsked, m_files, &RunFiles::beginChallenge);
+    connect(&m_live, &LiveStatus::failed, this, [this] { m_files->setOver(true); });
+    connect(&m_live, &LiveStatus::outsideChanged, this, [this] { m_files->setEndpoints(m_live.endpoints()); });
+    connect(&m_live, &LiveStatus::challengeAsked, m_files, &RunFiles::beginChallenge);
     connect(&m_run.state, &ViewState::cursorChanged, this, &MainWindow::showCursor);
     connect(&m_run.index, &TraceIndex::updated, this, [this] { m_history->follow(); });
     connect(&m_run.index, &TraceIndex::updated, this, &MainWindow::refreshBadges);
     connect(&m_run.index, &TraceIndex::momentChanged, this, &MainWindow::refreshBadges);
-    connect(&m_live, &LiveFacts::trapChanged, this, &MainWindow::refreshBadges);
+    connect(&m_live, &LiveStatus::trapChanged, this, &MainWindow::refreshBadges);
     connect(&m_theme, &ThemeChoice::themeChanged, this, &MainWindow::setLooks);
     connect(&m_preferences, &Preferences::changed, this, &MainWindow::setLooks);
     setLooks();
@@ -119,12 +119,12 @@ MainWindow::MainWindow(const WindowFacts& facts, const Context& context, ThemeCh
     m_files->setEndpoints(m_live.endpoints());
     showCursor();
     setCentralWidget(m_frame);
-    m_panels = new WindowPanels(m_facts, m_context, *m_frame);
+    m_panels = new WindowPanels(m_info, m_context, *m_frame);
     addWorkspaces();
     const WindowMenus::Targets targets{*m_frame,     *m_panels, *m_actions,    *m_files, *m_narrator, *m_timeline,
                                        *m_presenter, m_live,    m_preferences, m_theme,  m_language};
     const bool hasZnodes = m_run.index.setting().protocol != Protocol::Paxos;
-    const auto* menus = new WindowMenus(*this, targets, m_facts.lesson.get(), hasZnodes);
+    const auto* menus = new WindowMenus(*this, targets, m_info.lesson.get(), hasZnodes);
     connect(menus, &WindowMenus::settingsRequested, this, &MainWindow::showSettings);
     connect(m_actions, &EnsembleActions::stopServersRequested, this, &MainWindow::endAsked);
     m_files->setTextCheck([this] { return m_panels->znodes().unsavedTexts(); });
@@ -143,8 +143,8 @@ WindowFrame* MainWindow::makeFrame() {
         const Narrator::Text& text = m_narrator->captionText();
         bar->say({text.title, text.what, text.why});
         // A lesson has questions of its own.
-        const bool tells = !m_facts.lesson && !m_run.index.captions().isUsersTurn(m_run.index.shown().seq());
-        bar->setTopic(tells ? inWindowLanguage(m_facts.question) : QString());
+        const bool tells = !m_info.lesson && !m_run.index.captions().isUsersTurn(m_run.index.shown().seq());
+        bar->setTopic(tells ? inWindowLanguage(m_info.question) : QString());
     };
     connect(m_narrator, &Narrator::changed, bar, say);
     say();
@@ -163,27 +163,27 @@ WindowFrame* MainWindow::makeFrame() {
 
 /// The workspaces, in the order of their tabs. A further one is one more line.
 void MainWindow::addWorkspaces() {
-    m_frame->setCorner(new WorldChip(m_facts, m_run, *m_files));
+    m_frame->setCorner(new WorldChip(m_info, m_run, *m_files));
     const auto makeStart = [this] {
         StartPage* page = makeStartPage(*m_files, nullptr);
         connect(page, &StartPage::comparisonAsked, this, [this] { m_frame->open(u"compare"_s); });
         return page;
     };
     m_frame->addWorkspace({u"start"_s, tr("Start"), 1, makeStart, {}, false, false});
-    const Workspace explore = exploreWorkspace(m_context, *m_writer, *m_proposing, m_facts.challenge);
+    const Workspace explore = exploreWorkspace(m_context, *m_writer, *m_proposing, m_info.challenge);
     const Workspace recipes =
         recipesWorkspace(m_context, {[this](const command::RunRecipe& recipe) { beginRecipe(recipe); },
                                      [this] { m_frame->open(u"explore"_s); }, [this] { m_transport->setPaused(false); },
                                      [this](command::Recipe recipe) { m_transport->hurryTo(firstResultOf(recipe)); }});
-    m_frame->addWorkspace(learnWorkspace(m_context, m_facts.lesson.get(), learnDesk(*m_files, explore.make, recipes)));
+    m_frame->addWorkspace(learnWorkspace(m_context, m_info.lesson.get(), learnDesk(*m_files, explore.make, recipes)));
     m_frame->addWorkspace(explore);
-    m_frame->addWorkspace(compareWorkspace(m_live, m_facts.comparison,
-                                           [this](const scenario::Scenario& run) { m_files->goOnWith(run); }));
+    m_frame->addWorkspace(
+        compareWorkspace(m_live, m_info.comparison, [this](const scenario::Scenario& run) { m_files->goOnWith(run); }));
     constexpr int UsualVoters = 3;
     const bool isZab = m_run.index.setting().protocol == Protocol::Zab;
     const auto beginZab = [this] { m_files->startSimulator(UsualVoters); };
     m_frame->addWorkspace(isZab ? recipes : noRecipesWorkspace(beginZab));
-    const DebugDesk debug{hostFor(m_facts.listen), [this] { return m_frame->panels().lend(u"znodes"_s); },
+    const DebugDesk debug{hostFor(m_info.listen), [this] { return m_frame->panels().lend(u"znodes"_s); },
                           [this](const std::string& path) { m_panels->znodes().expandTo(path); },
                           [this](const std::string& path) {
                               m_frame->open(u"recipes"_s);
@@ -200,7 +200,7 @@ void MainWindow::addWorkspaces() {
 
 /// Lets clients begin a recipe, and the run hurry to their first result. A scenario is left as it is.
 void MainWindow::beginRecipe(const command::RunRecipe& recipe) {
-    if (!m_facts.title.text.empty()) return;
+    if (!m_info.title.text.empty()) return;
     m_run.excuse(recipe);
     m_context.sink.submit(recipe);
     m_transport->hurryTo(firstResultOf(recipe.recipe));

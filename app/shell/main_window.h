@@ -1,5 +1,5 @@
 // The main window: assembles the workspaces, WindowPanels and WindowMenus. It does not know the ensemble:
-// commands leave through a CommandSink, and what the trace does not tell comes through LiveFacts. So the same window
+// commands leave through a CommandSink, and what the trace does not tell comes through LiveStatus. So the same window
 // serves a live run and a still picture.
 #pragma once
 
@@ -11,7 +11,7 @@
 #include "app/shell/language_choice.h"
 #include "app/shell/preferences.h"
 #include "app/shell/theme_choice.h"
-#include "app/shell/window_facts.h"
+#include "app/shell/window_info.h"
 #include "engine/trace/command/command.h"
 
 namespace qs::app {
@@ -33,7 +33,7 @@ class MainWindow : public QMainWindow {
 public:
     /// If the run of `context` has records already, the window shows them. Requires: everything in `context`, `theme`
     /// and `language` outlive the window.
-    MainWindow(const WindowFacts& facts, const Context& context, ThemeChoice& theme, LanguageChoice& language,
+    MainWindow(const WindowInfo& info, const Context& context, ThemeChoice& theme, LanguageChoice& language,
                QWidget* parent = nullptr);
     ~MainWindow() override;
 
@@ -73,12 +73,12 @@ private:
     /// Writes the next value, or proposes it in a Paxos ensemble.
     void writeNext();
 
-    const WindowFacts m_facts;
+    const WindowInfo m_info;
     ThemeChoice& m_theme;
     LanguageChoice& m_language;
     Preferences m_preferences;
     Run& m_run;
-    LiveFacts& m_live;
+    LiveStatus& m_live;
     FaultHistory* m_history;
     PresentSink m_sink;
     const Context m_context;  ///< the context of all views: their commands pass m_sink

@@ -20,20 +20,20 @@ StillWindow::StillWindow(const PlayedScenario& played, const Setting& setting)
     m_theme.choose(setting.theme);
     const QString folder = setting.logs.empty() ? QString() : QFileInfo(setting.logs.begin()->second).path();
     const Capabilities capabilities = setting.logs.empty() ? SimulatorCapabilities : Capabilities{.serverLogs = true};
-    WindowFacts facts{played.name, played.seed, folder, setting.logs, capabilities, played.question};
+    WindowInfo info{played.name, played.seed, folder, setting.logs, capabilities, played.question};
     if (!played.pages.empty())
-        facts.lesson = std::make_shared<LessonFacts>(Lesson{setting.scenario, played.name, played.pages});
-    m_window = std::make_unique<MainWindow>(facts, Context{m_run, m_sink, m_live}, m_theme, m_language);
+        info.lesson = std::make_shared<LessonState>(Lesson{setting.scenario, played.name, played.pages});
+    m_window = std::make_unique<MainWindow>(info, Context{m_run, m_sink, m_live}, m_theme, m_language);
     if (setting.size.isValid()) m_window->resize(setting.size);
     m_window->show();
     QApplication::processEvents();
     if (QWidget* focused = QApplication::focusWidget()) focused->clearFocus();
     m_window->feed(played.batch);
-    m_live.setMoment(facts.lesson ? played.batch.upTo : setting.at);
-    if (facts.lesson) {
-        facts.lesson->setPlace({played.place.page, LessonPlace::Stage::Asked});
-        facts.lesson->choose(setting.guess);
-        facts.lesson->setPlace(played.place);
+    m_live.setMoment(info.lesson ? played.batch.upTo : setting.at);
+    if (info.lesson) {
+        info.lesson->setPlace({played.place.page, LessonPlace::Stage::Asked});
+        info.lesson->choose(setting.guess);
+        info.lesson->setPlace(played.place);
         m_window->frame().open(QStringLiteral("learn"));
     }
     settle();

@@ -22,7 +22,7 @@ public:
         QString theme;     ///< a name that ThemeChoice::choose() takes; empty: the theme of the system
         QString language;  ///< a name that LanguageChoice takes; empty: the language of the system
         QSize size = {};   ///< size of the window in pixels; invalid: the default size
-        std::map<NodeId, QString> logs = {};  ///< as in WindowFacts; not empty: the nodes are shown as server processes
+        std::map<NodeId, QString> logs = {};  ///< as in WindowInfo; not empty: the nodes are shown as server processes
         LessonPlace lesson = {};  ///< page and stage to which a lesson is followed, in place of `at`; page 0: it is not
         int guess = 0;            ///< choice of the pupil on this page
     };
@@ -31,7 +31,7 @@ public:
 
     MainWindow& window() const { return *m_window; }
     Run& run() { return m_run; }
-    LiveFacts& live() { return m_live; }
+    LiveStatus& live() { return m_live; }
     /// Refreshes all views and processes events several times, so that every widget gets its final size and place.
     void settle();
 
@@ -47,7 +47,7 @@ private:
     ThemeChoice m_theme;
     LanguageChoice m_language;
     Run m_run;
-    LiveFacts m_live;
+    LiveStatus m_live;
     std::unique_ptr<MainWindow> m_window;
 };
 

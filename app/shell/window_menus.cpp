@@ -34,7 +34,7 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const LessonFacts* lesson, bool hasZnodes)
+WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const LessonState* lesson, bool hasZnodes)
     : QObject(&window), m_window(window), m_targets(targets) {
     m_runActions.setExclusionPolicy(QActionGroup::ExclusionPolicy::None);
     m_panelActions.setExclusionPolicy(QActionGroup::ExclusionPolicy::None);
@@ -70,7 +70,7 @@ void WindowMenus::updateFor(const Workspace& workspace) {
     m_canvasMenu->setEnabled(canvas());
 }
 
-void WindowMenus::addFileMenu(const LessonFacts* lesson) {
+void WindowMenus::addFileMenu(const LessonState* lesson) {
     QMenu& menu = *m_window.menuBar()->addMenu(tr("&File"));
     menu.setToolTipsVisible(true);
     menu.addAction(tr("Start pa&ge"), this, [this] { m_targets.frame.open(u"start"_s); });

@@ -5,13 +5,13 @@
 #include <QActionGroup>
 #include <QMainWindow>
 
-#include "app/shell/window_facts.h"
+#include "app/shell/window_info.h"
 
 namespace qs::app {
 
 class EnsembleActions;
 class LanguageChoice;
-class LiveFacts;
+class LiveStatus;
 class Narrator;
 class Preferences;
 class PresenterMode;
@@ -35,20 +35,20 @@ public:
         Narrator& narrator;
         TimelinePanel& timeline;
         PresenterMode& presenter;
-        LiveFacts& live;
+        LiveStatus& live;
         Preferences& preferences;
         ThemeChoice& theme;
         LanguageChoice& language;
     };
 
     /// Fills the menu bar of `window`, which takes ownership of this object. A workspace must be open.
-    WindowMenus(QMainWindow& window, const Targets& targets, const LessonFacts* lesson, bool hasZnodes);
+    WindowMenus(QMainWindow& window, const Targets& targets, const LessonState* lesson, bool hasZnodes);
 
 signals:
     void settingsRequested();
 
 private:
-    void addFileMenu(const LessonFacts* lesson);
+    void addFileMenu(const LessonState* lesson);
     void addEditMenu();
     void addViewMenu();
     void addPanelsTo(QMenu& menu);

@@ -26,9 +26,9 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-WindowPanels::WindowPanels(const WindowFacts& facts, const Context& context, WindowFrame& frame)
+WindowPanels::WindowPanels(const WindowInfo& info, const Context& context, WindowFrame& frame)
     : QObject(&frame),
-      m_facts(facts),
+      m_info(info),
       m_context(context),
       m_index(context.run.index),
       m_state(context.run.state),
@@ -65,13 +65,13 @@ void WindowPanels::reveal(const QString& name) {
 
 QWidget* WindowPanels::makeZnodes() {
     auto* panel = dressed(new ZnodePanel(m_index, m_state, m_context.run.clients, m_context.sink), m_live);
-    connect(panel, &ZnodePanel::said, &m_live, &LiveFacts::noticed);
-    connect(&m_live, &LiveFacts::refreshAsked, panel, &ZnodePanel::refreshNow);
-    connect(&m_live, &LiveFacts::answered, panel, &ZnodePanel::takeVerdict);
+    connect(panel, &ZnodePanel::said, &m_live, &LiveStatus::noticed);
+    connect(&m_live, &LiveStatus::refreshAsked, panel, &ZnodePanel::refreshNow);
+    connect(&m_live, &LiveStatus::answered, panel, &ZnodePanel::takeVerdict);
     const auto followPace = [this, panel] {
         panel->setPaused(m_live.pace().paused && m_live.capabilities().timeControl);
     };
-    connect(&m_live, &LiveFacts::timeChanged, panel, followPace);
+    connect(&m_live, &LiveStatus::timeChanged, panel, followPace);
     followPace();
     connect(panel, &ZnodePanel::wanted, this, [this] { reveal(u"znodes"_s); });
     connect(panel, &ZnodePanel::sessionAsked, this, [this](SessionId session) {
@@ -84,7 +84,7 @@ QWidget* WindowPanels::makeZnodes() {
 }
 
 QWidget* WindowPanels::makeClients() {
-    auto* panel = new ClientsPanel(m_context, hostFor(m_facts.listen));
+    auto* panel = new ClientsPanel(m_context, hostFor(m_info.listen));
     connect(panel, &ClientsPanel::znodeChosen, this, [this](const std::string& path) {
         m_column.open(u"znodes"_s);
         znodes().expandTo(path);
@@ -97,23 +97,23 @@ QWidget* WindowPanels::makeMessages() {
         return new NodeInbox(m_index, m_state, m_context.sink, m_live);
     }
     auto* inbox = new PaxosInbox(m_context);
-    if (m_facts.challenge.kind != Challenge::Kind::None) {
+    if (m_info.challenge.kind != Challenge::Kind::None) {
         const QString key = u"challenge/maxMessages"_s;
-        auto* box = new ChallengeBox(m_context, m_facts.challenge, QSettings().value(key).toInt());
+        auto* box = new ChallengeBox(m_context, m_info.challenge, QSettings().value(key).toInt());
         connect(box, &ChallengeBox::bestBeaten, this, [key](int messages) { QSettings().setValue(key, messages); });
         emit canMoveBackChanged(box->canGoBack());
         connect(box, &ChallengeBox::backChanged, this, &WindowPanels::canMoveBackChanged);
         inbox->addBelow(box);
         connect(box, &ChallengeBox::wonChanged, inbox, [inbox](bool isWon) { inbox->showMessages(!isWon); });
     }
-    if (m_facts.challenge.isShown) inbox->hideByHand();
+    if (m_info.challenge.isShown) inbox->hideByHand();
     return inbox;
 }
 
 QWidget* WindowPanels::makeCharts() {
     auto* panel = dressed(new ChartsPanel(m_index, m_state), m_live);
-    connect(panel, &ChartsPanel::said, &m_live, &LiveFacts::noticed);
-    connect(&m_live, &LiveFacts::refreshAsked, panel, &ChartsPanel::refreshNow);
+    connect(panel, &ChartsPanel::said, &m_live, &LiveStatus::noticed);
+    connect(&m_live, &LiveStatus::refreshAsked, panel, &ChartsPanel::refreshNow);
     return panel;
 }
 
@@ -169,10 +169,10 @@ QList<Panel> WindowPanels::describePanels() {
             if (panel.name == u"znodes"_s || panel.name == u"logs"_s)
                 panel.whyNot = tr("In an AP store, each node has its own data. Use a client to read it.");
     }
-    if (m_facts.capabilities.serverLogs) {
+    if (m_info.capabilities.serverLogs) {
         panels.append({u"serverLogs"_s, tr("Server logs"), Icon::ServerLogs,
                        tr("The log output of each server process"),
-                       [this] { return dressed(new ServerLogPanel(m_facts.logs, m_state), m_live); }});
+                       [this] { return dressed(new ServerLogPanel(m_info.logs, m_state), m_live); }});
     }
     return panels;
 }

@@ -4,7 +4,7 @@
 #include <QObject>
 
 #include "app/model/run/context.h"
-#include "app/shell/window_facts.h"
+#include "app/shell/window_info.h"
 #include "app/ui/frame/window_frame.h"
 
 namespace qs::app {
@@ -16,7 +16,7 @@ class WindowPanels : public QObject {
     Q_OBJECT
 public:
     /// Adds the panels to `frame`, which takes ownership of this object. `facts` and `context` must outlive the panels.
-    WindowPanels(const WindowFacts& facts, const Context& context, WindowFrame& frame);
+    WindowPanels(const WindowInfo& info, const Context& context, WindowFrame& frame);
 
     // These two create the panel if it does not exist yet.
     ZnodePanel& znodes();
@@ -41,11 +41,11 @@ private:
     bool hasRail() const { return m_frame.workspaces().at(m_frame.current()).hasRail; }
     bool isPaxos() const { return m_index.setting().protocol == Protocol::Paxos; }
 
-    const WindowFacts& m_facts;
+    const WindowInfo& m_info;
     const Context& m_context;
     TraceIndex& m_index;
     ViewState& m_state;
-    LiveFacts& m_live;
+    LiveStatus& m_live;
     WindowFrame& m_frame;
     PanelColumn& m_column;
 };

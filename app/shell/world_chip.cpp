@@ -27,11 +27,11 @@ QString WorldChip::bug() const {
     return {};
 }
 
-WorldChip::WorldChip(const WindowFacts& facts, const Run& run, RunFiles& files) : m_facts(facts), m_run(run) {
+WorldChip::WorldChip(const WindowInfo& info, const Run& run, RunFiles& files) : m_info(info), m_run(run) {
     setObjectName(u"backendButton"_s);
     const int nodes = run.index.membership().all().size();
-    setText(facts.capabilities.inMemory ? tr("Simulator: ZAB, %n node(s)", nullptr, nodes)
-                                        : tr("Local cluster: ZAB, %n node(s)", nullptr, nodes));
+    setText(info.capabilities.inMemory ? tr("Simulator: ZAB, %n node(s)", nullptr, nodes)
+                                       : tr("Local cluster: ZAB, %n node(s)", nullptr, nodes));
     const PaxosRules& roles = run.index.setting().paxos;
     if (!roles.all().empty())
         setText(roles.proposers == roles.acceptors ? tr("Simulator: Paxos, %n node(s)", nullptr, nodes)
@@ -58,13 +58,13 @@ WorldChip::WorldChip(const WindowFacts& facts, const Run& run, RunFiles& files) 
 bool WorldChip::event(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QToolButton::event(event);
     const TraceIndex& index = m_run.index;
-    const QString kind = m_facts.capabilities.timeControl
+    const QString kind = m_info.capabilities.timeControl
                              ? tr("The nodes are simulated in this process using virtual time. The same seed and "
                                   "commands always produce the same run.")
                              : tr("The nodes are server processes on this computer and run in real time.");
     const QString now = standingSentence(index);
     QToolTip::showText(static_cast<QHelpEvent*>(event)->globalPos(),
-                       QStringList{now, m_facts.badge(), kind, bug()}.join(u"\n\n"_s).trimmed(), this);
+                       QStringList{now, m_info.badge(), kind, bug()}.join(u"\n\n"_s).trimmed(), this);
     return true;
 }
 

@@ -4,7 +4,7 @@
 #include <QToolButton>
 
 #include "app/model/run/run.h"
-#include "app/shell/window_facts.h"
+#include "app/shell/window_info.h"
 
 namespace qs::app {
 
@@ -13,7 +13,7 @@ class RunFiles;
 class WorldChip : public QToolButton {
     Q_OBJECT
 public:
-    WorldChip(const WindowFacts& facts, const Run& run, RunFiles& files);
+    WorldChip(const WindowInfo& info, const Run& run, RunFiles& files);
 
 protected:
     bool event(QEvent* event) override;
@@ -22,7 +22,7 @@ private:
     /// The bug that is switched on in the Lab (base/protocol.h), as a sentence; empty: there is none.
     QString bug() const;
 
-    const WindowFacts& m_facts;
+    const WindowInfo& m_info;
     const Run& m_run;
 };
 

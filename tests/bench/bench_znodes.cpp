@@ -41,7 +41,7 @@ constexpr std::size_t ValueBytes = 900 * 1024;
 struct Bench {
     test::SmallEnsemble ensemble;
     ViewState state;
-    ClientFacts clients{ensemble.index};
+    ClientInfo clients{ensemble.index};
     ZnodePanel panel{ensemble.index, state, clients, ensemble};
     QTreeView* view = panel.findChild<QTreeView*>(u"znodeTree"_s);
 

@@ -12,7 +12,7 @@ namespace qs::app {
 struct RunFixture : CommandSink {
     sim::Simulator simulator;
     Run run{simulator.setting()};
-    LiveFacts live;
+    LiveStatus live;
     Context context{run, *this, live};
     QStringList lines;  ///< texts of the commands submitted so far
 

@@ -45,19 +45,19 @@ QList<ConnectedClient> parseConnections(const QByteArray& cons) {
         const qsizetype open = line.indexOf("](");
         const qsizetype bracket = line.lastIndexOf('[', open);
         if (slash < 0 || open < 0 || bracket < slash || !line.trimmed().endsWith(')')) return;
-        QHash<QByteArray, QByteArray> facts;
-        forEachPart(line.mid(open + 2, line.lastIndexOf(')') - open - 2), ',', [&facts](const QByteArray& fact) {
-            facts.insert(fact.left(fact.indexOf('=')), fact.mid(fact.indexOf('=') + 1));
+        QHash<QByteArray, QByteArray> fields;
+        forEachPart(line.mid(open + 2, line.lastIndexOf(')') - open - 2), ',', [&fields](const QByteArray& field) {
+            fields.insert(field.left(field.indexOf('=')), field.mid(field.indexOf('=') + 1));
         });
         ConnectedClient client;
-        client.session = sessionOf(facts.value("sid"));
+        client.session = sessionOf(fields.value("sid"));
         if (client.session == SessionId{}) return;
         client.address = QString::fromUtf8(line.mid(slash + 1, bracket - slash - 1));
-        client.timeoutMs = facts.value("to").toInt();
-        client.requests = facts.value("recved").toLongLong();
-        client.last = QString::fromUtf8(facts.value("lop"));
-        client.latencyMs = facts.value("avglat").toDouble();
-        client.sinceMs = facts.value("est").toLongLong();
+        client.timeoutMs = fields.value("to").toInt();
+        client.requests = fields.value("recved").toLongLong();
+        client.last = QString::fromUtf8(fields.value("lop"));
+        client.latencyMs = fields.value("avglat").toDouble();
+        client.sinceMs = fields.value("est").toLongLong();
         out.append(client);
     });
     return out;

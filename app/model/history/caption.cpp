@@ -67,10 +67,10 @@ NodeSet linkedWith(NodeId node, const Picture& picture, const std::set<Link>& cu
 namespace {
 
 /// `rival`: becomes the proposer whose client wants another value than the chosen one, if there is one.
-PaxosFacts paxosFactsOf(const trace::Record& r, const Picture& before, NodeId& rival) {
+PaxosStepInfo paxosStepInfo(const trace::Record& r, const Picture& before, NodeId& rival) {
     const PaxosPicture& paxos = before.paxos();
     const PaxosNodeView& node = paxos.node(r.node);
-    PaxosFacts out;
+    PaxosStepInfo out;
     out.hasLostVotes = paxos.hasLostVotes();
     out.hasLearned = node.learned.index != 0;
     const auto missing = [&](Ballot ballot, NodeSet BallotView::*role) {
@@ -247,7 +247,7 @@ private:
 
     std::optional<Caption> paxosStep() const {
         std::optional<Caption> out = plain(CaptionKind::PaxosStep);
-        out->paxos = paxosFactsOf(m_r, m_before, out->about);
+        out->paxos = paxosStepInfo(m_r, m_before, out->about);
         return out;
     }
 

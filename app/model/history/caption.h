@@ -76,7 +76,7 @@ enum class Silence : std::uint8_t {
 using Link = std::pair<NodeId, NodeId>;  ///< sender, receiver
 
 /// Facts of a PaxosStep, as they were at the event.
-struct PaxosFacts {
+struct PaxosStepInfo {
     /// BallotPromised: value that the acceptor has accepted. ValueProposed, BallotAbandoned: value that the proposer's
     /// client wants. ValueChosen: another value, which Caption::about wants.
     trace::TextRef value;
@@ -119,7 +119,7 @@ struct Caption {
     /// voted for the leader (LeaderElected). For LinksHealed: whether no link is cut any more.
     bool quorum = false;
     bool own = false;  ///< FirstProposal, Stranded, Committed: a client of this program asked for the write
-    PaxosFacts paxos = {};
+    PaxosStepInfo paxos = {};
     trace::TextRef text;  ///< Answered: path of the znode; ClientPlaced: the command that started the client
     tree::Data data;      ///< Answered: the data that `node` gave
 

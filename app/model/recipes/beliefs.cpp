@@ -26,7 +26,7 @@ std::set<SessionId> sessionsNow(const TraceIndex& index) {
 }  // namespace
 
 std::vector<Belief> beliefsAbout(const std::string& path, tree::WatchKind kind, const TraceIndex& index,
-                                 const ClientFacts& clients) {
+                                 const ClientInfo& clients) {
     std::vector<Belief> out;
     for (const SessionId session : sessionsNow(index)) {
         const auto readings = clients.sessions.readings(session, path, kind, index.now());

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "app/model/clients/client_facts.h"
+#include "app/model/clients/client_info.h"
 
 namespace qs::app {
 
@@ -21,7 +21,7 @@ struct Belief {
 /// The clients that have read `path` with a watch of that kind, by their names: those that are connected, and those of
 /// this program that run.
 std::vector<Belief> beliefsAbout(const std::string& path, tree::WatchKind kind, const TraceIndex& index,
-                                 const ClientFacts& clients);
+                                 const ClientInfo& clients);
 
 /// Name of the session's client for a card: "ada", "python3", or the session's id if it has none.
 QString nameForCard(SessionId session, const RequestLedger& requests);

@@ -12,7 +12,7 @@ namespace {
 
 /// The newest values, oldest first.
 std::vector<ConfigValue> valuesOf(const std::string& path, const NodeView& node, const TraceIndex& index,
-                                  const ClientFacts& clients) {
+                                  const ClientInfo& clients) {
     std::vector<ConfigValue> out;
     const auto add = [&](const tree::Txn& txn, std::int32_t version, const tree::Data& data) {
         out.push_back({version, txn.zxid, contentPreview(data), nameForCard(txn.session, clients.requests)});
@@ -39,7 +39,7 @@ std::optional<std::size_t> valueAt(trace::TxnRef seen, const std::vector<ConfigV
 
 }  // namespace
 
-ConfigPicture configPictureOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients) {
+ConfigPicture configPictureOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     ConfigPicture out;
     out.path = path;
     const NodeView* node = newestNode(index);

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "app/model/clients/client_facts.h"
+#include "app/model/clients/client_info.h"
 
 namespace qs::app {
 
@@ -35,6 +35,6 @@ struct ConfigPicture {
 };
 
 /// Empty: the znode does not exist.
-ConfigPicture configPictureOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients);
+ConfigPicture configPictureOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
 
 }  // namespace qs::app

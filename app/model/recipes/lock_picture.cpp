@@ -118,12 +118,12 @@ QString lockDataText(const tree::Data& written, const QString& who) {
     return text.isEmpty() || text == who ? QString() : LossText::tr("data \"%1\"", "of a znode").arg(text);
 }
 
-VirtualTime workEndOf(const Tenure& lost, const ClientFacts& clients) {
+VirtualTime workEndOf(const Tenure& lost, const ClientInfo& clients) {
     const VirtualTime news = clients.expiries.newsOf(lost.session, VirtualTime::never()).at;
     return std::min({lost.givenBack, clients.expiries.endOf(lost.session), news});
 }
 
-std::vector<LostPlace> lostPlacesOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients) {
+std::vector<LostPlace> lostPlacesOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     const VirtualTime now = index.now();
     const std::vector<Tenure>& tenures = clients.locks.tenures();
     // The session of an ended program moves up in the queue, too, but nobody takes the lock for theirs.
@@ -161,7 +161,7 @@ QString describeLoss(const LostPlace& lost) {
         .arg(story, secondsText(lost.worksUntil - lost.nextFrom), lost.next);
 }
 
-LockPicture lockPictureOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients) {
+LockPicture lockPictureOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     LockPicture out;
     out.path = path;
     const NodeView* node = newestNode(index);

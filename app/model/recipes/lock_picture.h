@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "app/model/clients/client_facts.h"
+#include "app/model/clients/client_info.h"
 
 namespace qs::app {
 
@@ -62,11 +62,11 @@ struct LockPicture {
 };
 
 /// The queue below `path` at the moment that the index shows. Empty: no ephemeral sequential znode is there.
-LockPicture lockPictureOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients);
+LockPicture lockPictureOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
 
 /// The holders that lost the lock at `path` in the last ten minutes before the moment shown, the newest first. Only
 /// clients of other programs count, and only the last few. An empty `path` stands for all locks.
-std::vector<LostPlace> lostPlacesOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients);
+std::vector<LostPlace> lostPlacesOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
 /// The story of the loss in short sentences: its time, when the client was told, who held the lock meanwhile, and for
 /// how long both may have worked.
 QString describeLoss(const LostPlace& lost);
@@ -74,7 +74,7 @@ QString describeLoss(const LostPlace& lost);
 /// The time until which a client that lost the lock may take it for its own: it is told, comes back with a new session,
 /// gives the lock back, or ends. never(): nothing of that has happened. No library stops the code of its program, so a
 /// program that ignores the news works longer.
-VirtualTime workEndOf(const Tenure& lost, const ClientFacts& clients);
+VirtualTime workEndOf(const Tenure& lost, const ClientInfo& clients);
 
 /// The name of a tenure's client.
 QString holderOf(const Tenure& tenure, const RequestLedger& requests);

@@ -9,7 +9,7 @@
 
 namespace qs::app {
 
-NamesPicture namesPictureOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients) {
+NamesPicture namesPictureOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     NamesPicture out;
     out.path = path;
     const NodeView* node = newestNode(index);

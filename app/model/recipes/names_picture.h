@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "app/model/clients/client_facts.h"
+#include "app/model/clients/client_info.h"
 
 namespace qs::app {
 
@@ -27,6 +27,6 @@ struct NamesPicture {
     bool isThere = false;          ///< the parent exists
 };
 
-NamesPicture namesPictureOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients);
+NamesPicture namesPictureOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
 
 }  // namespace qs::app

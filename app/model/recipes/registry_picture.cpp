@@ -30,7 +30,7 @@ QStringList without(const QStringList& names, const QStringList& others) {
 }
 
 ListedService serviceOf(std::string_view name, const tree::Znode& znode, const NodeView& node, const TraceIndex& index,
-                        const ClientFacts& clients) {
+                        const ClientInfo& clients) {
     ListedService out;
     out.name = spelt(name);
     out.session = znode.owner;
@@ -44,7 +44,7 @@ ListedService serviceOf(std::string_view name, const tree::Znode& znode, const N
 
 }  // namespace
 
-RegistryPicture registryPictureOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients) {
+RegistryPicture registryPictureOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     RegistryPicture out;
     out.path = path;
     const NodeView* node = newestNode(index);

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "app/model/clients/client_facts.h"
+#include "app/model/clients/client_info.h"
 
 namespace qs::app {
 
@@ -34,6 +34,6 @@ struct RegistryPicture {
     std::vector<RegistryConsumer> consumers;
 };
 
-RegistryPicture registryPictureOf(const std::string& path, const TraceIndex& index, const ClientFacts& clients);
+RegistryPicture registryPictureOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
 
 }  // namespace qs::app

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "app/model/run/live_facts.h"
+#include "app/model/run/live_status.h"
 #include "app/model/state/picture.h"
 #include "engine/trace/command/command.h"
 #include "engine/trace/record/record.h"
@@ -32,7 +32,8 @@ inline const FlightView* nextByHand(const Picture& picture, std::uint64_t select
 
 /// The step that comes next by hand: the one that a hint proposes or, without a hint, the delivery of nextByHand().
 /// Nullopt: no message is under way.
-inline std::optional<command::Command> nextStep(const Picture& picture, std::uint64_t selected, const LiveFacts& live) {
+inline std::optional<command::Command> nextStep(const Picture& picture, std::uint64_t selected,
+                                                const LiveStatus& live) {
     if (!live.hintedStep().isEmpty()) return command::parse(live.hintedStep().toStdString()).value();
     const FlightView* next = nextByHand(picture, selected);
     if (!next) return std::nullopt;

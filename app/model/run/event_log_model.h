@@ -14,7 +14,7 @@
 
 namespace qs::app {
 
-class ClientFacts;
+class ClientInfo;
 
 class EventLogModel : public QAbstractTableModel {
     Q_OBJECT
@@ -25,7 +25,7 @@ public:
     explicit EventLogModel(const RecordStore& records, QObject* parent = nullptr);
 
     /// Sets the clients of the run, so that each has its name in the texts. Requires: `clients` outlives the model.
-    void setClients(const ClientFacts& clients) { m_clients = &clients; }
+    void setClients(const ClientInfo& clients) { m_clients = &clients; }
     /// Takes in the records that were appended to the store. If there are many, a timer takes in the rest later.
     void follow();
     /// Takes in all records up to `seq` at once. Requires: no filter is set, because a filter needs the text of every
@@ -52,7 +52,7 @@ private:
     void rebuild();
 
     const RecordStore& m_records;
-    const ClientFacts* m_clients = nullptr;
+    const ClientInfo* m_clients = nullptr;
     std::vector<std::uint32_t> m_rows;  ///< seqs of the listed records, ascending
     std::uint64_t m_read = 0;           ///< number of records taken in, listed or not
     /// The row of the last client connection that ended without a session, by node and reason.

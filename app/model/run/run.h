@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "app/model/clients/client_facts.h"
+#include "app/model/clients/client_info.h"
 #include "app/model/history/trace_index.h"
 #include "app/model/run/event_log_model.h"
 #include "app/model/store/view_state.h"
@@ -42,7 +42,7 @@ struct Run {
 
     TraceIndex index;
     EventLogModel log;
-    ClientFacts clients;
+    ClientInfo clients;
     ViewState state;
 
 private:

@@ -24,7 +24,7 @@ inline QString briefCommand(const QString& text) {
 class CommandSink {
 public:
     virtual ~CommandSink() = default;
-    /// Queues the command for the ensemble's thread; returns at once. The answer (or refusal) reaches LiveFacts.
+    /// Queues the command for the ensemble's thread; returns at once. The answer (or refusal) reaches LiveStatus.
     virtual void submit(const command::Command& command) = 0;
     /// The reason for which the command cannot be given here and now, as a sentence for the user: this kind of ensemble
     /// never executes it, or the window shows the past. Empty: there is no such reason.

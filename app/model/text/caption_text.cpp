@@ -2,7 +2,7 @@
 
 #include <QCoreApplication>
 
-#include "app/model/clients/client_facts.h"
+#include "app/model/clients/client_info.h"
 #include "app/model/store/text.h"
 #include "app/model/store/txn_text.h"
 #include "app/model/store/znode_text.h"

@@ -1,6 +1,6 @@
 #include "app/model/text/record_text.h"
 
-#include "app/model/clients/client_facts.h"
+#include "app/model/clients/client_info.h"
 #include "app/model/store/command_sink.h"
 #include "app/model/store/text.h"
 #include "engine/trace/text/describe.h"
@@ -12,7 +12,7 @@ namespace {
 /// Refers to clients by name and shortens long commands.
 class GuiPresentation : public trace::Presentation {
 public:
-    GuiPresentation(const ClientFacts* clients, std::uint64_t seq) : m_clients(clients), m_seq(seq) {}
+    GuiPresentation(const ClientInfo* clients, std::uint64_t seq) : m_clients(clients), m_seq(seq) {}
 
     std::string clientOf(SessionId session) const override {
         return m_clients && session ? clientName(session, m_clients->requests).toStdString() : std::string();
@@ -36,17 +36,17 @@ public:
     bool explainsKeywords() const override { return true; }
 
 private:
-    const ClientFacts* m_clients;  ///< null if the clients are unknown
-    std::uint64_t m_seq;           ///< the record being described
+    const ClientInfo* m_clients;  ///< null if the clients are unknown
+    std::uint64_t m_seq;          ///< the record being described
 };
 
 }  // namespace
 
-QString RecordText::describe(const trace::Record& record, const trace::Tables& tables, const ClientFacts* clients) {
+QString RecordText::describe(const trace::Record& record, const trace::Tables& tables, const ClientInfo* clients) {
     return inWindowLanguage(trace::describe(record, tables, GuiPresentation(clients, record.seq)));
 }
 
-QString RecordText::line(const trace::Record& record, const trace::Tables& tables, const ClientFacts* clients) {
+QString RecordText::line(const trace::Record& record, const trace::Tables& tables, const ClientInfo* clients) {
     return inWindowLanguage(trace::describeLine(record, tables, GuiPresentation(clients, record.seq)));
 }
 

@@ -8,7 +8,7 @@
 
 namespace qs::app {
 
-class ClientFacts;
+class ClientInfo;
 
 class RecordText {
     Q_DECLARE_TR_FUNCTIONS(RecordText)
@@ -16,9 +16,9 @@ public:
     /// Translates trace::describe(): "leads epoch 2". Without `clients`, connections and sessions appear as numbers
     /// instead of client names.
     static QString describe(const trace::Record& record, const trace::Tables& tables,
-                            const ClientFacts* clients = nullptr);
+                            const ClientInfo* clients = nullptr);
     /// Translates trace::describeLine(): "12.345 s  node 3  leads epoch 2".
-    static QString line(const trace::Record& record, const trace::Tables& tables, const ClientFacts* clients = nullptr);
+    static QString line(const trace::Record& record, const trace::Tables& tables, const ClientInfo* clients = nullptr);
 };
 
 }  // namespace qs::app

@@ -40,8 +40,8 @@ ClientsPanel::ClientsPanel(const Context& context, const QString& host, QWidget*
     connect(&m_timer, &QTimer::timeout, this, &ClientsPanel::refreshNow);
     connect(&context.run.index, &TraceIndex::updated, this, refreshLater);
     connect(&context.run.index, &TraceIndex::momentChanged, this, &ClientsPanel::refreshNow);
-    connect(&context.live, &LiveFacts::outsideChanged, this, &ClientsPanel::refreshNow);
-    connect(&context.live, &LiveFacts::refreshAsked, this, &ClientsPanel::refreshNow);
+    connect(&context.live, &LiveStatus::outsideChanged, this, &ClientsPanel::refreshNow);
+    connect(&context.live, &LiveStatus::refreshAsked, this, &ClientsPanel::refreshNow);
     connect(m_sessions, &SessionView::znodeChosen, this, &ClientsPanel::znodeChosen);
     refreshNow();
     const bool hasSessions = !context.run.index.node(m_replica).tree.sessions().empty();

@@ -16,51 +16,51 @@ namespace {
 constexpr quintptr SessionRow = 0;
 static_assert(sizeof(quintptr) >= sizeof(SessionId));
 
-SessionId sessionOf(const QModelIndex& fact) {
-    return {static_cast<std::int64_t>(fact.internalId())};
+SessionId sessionOf(const QModelIndex& detail) {
+    return {static_cast<std::int64_t>(detail.internalId())};
 }
 
 }  // namespace
 
-SessionModel::SessionModel(const TraceIndex& index, const ClientFacts& facts, QObject* parent)
-    : QAbstractItemModel(parent), m_index(index), m_facts(facts) {}
+SessionModel::SessionModel(const TraceIndex& index, const ClientInfo& clientState, QObject* parent)
+    : QAbstractItemModel(parent), m_index(index), m_clientState(clientState) {}
 
 SessionModel::Session SessionModel::sessionNow(SessionId id, std::int32_t timeoutMs, const tree::Tree& tree,
                                                const Connections& connections) const {
     Session out;
     out.id = id;
-    out.name = listedName(id, m_facts.requests);
+    out.name = listedName(id, m_clientState.requests);
     out.timeoutMs = timeoutMs;
-    out.life = lifeOf(id, timeoutMs, m_index, m_facts);
-    const std::string client = m_facts.requests.nameAt(m_facts.requests.nameOf(id), m_index.shown().seq());
+    out.life = lifeOf(id, timeoutMs, m_index, m_clientState);
+    const std::string client = m_clientState.requests.nameAt(m_clientState.requests.nameOf(id), m_index.shown().seq());
     const VirtualTime now = m_index.now();
     for (auto [each, end] = connections.equal_range(id); each != end; ++each) {
-        out.facts.push_back(each->second);
+        out.details.push_back(each->second);
         out.link = linkOf(m_index.shown(), client, each->second.node);
     }
     for (const std::string& path : tree.ephemeralsOf(id)) {
-        out.facts.push_back({SessionFact::Kind::Ephemeral, {}, {}, path, {}});
+        out.details.push_back({SessionDetail::Kind::Ephemeral, {}, {}, path, {}});
     }
-    const ConnectionSpan* span = m_facts.sessions.connectionOf(id, now);
+    const ConnectionSpan* span = m_clientState.sessions.connectionOf(id, now);
     if (!span || !span->at(now)) return out;
     for (const WatchSpan& watch : span->watches) {
         const auto tables = watch.at(now);
         if (!tables) continue;
         const std::string& path = m_index.tables().text(watch.path);
-        out.facts.push_back({SessionFact::Kind::Watch, {}, {}, path, watch.kind, *tables});
+        out.details.push_back({SessionDetail::Kind::Watch, {}, {}, path, watch.kind, *tables});
     }
     return out;
 }
 
 /// Adds the session that expired last of each client that is cut off and has none in `sessions`.
 void SessionModel::addCutOff(std::vector<Session>& sessions) const {
-    const RequestLedger& requests = m_facts.requests;
+    const RequestLedger& requests = m_clientState.requests;
     for (const auto& [then, fault] : m_index.shown().clientFaults()) {
         const std::string client = requests.presentName(then, m_index.shown().seq());
         const auto isIts = [&](SessionId session) { return requests.nameOf(session) == client; };
         if (fault.cutFrom == 0 || std::ranges::any_of(sessions, isIts, &Session::id)) continue;
         std::pair<VirtualTime, SessionId> last;
-        for (const auto& [session, at] : m_facts.sessions.expired())
+        for (const auto& [session, at] : m_clientState.sessions.expired())
             if (at <= m_index.now() && isIts(session)) last = std::max(last, {at, session});
         if (!last.second) continue;
         const SessionLife life{SessionLife::State::Expired, {}, true};
@@ -71,7 +71,7 @@ void SessionModel::addCutOff(std::vector<Session>& sessions) const {
 /// Sorts the sessions so that a client which comes back with a new session has the place of its old one.
 void SessionModel::place(std::vector<Session>& sessions) const {
     using Age = std::tuple<VirtualTime, bool, SessionId>;  // its expiry, whether it is its program's newest, its id
-    const RequestLedger& requests = m_facts.requests;
+    const RequestLedger& requests = m_clientState.requests;
     std::map<std::string, Age> firsts;
     const auto note = [&](SessionId session, VirtualTime expired) {
         const std::string& name = requests.nameOf(session);
@@ -79,7 +79,7 @@ void SessionModel::place(std::vector<Session>& sessions) const {
         Age& first = firsts.try_emplace(programOf(name), age).first->second;
         first = std::min(first, age);
     };
-    for (const auto& [session, at] : m_facts.sessions.expired())
+    for (const auto& [session, at] : m_clientState.sessions.expired())
         note(session, at);
     for (const Session& each : sessions)
         note(each.id, VirtualTime::never());
@@ -98,7 +98,7 @@ void SessionModel::refresh(NodeId replica) {
         Connections connections;
         for (const auto& [connection, view] : m_index.clients())
             connections.emplace(view.session,
-                                SessionFact{SessionFact::Kind::Connection, view.node, connection, {}, {}});
+                                SessionDetail{SessionDetail::Kind::Connection, view.node, connection, {}, {}});
         tree.sessions().forEach([&](SessionId id, const tree::SessionInfo& info) {
             fresh.push_back(sessionNow(id, info.timeoutMs, tree, connections));
         });
@@ -124,7 +124,7 @@ void SessionModel::refresh(NodeId replica) {
         }
     }
     for (std::size_t i = 0; i < fresh.size(); ++i) {
-        setFacts(i, std::move(fresh[i].facts));
+        setDetails(i, std::move(fresh[i].details));
         m_sessions[i].name = fresh[i].name;
         m_sessions[i].timeoutMs = fresh[i].timeoutMs;
         m_sessions[i].life = fresh[i].life;
@@ -135,18 +135,18 @@ void SessionModel::refresh(NodeId replica) {
     }
 }
 
-void SessionModel::setFacts(std::size_t row, std::vector<SessionFact> facts) {
-    std::vector<SessionFact>& old = m_sessions[row].facts;
-    if (old == facts) return;
+void SessionModel::setDetails(std::size_t row, std::vector<SessionDetail> details) {
+    std::vector<SessionDetail>& old = m_sessions[row].details;
+    if (old == details) return;
     const QModelIndex parent = index(static_cast<int>(row), 0);
     if (!old.empty()) {
         beginRemoveRows(parent, 0, static_cast<int>(old.size()) - 1);
         old.clear();
         endRemoveRows();
     }
-    if (facts.empty()) return;
-    beginInsertRows(parent, 0, static_cast<int>(facts.size()) - 1);
-    old = std::move(facts);
+    if (details.empty()) return;
+    beginInsertRows(parent, 0, static_cast<int>(details.size()) - 1);
+    old = std::move(details);
     endInsertRows();
 }
 
@@ -163,16 +163,16 @@ bool SessionModel::hasExpired(const QModelIndex& index) const {
 ConnectionId SessionModel::outsideConnectionOf(SessionId session) const {
     const std::size_t row = rowOf(session);
     if (row == m_sessions.size()) return {};
-    for (const SessionFact& fact : m_sessions[row].facts) {
-        const ConnectionSpan* span = m_facts.sessions.connection(fact.connection);
-        if (fact.kind == SessionFact::Kind::Connection && span && span->outside) return fact.connection;
+    for (const SessionDetail& detail : m_sessions[row].details) {
+        const ConnectionSpan* span = m_clientState.sessions.connection(detail.connection);
+        if (detail.kind == SessionDetail::Kind::Connection && span && span->outside) return detail.connection;
     }
     return {};
 }
 
-const SessionFact* SessionModel::factAt(const QModelIndex& index) const {
+const SessionDetail* SessionModel::detailAt(const QModelIndex& index) const {
     if (!index.isValid() || index.internalId() == SessionRow) return nullptr;
-    return &m_sessions.at(rowOf(sessionOf(index))).facts.at(static_cast<std::size_t>(index.row()));
+    return &m_sessions.at(rowOf(sessionOf(index))).details.at(static_cast<std::size_t>(index.row()));
 }
 
 std::size_t SessionModel::rowOf(SessionId session) const {
@@ -188,7 +188,7 @@ QModelIndex SessionModel::indexOf(SessionId session) const {
 
 QModelIndex SessionModel::indexOf(const std::string& client) const {
     for (int row = rowCount(); row-- > 0 && !client.empty();)
-        if (m_facts.requests.nameOf(m_sessions[static_cast<std::size_t>(row)].id) == client) return index(row, 0);
+        if (m_clientState.requests.nameOf(m_sessions[static_cast<std::size_t>(row)].id) == client) return index(row, 0);
     return {};
 }
 
@@ -206,19 +206,19 @@ QModelIndex SessionModel::parent(const QModelIndex& child) const {
 int SessionModel::rowCount(const QModelIndex& parent) const {
     if (!parent.isValid()) return static_cast<int>(m_sessions.size());
     if (parent.column() > 0 || parent.internalId() != SessionRow) return 0;
-    return static_cast<int>(m_sessions.at(static_cast<std::size_t>(parent.row())).facts.size());
+    return static_cast<int>(m_sessions.at(static_cast<std::size_t>(parent.row())).details.size());
 }
 
-QString SessionModel::detailText(const SessionFact& fact, int column) const {
-    const QString path = QString::fromStdString(fact.path);
-    switch (fact.kind) {
-        case SessionFact::Kind::Connection:
-            return column == What ? tr("connection %1").arg(fact.connection.value)
-                                  : tr("on node %1").arg(fact.node.value);
-        case SessionFact::Kind::Ephemeral:
+QString SessionModel::detailText(const SessionDetail& detail, int column) const {
+    const QString path = QString::fromStdString(detail.path);
+    switch (detail.kind) {
+        case SessionDetail::Kind::Connection:
+            return column == What ? tr("connection %1").arg(detail.connection.value)
+                                  : tr("on node %1").arg(detail.node.value);
+        case SessionDetail::Kind::Ephemeral:
             return column == What ? path : tr("ephemeral");
-        case SessionFact::Kind::Watch:
-            return column == What ? path : tr("watch: %1").arg(watchTypeText(fact.watch, fact.tables));
+        case SessionDetail::Kind::Watch:
+            return column == What ? path : tr("watch: %1").arg(watchTypeText(detail.watch, detail.tables));
     }
     return {};
 }
@@ -226,11 +226,11 @@ QString SessionModel::detailText(const SessionFact& fact, int column) const {
 /// The znodes that the session owns or watches, each once. The shortest path comes first: it often names the client,
 /// while that of a lock is a long number.
 QStringList SessionModel::pathsOf(const Session& session, int column) {
-    const auto wanted = column == Owns ? SessionFact::Kind::Ephemeral : SessionFact::Kind::Watch;
+    const auto wanted = column == Owns ? SessionDetail::Kind::Ephemeral : SessionDetail::Kind::Watch;
     QStringList out;
     if (column != Owns && column != Watches) return out;
-    for (const SessionFact& fact : session.facts)
-        if (fact.kind == wanted) out << QString::fromStdString(fact.path);
+    for (const SessionDetail& detail : session.details)
+        if (detail.kind == wanted) out << QString::fromStdString(detail.path);
     out.removeDuplicates();
     std::ranges::stable_sort(out, {}, &QString::size);
     return out;
@@ -239,8 +239,8 @@ QStringList SessionModel::pathsOf(const Session& session, int column) {
 /// The node of the session's newest connection.
 QString SessionModel::placeOf(const Session& session) {
     NodeId node;
-    for (const SessionFact& fact : session.facts)
-        if (fact.kind == SessionFact::Kind::Connection) node = fact.node;
+    for (const SessionDetail& detail : session.details)
+        if (detail.kind == SessionDetail::Kind::Connection) node = detail.node;
     return node ? tr("node %1").arg(node.value) : tr("none", "a session without a connection");
 }
 
@@ -249,7 +249,7 @@ QVariant SessionModel::sessionData(const Session& session, int column, int role)
     if (role == FractionRole && column == Life && runsOut && session.timeoutMs > 0) {
         return static_cast<double>(session.life.left.us) / 1000.0 / session.timeoutMs;
     }
-    if (role == Qt::EditRole) return QString::fromStdString(m_facts.requests.outsideName(session.id));
+    if (role == Qt::EditRole) return QString::fromStdString(m_clientState.requests.outsideName(session.id));
     if (role == PathsRole) return pathsOf(session, column);
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
     if (column == At) return placeOf(session);
@@ -265,17 +265,17 @@ QVariant SessionModel::sessionData(const Session& session, int column, int role)
     if (role == Qt::DisplayRole) return session.name;
     if (session.timeoutMs == 0)
         return tr("%1: the session has expired. The client cannot find out while it is isolated.")
-            .arg(sessionName(session.id, m_facts.requests));
+            .arg(sessionName(session.id, m_clientState.requests));
     return tr("%1, timeout %2 ms. The leader expires the session at the first tick after the timeout.")
-        .arg(sessionName(session.id, m_facts.requests), QString::number(session.timeoutMs));
+        .arg(sessionName(session.id, m_clientState.requests), QString::number(session.timeoutMs));
 }
 
 QVariant SessionModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) return {};
-    const SessionFact* fact = factAt(index);
-    if (!fact) return sessionData(m_sessions.at(static_cast<std::size_t>(index.row())), index.column(), role);
+    const SessionDetail* detail = detailAt(index);
+    if (!detail) return sessionData(m_sessions.at(static_cast<std::size_t>(index.row())), index.column(), role);
     const bool hasText = index.column() <= Life && (role == Qt::DisplayRole || role == Qt::ToolTipRole);
-    return hasText ? detailText(*fact, index.column()) : QVariant();
+    return hasText ? detailText(*detail, index.column()) : QVariant();
 }
 
 ConnectionId SessionModel::outsideConnection(SessionId session) const {
@@ -286,7 +286,7 @@ ConnectionId SessionModel::outsideConnection(SessionId session) const {
 
 Qt::ItemFlags SessionModel::flags(const QModelIndex& index) const {
     const Qt::ItemFlags usual = QAbstractItemModel::flags(index);
-    const bool named = index.isValid() && !factAt(index) && index.column() == What;
+    const bool named = index.isValid() && !detailAt(index) && index.column() == What;
     return named && outsideConnection(sessionAt(index)) ? usual | Qt::ItemIsEditable : usual;
 }
 
@@ -294,7 +294,7 @@ bool SessionModel::setData(const QModelIndex& index, const QVariant& value, int 
     const std::string name = value.toString().trimmed().toStdString();
     if (role != Qt::EditRole || !command::isClientName(name)) return false;
     const SessionId session = sessionAt(index);
-    if (name != m_facts.requests.outsideName(session)) emit renamed(outsideConnection(session), name);
+    if (name != m_clientState.requests.outsideName(session)) emit renamed(outsideConnection(session), name);
     return true;
 }
 

@@ -8,13 +8,13 @@
 #include <string>
 #include <vector>
 
-#include "app/model/clients/client_facts.h"
+#include "app/model/clients/client_info.h"
 #include "app/model/clients/placed_clients.h"
 
 namespace qs::app {
 
 /// One row below a session.
-struct SessionFact {
+struct SessionDetail {
     enum class Kind { Connection, Ephemeral, Watch };
     Kind kind = Kind::Connection;
     NodeId node;              ///< for Connection: the replica that the connection leads to
@@ -22,7 +22,7 @@ struct SessionFact {
     std::string path;         ///< for Ephemeral and Watch: path of the znode
     tree::WatchKind watch{};
     tree::WatcherType tables{};  ///< for Watch: the server's tables that have it
-    bool operator==(const SessionFact&) const = default;
+    bool operator==(const SessionDetail&) const = default;
 };
 
 class SessionModel : public QAbstractItemModel {
@@ -34,7 +34,7 @@ public:
     /// that the cell names, in the columns Owns and Watches.
     enum ExtraRole { FractionRole = Qt::UserRole, PathsRole };
 
-    SessionModel(const TraceIndex& index, const ClientFacts& facts, QObject* parent = nullptr);
+    SessionModel(const TraceIndex& index, const ClientInfo& clientState, QObject* parent = nullptr);
 
     /// Shows the sessions of `replica` at the moment that the index shows.
     void refresh(NodeId replica);
@@ -47,7 +47,7 @@ public:
     /// The connection of the session, if a program outside has it; else none.
     ConnectionId outsideConnectionOf(SessionId session) const;
     /// The connection, ephemeral or watch in that row; null: the row is a session.
-    const SessionFact* factAt(const QModelIndex& index) const;
+    const SessionDetail* detailAt(const QModelIndex& index) const;
     /// Index of the session's row; invalid: there is no such session.
     QModelIndex indexOf(SessionId session) const;
     /// Index of the row of that client's newest session; invalid: it has none.
@@ -74,12 +74,12 @@ private:
         std::int32_t timeoutMs = 0;  ///< 0: the replica no longer has the session
         SessionLife life;
         ClientLink link = ClientLink::Good;  ///< the fault between the client and its node
-        std::vector<SessionFact> facts;
+        std::vector<SessionDetail> details;
         SessionId first = {};  ///< the first session of its client, which gives the row its place
 
         std::pair<SessionId, SessionId> order() const { return {first, id}; }
     };
-    using Connections = std::multimap<SessionId, SessionFact>;
+    using Connections = std::multimap<SessionId, SessionDetail>;
 
     Session sessionNow(SessionId id, std::int32_t timeoutMs, const tree::Tree& tree,
                        const Connections& connections) const;
@@ -89,14 +89,14 @@ private:
     std::size_t rowOf(SessionId session) const;
     /// The connection of an outside client; none: another client, or it is not connected.
     ConnectionId outsideConnection(SessionId session) const;
-    void setFacts(std::size_t row, std::vector<SessionFact> facts);
+    void setDetails(std::size_t row, std::vector<SessionDetail> details);
     static QStringList pathsOf(const Session& session, int column);
     static QString placeOf(const Session& session);
-    QString detailText(const SessionFact& fact, int column) const;
+    QString detailText(const SessionDetail& detail, int column) const;
     QVariant sessionData(const Session& session, int column, int role) const;
 
     const TraceIndex& m_index;
-    const ClientFacts& m_facts;
+    const ClientInfo& m_clientState;
     std::vector<Session> m_sessions;          ///< all sessions, sorted by order()
     std::map<SessionId, SessionId> m_firsts;  ///< Session::first of each of m_sessions
     int m_open = 0;                           ///< see openSessions()

@@ -76,14 +76,14 @@ public:
 
 }  // namespace
 
-SessionView::SessionView(const TraceIndex& index, const ClientFacts& facts, ViewState& state, WindowClient& client,
+SessionView::SessionView(const TraceIndex& index, const ClientInfo& clientState, ViewState& state, WindowClient& client,
                          QWidget* parent)
     : QWidget(parent),
       m_index(index),
-      m_facts(facts),
+      m_clientState(clientState),
       m_state(state),
       m_client(client),
-      m_model(new SessionModel(index, facts, this)),
+      m_model(new SessionModel(index, clientState, this)),
       m_count(named(wrappingLabel(this), u"sessionCount"_s)),
       m_view(named(new QTreeView(this), u"sessionTree"_s)),
       m_rename(named(new QAction(tr("&Rename"), this), u"sessionRename"_s)),
@@ -281,12 +281,12 @@ SessionId SessionView::currentSession() const {
 }
 
 std::string SessionView::clientChosen() const {
-    return m_facts.requests.clientOf(currentSession());
+    return m_clientState.requests.clientOf(currentSession());
 }
 
 /// The name of the chosen session's client, be it one of this program or not.
 std::string SessionView::nameChosen() const {
-    return m_facts.requests.nameOf(currentSession());
+    return m_clientState.requests.nameOf(currentSession());
 }
 
 void SessionView::refreshActions() {
@@ -309,17 +309,17 @@ void SessionView::refreshActions() {
 }
 
 void SessionView::activate(const QModelIndex& index) {
-    const SessionFact* fact = m_model->factAt(index);
-    if (!fact && !m_whenEmpty.isEmpty()) {
+    const SessionDetail* detail = m_model->detailAt(index);
+    if (!detail && !m_whenEmpty.isEmpty()) {
         const QStringList owned =
             index.siblingAtColumn(SessionModel::Owns).data(SessionModel::PathsRole).toStringList();
         if (!owned.isEmpty()) emit znodeChosen(owned.first().toStdString());
-    } else if (!fact) {
+    } else if (!detail) {
         m_view->setExpanded(index.siblingAtColumn(0), !m_view->isExpanded(index.siblingAtColumn(0)));
-    } else if (fact->kind == SessionFact::Kind::Connection) {
-        m_state.selectNode(fact->node);
+    } else if (detail->kind == SessionDetail::Kind::Connection) {
+        m_state.selectNode(detail->node);
     } else {
-        emit znodeChosen(fact->path);
+        emit znodeChosen(detail->path);
     }
 }
 

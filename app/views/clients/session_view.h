@@ -19,7 +19,7 @@ namespace qs::app {
 class SessionView : public QWidget {
     Q_OBJECT
 public:
-    SessionView(const TraceIndex& index, const ClientFacts& facts, ViewState& state, WindowClient& client,
+    SessionView(const TraceIndex& index, const ClientInfo& clientState, ViewState& state, WindowClient& client,
                 QWidget* parent = nullptr);
 
     /// Shows each session in one row. `whenEmpty`: the text that stands here while there is no session.
@@ -52,7 +52,7 @@ private:
     std::optional<command::Command> breaking() const;
 
     const TraceIndex& m_index;
-    const ClientFacts& m_facts;
+    const ClientInfo& m_clientState;
     ViewState& m_state;
     WindowClient& m_client;
     SessionModel* m_model;

@@ -20,8 +20,8 @@ FaultsPanel::FaultsPanel(const Context& context, QWidget* parent)
     connect(&m_index, &TraceIndex::updated, this, refresh);
     connect(&m_index, &TraceIndex::momentChanged, this, refresh);
     const auto refreshTrap = [this, &live = context.live] { m_active->setTrap(live.trap()); };
-    connect(&context.live, &LiveFacts::trapChanged, m_active, refreshTrap);
-    connect(m_active, &FaultPanel::disarmAsked, &context.live, &LiveFacts::disarmAsked);
+    connect(&context.live, &LiveStatus::trapChanged, m_active, refreshTrap);
+    connect(m_active, &FaultPanel::disarmAsked, &context.live, &LiveStatus::disarmAsked);
     refreshTrap();
     refreshNow();
 }

@@ -6,7 +6,7 @@
 
 namespace qs::app {
 
-InboxPanel::InboxPanel(const TraceIndex& index, const ViewState& view, LiveFacts& live, InboxModel::Grouping grouping,
+InboxPanel::InboxPanel(const TraceIndex& index, const ViewState& view, LiveStatus& live, InboxModel::Grouping grouping,
                        QWidget* parent)
     : QWidget(parent),
       m_model(index, view, grouping),
@@ -20,9 +20,9 @@ InboxPanel::InboxPanel(const TraceIndex& index, const ViewState& view, LiveFacts
     });
     connect(&index, &TraceIndex::momentChanged, this, &InboxPanel::refreshNow);
     connect(&view, &ViewState::filterChanged, this, &InboxPanel::refreshNow);
-    connect(&live, &LiveFacts::refreshAsked, this, &InboxPanel::refreshNow);
-    connect(&live, &LiveFacts::timeChanged, this, &InboxPanel::refreshControls);
-    connect(m_byHand, &QCheckBox::clicked, &live, &LiveFacts::byHandAsked);
+    connect(&live, &LiveStatus::refreshAsked, this, &InboxPanel::refreshNow);
+    connect(&live, &LiveStatus::timeChanged, this, &InboxPanel::refreshControls);
+    connect(m_byHand, &QCheckBox::clicked, &live, &LiveStatus::byHandAsked);
 }
 
 void InboxPanel::refreshNow() {

@@ -5,7 +5,7 @@
 #include <QTimer>
 #include <QWidget>
 
-#include "app/model/run/live_facts.h"
+#include "app/model/run/live_status.h"
 #include "app/views/messages/inbox_model.h"
 
 class QCheckBox;
@@ -19,7 +19,7 @@ public:
     void refreshNow();
 
 protected:
-    InboxPanel(const TraceIndex& index, const ViewState& view, LiveFacts& live, InboxModel::Grouping grouping,
+    InboxPanel(const TraceIndex& index, const ViewState& view, LiveStatus& live, InboxModel::Grouping grouping,
                QWidget* parent);
 
     /// Called after the model or the playback state has changed.

@@ -127,7 +127,7 @@ MessageList::MessageList(const Context& context, InboxModel& model, QWidget* par
     setMinimumHeight(scaled(LetterRow));
     connect(selectionModel(), &QItemSelectionModel::currentChanged, this, &MessageList::select);
     connect(&context.run.state, &ViewState::changed, this, &MessageList::followSelection);
-    connect(&context.live, &LiveFacts::hintChanged, viewport(), qOverload<>(&QWidget::update));
+    connect(&context.live, &LiveStatus::hintChanged, viewport(), qOverload<>(&QWidget::update));
 }
 
 void MessageList::followSelection() {

@@ -14,7 +14,7 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-NodeInbox::NodeInbox(const TraceIndex& index, ViewState& view, CommandSink& sink, LiveFacts& live, QWidget* parent)
+NodeInbox::NodeInbox(const TraceIndex& index, ViewState& view, CommandSink& sink, LiveStatus& live, QWidget* parent)
     : InboxPanel(index, view, live, InboxModel::Grouping::ByNode, parent),
       m_index(index),
       m_view(view),

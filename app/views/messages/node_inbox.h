@@ -15,7 +15,7 @@ namespace qs::app {
 class NodeInbox : public InboxPanel {
     Q_OBJECT
 public:
-    NodeInbox(const TraceIndex& index, ViewState& view, CommandSink& sink, LiveFacts& live, QWidget* parent = nullptr);
+    NodeInbox(const TraceIndex& index, ViewState& view, CommandSink& sink, LiveStatus& live, QWidget* parent = nullptr);
 
 protected:
     void refreshControls() override;
@@ -34,7 +34,7 @@ private:
     const TraceIndex& m_index;
     ViewState& m_view;
     CommandSink& m_sink;
-    const LiveFacts& m_live;
+    const LiveStatus& m_live;
     QCheckBox* m_outside;
     QLabel* m_hint;
     QTreeView* m_tree;

@@ -25,7 +25,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    const LiveFacts& m_live;
+    const LiveStatus& m_live;
     bool m_hasPart = false;
     bool m_isPlayed = false;  ///< see hideByHand()
     QLabel* m_count;

@@ -1,6 +1,6 @@
 // Arranges events that chance seldom brings at the right moment, for demonstrations. An arrangement consists of
 // ordinary commands and a goal at which the run pauses for an instant, so the trace, the console and a recording show
-// all of it. Until its moment comes, an arrangement is a fault like others: LiveFacts::trap() names it.
+// all of it. Until its moment comes, an arrangement is a fault like others: LiveStatus::trap() names it.
 #pragma once
 
 #include <QObject>
@@ -15,7 +15,7 @@ namespace qs::app {
 class Luck : public QObject {
     Q_OBJECT
 public:
-    Luck(Transport& transport, CommandSink& sink, const TraceIndex& index, LiveFacts& live, QObject* parent = nullptr);
+    Luck(Transport& transport, CommandSink& sink, const TraceIndex& index, LiveStatus& live, QObject* parent = nullptr);
 
     /// Kills the leader as soon as it counts the next acknowledgement. Unless a quorum has acknowledged by then, the
     /// fate of the proposal is open.
@@ -39,7 +39,7 @@ private:
     Transport& m_transport;
     CommandSink& m_sink;
     const TraceIndex& m_index;
-    LiveFacts& m_live;
+    LiveStatus& m_live;
     RunGoal m_goal;
     std::vector<command::Command> m_then;  ///< commands to submit when the goal is met
     bool m_endsAtOnce = false;             ///< disarm() submits m_then

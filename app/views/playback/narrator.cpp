@@ -58,12 +58,12 @@ Narrator::Narrator(const Context& context, QObject* parent)
     connect(&m_leastNotice, &QTimer::timeout, this, &Narrator::refreshNow);
     connect(&m_index, &TraceIndex::updated, this, &Narrator::refreshLater);
     connect(&m_index, &TraceIndex::momentChanged, this, &Narrator::refreshNow);
-    connect(&context.live, &LiveFacts::noticed, this, &Narrator::takeNotice);
-    connect(&context.live, &LiveFacts::answered, this, &Narrator::dropByDeed);
-    connect(&context.live, &LiveFacts::timeChanged, this, &Narrator::dropWithPause);
-    connect(&context.live, &LiveFacts::timeChanged, this, &Narrator::refreshForward);
-    connect(&context.live, &LiveFacts::failed, this, &Narrator::refreshNow);
-    connect(&context.live, &LiveFacts::refreshAsked, this, &Narrator::refreshNow);
+    connect(&context.live, &LiveStatus::noticed, this, &Narrator::takeNotice);
+    connect(&context.live, &LiveStatus::answered, this, &Narrator::dropByDeed);
+    connect(&context.live, &LiveStatus::timeChanged, this, &Narrator::dropWithPause);
+    connect(&context.live, &LiveStatus::timeChanged, this, &Narrator::refreshForward);
+    connect(&context.live, &LiveStatus::failed, this, &Narrator::refreshNow);
+    connect(&context.live, &LiveStatus::refreshAsked, this, &Narrator::refreshNow);
     refreshNow();
 }
 

@@ -76,7 +76,7 @@ private:
     const TraceIndex& m_index;
     const RequestLedger& m_requests;
     ViewState& m_state;
-    LiveFacts& m_live;
+    LiveStatus& m_live;
     QAction* m_back;
     QAction* m_forward;
     QAction* m_why;

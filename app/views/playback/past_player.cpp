@@ -15,7 +15,7 @@ constexpr double MostLeftUs = 100'000;  ///< more wall time than this is dropped
 
 }  // namespace
 
-PastPlayer::PastPlayer(const TraceIndex& index, ViewState& state, const LiveFacts& live, QObject* parent)
+PastPlayer::PastPlayer(const TraceIndex& index, ViewState& state, const LiveStatus& live, QObject* parent)
     : QObject(parent), m_index(index), m_state(state), m_live(live) {
     m_frame.setInterval(FrameMs);
     m_frame.setTimerType(Qt::PreciseTimer);

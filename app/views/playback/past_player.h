@@ -9,14 +9,14 @@
 #include <optional>
 
 #include "app/model/history/trace_index.h"
-#include "app/model/run/live_facts.h"
+#include "app/model/run/live_status.h"
 
 namespace qs::app {
 
 class PastPlayer : public QObject {
     Q_OBJECT
 public:
-    PastPlayer(const TraceIndex& index, ViewState& state, const LiveFacts& live, QObject* parent);
+    PastPlayer(const TraceIndex& index, ViewState& state, const LiveStatus& live, QObject* parent);
 
     bool isPlaying() const { return m_frame.isActive(); }
     /// Requires: the window shows a moment of the past.
@@ -36,7 +36,7 @@ private:
 
     const TraceIndex& m_index;
     ViewState& m_state;
-    const LiveFacts& m_live;
+    const LiveStatus& m_live;
     QTimer m_frame;
     QElapsedTimer m_wall;
     double m_leftUs = 0;               ///< wall time that passed and was not played yet

@@ -23,7 +23,7 @@ constexpr int PaceWidth = 100;  ///< the widest pace has an arrow beside it
 
 }  // namespace
 
-TimeControls::TimeControls(const TraceIndex& index, const LiveFacts& live, const Transport& transport, QWidget* parent)
+TimeControls::TimeControls(const TraceIndex& index, const LiveStatus& live, const Transport& transport, QWidget* parent)
     : PlaybackControls(u"time"_s, transport.pauseAction(), parent),
       m_index(index),
       m_live(live),
@@ -37,7 +37,7 @@ TimeControls::TimeControls(const TraceIndex& index, const LiveFacts& live, const
     m_pace->setFocusPolicy(Qt::TabFocus);
     m_grid->addWidget(m_pace, 1, 1);
     TimeControls::updateSizes();
-    connect(&m_live, &LiveFacts::timeChanged, this, &TimeControls::refreshPace);
+    connect(&m_live, &LiveStatus::timeChanged, this, &TimeControls::refreshPace);
     connect(m_pace, &QToolButton::clicked, transport.realTimeAction(), &QAction::trigger);
     m_second.setSingleShot(true);
     m_second.setInterval(1000);
@@ -45,7 +45,7 @@ TimeControls::TimeControls(const TraceIndex& index, const LiveFacts& live, const
         if (m_isOld) refreshTimeSoon();
     });
     connect(&m_index, &TraceIndex::updated, this, &TimeControls::refreshTimeSoon);
-    connect(&m_live, &LiveFacts::refreshAsked, this, &TimeControls::refreshTime);
+    connect(&m_live, &LiveStatus::refreshAsked, this, &TimeControls::refreshTime);
     connect(&m_index, &TraceIndex::momentChanged, this, &TimeControls::refreshTime);
     refreshPace();
 }

@@ -16,7 +16,8 @@ namespace qs::app {
 class TimeControls : public PlaybackControls {
     Q_OBJECT
 public:
-    TimeControls(const TraceIndex& index, const LiveFacts& live, const Transport& transport, QWidget* parent = nullptr);
+    TimeControls(const TraceIndex& index, const LiveStatus& live, const Transport& transport,
+                 QWidget* parent = nullptr);
 
 protected:
     void updateSizes() override;
@@ -28,7 +29,7 @@ private:
     void offerRealTime(bool offered);
 
     const TraceIndex& m_index;
-    const LiveFacts& m_live;
+    const LiveStatus& m_live;
     QPushButton* m_step;
     QToolButton* m_pace;
     QMenu* const m_paces;

@@ -47,7 +47,7 @@ QString paceText(const Pace& pace) {
     return pace.speed == 1 ? Transport::tr("real time") : speedText(pace.speed);
 }
 
-Transport::Transport(const TraceIndex& index, ViewState& state, LiveFacts& live, QWidget& window)
+Transport::Transport(const TraceIndex& index, ViewState& state, LiveStatus& live, QWidget& window)
     : QObject(&window),
       m_index(index),
       m_state(state),
@@ -88,10 +88,10 @@ Transport::Transport(const TraceIndex& index, ViewState& state, LiveFacts& live,
         m_live.setRecording(on);
         emit recordingAsked(on);
     });
-    connect(&m_live, &LiveFacts::timeChanged, this, &Transport::refresh);
-    connect(&m_live, &LiveFacts::failed, this, &Transport::refresh);
-    connect(&m_live, &LiveFacts::byHandAsked, this, &Transport::setByHand);
-    connect(&m_live, &LiveFacts::nextSentenceAsked, this, &Transport::goToNextSentence);
+    connect(&m_live, &LiveStatus::timeChanged, this, &Transport::refresh);
+    connect(&m_live, &LiveStatus::failed, this, &Transport::refresh);
+    connect(&m_live, &LiveStatus::byHandAsked, this, &Transport::setByHand);
+    connect(&m_live, &LiveStatus::nextSentenceAsked, this, &Transport::goToNextSentence);
     connect(&m_index, &TraceIndex::updated, this, &Transport::stopAtSentence);
     connect(&m_index, &TraceIndex::momentChanged, this, &Transport::followMoment);
     connect(&m_index, &TraceIndex::momentChanged, this, &Transport::refreshPause);
@@ -140,7 +140,7 @@ QAction* Transport::addPace(QMenu& menu, const QString& title, const Pace& pace)
         const bool same = now.automatic == pace.automatic && (pace.automatic || now.speed == pace.speed);
         action->setChecked(same && !now.byHand);
     };
-    connect(&m_live, &LiveFacts::timeChanged, action, show);
+    connect(&m_live, &LiveStatus::timeChanged, action, show);
     connect(action, &QAction::triggered, action, show);  // a click on the present pace must not uncheck it
     show();
     return action;
@@ -150,7 +150,7 @@ QAction* Transport::addSwitch(const QString& title, bool Pace::*part, void (Tran
     QAction* action = m_paceMenu->addAction(title);
     action->setCheckable(true);
     connect(action, &QAction::triggered, this, set);
-    connect(&m_live, &LiveFacts::timeChanged, action,
+    connect(&m_live, &LiveStatus::timeChanged, action,
             [this, action, part] { action->setChecked(m_live.pace().*part); });
     action->setChecked(m_live.pace().*part);
     return action;

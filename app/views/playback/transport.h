@@ -1,6 +1,6 @@
 // Controls virtual time: pause, steps, pace, run until, record. It holds the actions for menus and buttons, and emits
 // what the user chooses. In the past, Continue plays the recorded run. If the pace asks for it, it pauses the run at
-// each new sentence. The pace itself stands in LiveFacts, so that it outlives a window.
+// each new sentence. The pace itself stands in LiveStatus, so that it outlives a window.
 #pragma once
 
 #include <QObject>
@@ -8,7 +8,7 @@
 
 #include "app/common/run_goal.h"
 #include "app/model/history/trace_index.h"
-#include "app/model/run/live_facts.h"
+#include "app/model/run/live_status.h"
 #include "app/ui/frame/playback_controls.h"
 #include "engine/trace/command/command.h"
 
@@ -22,7 +22,7 @@ class Transport : public QObject {
     Q_OBJECT
 public:
     /// `window` becomes the parent of this object, its menus and its dialogs.
-    Transport(const TraceIndex& index, ViewState& state, LiveFacts& live, QWidget& window);
+    Transport(const TraceIndex& index, ViewState& state, LiveStatus& live, QWidget& window);
 
     const Pace& pace() const { return m_live.pace(); }
     bool controlsTime() const { return m_live.capabilities().timeControl; }
@@ -94,7 +94,7 @@ private:
 
     const TraceIndex& m_index;
     ViewState& m_state;
-    LiveFacts& m_live;
+    LiveStatus& m_live;
     QWidget& m_window;
     PastPlayer* m_past;
     PauseAction* m_pause;

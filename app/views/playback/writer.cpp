@@ -44,7 +44,7 @@ std::string clientNameAt(NodeId node, int count) {
 
 Writer::Writer(const Context& context, QWidget& window)
     : QObject(&window), m_context(context), m_window(window), m_client(context.sink, context.run.clients.requests) {
-    connect(&context.run.clients, &ClientFacts::answered, this, &Writer::takeAnswer);
+    connect(&context.run.clients, &ClientInfo::answered, this, &Writer::takeAnswer);
 }
 
 QString Writer::whyNot() const {

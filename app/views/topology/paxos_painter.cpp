@@ -100,11 +100,11 @@ private:
         return {shape.center().x(), shape.bottom() + (PaxosLine / 2 + 4) * m_scale};
     }
 
-    void paintNode(const NodeItem& node, const PaxosNodeItem& facts) {
+    void paintNode(const NodeItem& node, const PaxosNodeItem& info) {
         const QRectF shape = shapeOf(node);
         if (isBox(node)) {
             paintBox(node, shape);
-            paintVotes(node, facts, shape);
+            paintVotes(node, info, shape);
         } else {
             paintDisc(m_p, node, m_layout, m_theme, m_theme.surface);
         }
@@ -112,7 +112,7 @@ private:
             paintIcon(m_p, Icon::Warning, QRectF(shape.topLeft() - QPointF(8, 8), QSizeF(18, 18)), m_theme.bad);
         if (node.id == m_scene.focus) paintFrame(shape.adjusted(-6, -6, 6, 6), isBox(node));
         QPointF at = textAnchor(node);
-        for (const ValueLine& line : textLinesOf(node, facts)) {
+        for (const ValueLine& line : textLinesOf(node, info)) {
             line.paintAround(m_p, at);
             at.ry() += PaxosLine * m_scale;
         }
@@ -140,91 +140,91 @@ private:
     }
 
     /// Paints the name of an acceptor, what it has promised, and what it has accepted.
-    void paintVotes(const NodeItem& node, const PaxosNodeItem& facts, const QRectF& box) {
+    void paintVotes(const NodeItem& node, const PaxosNodeItem& info, const QRectF& box) {
         const QColor ink = node.alive ? m_theme.text : m_theme.down;
         const QColor pale = node.alive ? m_theme.muted : m_theme.down;
-        const QString promised = facts.promised.isEmpty() ? node.alive ? tr("no promise yet") : tr("no promise on disk")
+        const QString promised = info.promised.isEmpty() ? node.alive ? tr("no promise yet") : tr("no promise on disk")
                                  : !node.alive ? tr("promise on disk")
-                                 : facts.isWriting        ? tr("writing promise")
-                                                          : tr("promised");
+                                 : info.isWriting        ? tr("writing promise")
+                                                         : tr("promised");
         const qreal left = box.left() + 16 * m_scale;
         if (box.height() < FullPaxosBox * m_scale) {
             ValueLine line(m_theme);
-            line.add(facts.name, typeFont(Type::Button, true), ink).add(promised, small(), pale);
-            line.add(facts.promised, small(true), ink);
+            line.add(info.name, typeFont(Type::Button, true), ink).add(promised, small(), pale);
+            line.add(info.promised, small(true), ink);
             const qreal half = PaxosLine * m_scale / 2;
-            const bool hasTwoLines = facts.accepted && box.height() > TwoPaxosLines * m_scale;
-            if (facts.accepted && !hasTwoLines) line.add(facts.accepted, small(true));
+            const bool hasTwoLines = info.accepted && box.height() > TwoPaxosLines * m_scale;
+            if (info.accepted && !hasTwoLines) line.add(info.accepted, small(true));
             line.paint(m_p, {left, box.center().y() - (hasTwoLines ? half : 0)});
             if (!hasTwoLines) return;
             return ValueLine(m_theme)
-                .add(facts.accepted, small(true))
-                .add(tr("in %1", "a ballot").arg(facts.acceptedIn), small(), pale)
+                .add(info.accepted, small(true))
+                .add(tr("in %1", "a ballot").arg(info.acceptedIn), small(), pale)
                 .paint(m_p, {left, box.center().y() + half});
         }
         ValueLine(m_theme)
-            .add(facts.name, resized(typeFont(Type::Heading, true), 1.2), ink)
+            .add(info.name, resized(typeFont(Type::Heading, true), 1.2), ink)
             .paint(m_p, {left, box.center().y()});
         QRectF vote = box.adjusted(76 * m_scale, box.height() * 0.53, -14 * m_scale, -box.height() * 0.13);
         ValueLine(m_theme)
             .add(promised, small(), pale)
-            .add(facts.promised, usual(true), ink)
+            .add(info.promised, usual(true), ink)
             .paint(m_p, {vote.left() + 6, box.top() + box.height() * 0.31});
-        const QColor colour = valueColour(facts.accepted.number, m_theme);
-        QPen frame(facts.isFaulty ? m_theme.bad : facts.accepted ? colour : m_theme.edge, 1.5);
-        if (!facts.accepted || facts.isFaulty) frame.setDashPattern({3, 2.5});
+        const QColor colour = valueColour(info.accepted.number, m_theme);
+        QPen frame(info.isFaulty ? m_theme.bad : info.accepted ? colour : m_theme.edge, 1.5);
+        if (!info.accepted || info.isFaulty) frame.setDashPattern({3, 2.5});
         m_p.setPen(frame);
-        m_p.setBrush(facts.accepted && !facts.isFaulty ? valueFill(facts.accepted.number, m_theme)
-                                                       : QColor(Qt::transparent));
+        m_p.setBrush(info.accepted && !info.isFaulty ? valueFill(info.accepted.number, m_theme)
+                                                     : QColor(Qt::transparent));
         m_p.drawRoundedRect(vote, 5, 5);
-        if (facts.isFaulty || !facts.accepted) {
-            const QString none = facts.isFaulty ? tr("unreadable") : tr("nothing accepted");
+        if (info.isFaulty || !info.accepted) {
+            const QString none = info.isFaulty ? tr("unreadable") : tr("nothing accepted");
             return ValueLine(m_theme)
-                .add(none, small(), facts.isFaulty ? m_theme.bad : pale)
+                .add(none, small(), info.isFaulty ? m_theme.bad : pale)
                 .paintAround(m_p, vote.center());
         }
         const qreal y = vote.center().y();
-        ValueLine(m_theme).add(facts.accepted, usual(true)).paint(m_p, {vote.left() + 10 * m_scale, y});
+        ValueLine(m_theme).add(info.accepted, usual(true)).paint(m_p, {vote.left() + 10 * m_scale, y});
         ValueLine in(m_theme);
-        in.add(tr("in %1", "a ballot").arg(facts.acceptedIn), small(), pale);
+        in.add(tr("in %1", "a ballot").arg(info.acceptedIn), small(), pale);
         in.paint(m_p, {vote.right() - 10 * m_scale - in.width(), y});
     }
 
     /// Up to two lines below the node: what it wants and proposes, or what it has learned.
-    std::vector<ValueLine> textLinesOf(const NodeItem& node, const PaxosNodeItem& facts) const {
+    std::vector<ValueLine> textLinesOf(const NodeItem& node, const PaxosNodeItem& info) const {
         std::vector<ValueLine> out;
         const auto next = [&out](const ValueLine& line) { out.push_back(line); };
         const auto state = [&](const QString& text) { next(ValueLine(m_theme).add(text, usual(true), m_theme.muted)); };
         if (!node.alive && !m_paxos.playsAll() && !m_paxos.rules.acceptors.contains(node.id))
             state(node.started ? tr("crashed") : tr("not started"));
         if (m_paxos.rules.proposers.contains(node.id)) {
-            const ValueItem& goesOut = facts.proposes ? facts.proposes : facts.wants;
+            const ValueItem& goesOut = info.proposes ? info.proposes : info.wants;
             if (!node.alive && goesOut)
-                next(ValueLine(m_theme).add(goesOut, small(), m_theme.muted).add(facts.ballot, small(), m_theme.muted));
+                next(ValueLine(m_theme).add(goesOut, small(), m_theme.muted).add(info.ballot, small(), m_theme.muted));
             if (!node.alive) return out;
-            if (facts.wants && !(m_paxos.playsAll() && facts.proposes))
-                next(ValueLine(m_theme).add(tr("wants"), usual(), m_theme.muted).add(facts.wants, usual(true)));
-            if (facts.proposes) {
+            if (info.wants && !(m_paxos.playsAll() && info.proposes))
+                next(ValueLine(m_theme).add(tr("wants"), usual(), m_theme.muted).add(info.wants, usual(true)));
+            if (info.proposes) {
                 next(ValueLine(m_theme)
                          .add(tr("proposes"), small(), m_theme.muted)
-                         .add(facts.proposes, small(true))
-                         .add(facts.ballot, small(), m_theme.muted));
-            } else if (!facts.ballot.isEmpty()) {
-                next(ValueLine(m_theme).add(tr("ballot %1").arg(facts.ballot), small(), m_theme.muted));
+                         .add(info.proposes, small(true))
+                         .add(info.ballot, small(), m_theme.muted));
+            } else if (!info.ballot.isEmpty()) {
+                next(ValueLine(m_theme).add(tr("ballot %1").arg(info.ballot), small(), m_theme.muted));
             } else if (!m_paxos.playsAll()) {
                 next(ValueLine(m_theme).add(tr("no value yet"), small(), m_theme.muted));
             }
         }
         if (!node.alive || !m_paxos.rules.learners.contains(node.id)) return out;
         if (m_paxos.playsAll()) {
-            if (facts.learned)
-                next(ValueLine(m_theme).add(tr("learned"), small(), m_theme.muted).add(facts.learned, small(true)));
+            if (info.learned)
+                next(ValueLine(m_theme).add(tr("learned"), small(), m_theme.muted).add(info.learned, small(true)));
             return out;
         }
         next(ValueLine(m_theme).add(tr("learned"), usual(), m_theme.muted));
-        next(facts.learned ? ValueLine(m_theme).add(facts.learned, usual(true))
-                           : ValueLine(m_theme).add(tr("nothing", "a learner has not learned a value"), usual(true),
-                                                    m_theme.text));
+        next(info.learned ? ValueLine(m_theme).add(info.learned, usual(true))
+                          : ValueLine(m_theme).add(tr("nothing", "a learner has not learned a value"), usual(true),
+                                                   m_theme.text));
         return out;
     }
 

@@ -34,7 +34,7 @@ public:
     }
 
     /// Facts of the node, a sentence each.
-    QStringList facts(NodeId id) const {
+    QStringList describe(NodeId id) const {
         const PaxosNodeItem node = nodeItem(id);
         QStringList out;
         const bool isAlive = m_picture.node(id).alive;
@@ -163,7 +163,7 @@ PaxosScene paxosSceneOf(const TraceIndex& index) {
 }
 
 QString explainPaxosNode(NodeId node, const TraceIndex& index) {
-    return PaxosSceneMaker(index).facts(node).join(u'\n');
+    return PaxosSceneMaker(index).describe(node).join(u'\n');
 }
 
 }  // namespace qs::app

@@ -1,6 +1,6 @@
 #include "app/views/topology/scene_text.h"
 
-#include "app/model/clients/client_facts.h"
+#include "app/model/clients/client_info.h"
 #include "app/model/clients/window_client.h"
 #include "app/model/store/text.h"
 #include "app/model/store/txn_text.h"

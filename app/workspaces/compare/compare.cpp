@@ -6,7 +6,7 @@
 
 namespace qs::app {
 
-Workspace compareWorkspace(LiveFacts& live, std::shared_ptr<KeptComparison> kept,
+Workspace compareWorkspace(LiveStatus& live, std::shared_ptr<KeptComparison> kept,
                            std::function<void(const scenario::Scenario&)> explore) {
     const auto make = [&live, kept = std::move(kept), explore = std::move(explore)] {
         auto* page = new ComparePage(kept->run(), live);

@@ -2,7 +2,7 @@
 // gives up.
 #pragma once
 
-#include "app/model/run/live_facts.h"
+#include "app/model/run/live_status.h"
 #include "app/ui/frame/workspace.h"
 #include "app/workspaces/compare/kept_comparison.h"
 
@@ -10,7 +10,7 @@ namespace qs::app {
 
 /// `live`: has the looks of the window, and takes its notices. `explore`: goes on with the run of one system in the
 /// workspace Explore. Requires: `live` outlives the workspace.
-Workspace compareWorkspace(LiveFacts& live, std::shared_ptr<KeptComparison> kept,
+Workspace compareWorkspace(LiveStatus& live, std::shared_ptr<KeptComparison> kept,
                            std::function<void(const scenario::Scenario&)> explore);
 
 }  // namespace qs::app

@@ -65,7 +65,7 @@ std::vector<ComparePane*> panesOf(const compare::Plan& plan, QWidget* page) {
 
 }  // namespace
 
-ComparePage::ComparePage(ComparedRun& run, LiveFacts& live, QWidget* parent)
+ComparePage::ComparePage(ComparedRun& run, LiveStatus& live, QWidget* parent)
     : QWidget(parent),
       m_live(live),
       m_run(run),

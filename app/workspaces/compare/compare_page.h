@@ -6,7 +6,7 @@
 #include <QTimer>
 #include <QWidget>
 
-#include "app/model/run/live_facts.h"
+#include "app/model/run/live_status.h"
 #include "app/workspaces/compare/compare_row.h"
 #include "app/workspaces/compare/kept_comparison.h"
 
@@ -25,7 +25,7 @@ class ComparePage : public QWidget {
     Q_OBJECT
 public:
     /// Requires: `run` and `live` outlive the page.
-    ComparePage(ComparedRun& run, LiveFacts& live, QWidget* parent = nullptr);
+    ComparePage(ComparedRun& run, LiveStatus& live, QWidget* parent = nullptr);
 
     /// A single key that acts on the comparison in presenter mode.
     struct StageKey {
@@ -84,7 +84,7 @@ private:
     void look();
     void refresh();
 
-    LiveFacts& m_live;
+    LiveStatus& m_live;
     ComparedRun& m_run;
     ComparedMomentPtr m_shown;
     ComparedMomentPtr m_latest;  ///< the last moment on the screen that was the present

@@ -87,7 +87,7 @@ DebugPage::DebugPage(const Context& context, DebugDesk desk, QWidget* parent)
     connect(&m_soon, &QTimer::timeout, this, &DebugPage::refresh);
     connect(&context.run.index, &TraceIndex::updated, this, &DebugPage::refreshLater);
     connect(&context.run.index, &TraceIndex::momentChanged, this, &DebugPage::refresh);
-    for (const auto signal : {&LiveFacts::outsideChanged, &LiveFacts::refreshAsked, &LiveFacts::trapChanged})
+    for (const auto signal : {&LiveStatus::outsideChanged, &LiveStatus::refreshAsked, &LiveStatus::trapChanged})
         connect(&context.live, signal, this, &DebugPage::refresh);
     connect(&context.run.state, &ViewState::changed, m_faults, &ClientFaults::refresh);
 }

@@ -63,10 +63,10 @@ ChallengeBox::ChallengeBox(const Context& context, const Challenge& challenge, i
     connect(&context.run.index, &TraceIndex::updated, this, [this] {
         if (!m_soon.isActive()) m_soon.start(ChallengeRefreshMs);
     });
-    connect(&context.live, &LiveFacts::refreshAsked, this, &ChallengeBox::refresh);
+    connect(&context.live, &LiveStatus::refreshAsked, this, &ChallengeBox::refresh);
     connect(&context.run.index, &TraceIndex::momentChanged, this, &ChallengeBox::refresh);
     connect(&context.run.state, &ViewState::changed, this, &ChallengeBox::followSelection);
-    connect(m_back, &QPushButton::clicked, &context.live, &LiveFacts::moveBackAsked);
+    connect(m_back, &QPushButton::clicked, &context.live, &LiveStatus::moveBackAsked);
     connect(m_again, &QPushButton::clicked, this, [this] { begin({}, false); });
     connect(m_help, &QPushButton::clicked, this, &ChallengeBox::hint);
     connect(m_play, &QPushButton::clicked, this, [this] { begin({}, true); });

@@ -35,10 +35,10 @@ void EnsembleRow::finish() {
     connect(&m_context.run.index, &TraceIndex::updated, this, [this] {
         if (!m_soon.isActive()) m_soon.start(EnsembleRefreshMs);
     });
-    connect(&m_context.live, &LiveFacts::refreshAsked, this, &EnsembleRow::refresh);
+    connect(&m_context.live, &LiveStatus::refreshAsked, this, &EnsembleRow::refresh);
     connect(&m_context.run.index, &TraceIndex::momentChanged, this, &EnsembleRow::refresh);
-    connect(&m_context.live, &LiveFacts::trapChanged, this, &EnsembleRow::refresh);
-    connect(&m_context.live, &LiveFacts::timeChanged, this, [this, wasByHand = false]() mutable {
+    connect(&m_context.live, &LiveStatus::trapChanged, this, &EnsembleRow::refresh);
+    connect(&m_context.live, &LiveStatus::timeChanged, this, [this, wasByHand = false]() mutable {
         const bool byHand = m_context.live.pace().byHand;
         if (std::exchange(wasByHand, byHand) != byHand || !m_context.run.index.isLive()) refresh();
     });

@@ -27,12 +27,12 @@ std::map<NodeId, QString> notesOf(const QList<ReplicaUsage>& usage) {
     return notes;
 }
 
-/// Makes the topology canvas. It shows the trace, and LiveFacts tells it the rest: the theme, whether time stands, what
-/// the server processes use, and the moment to show while the run goes on.
-/// `fillMenu`: adds to the menu of a node what clients can do there.
+/// Makes the topology canvas. It shows the trace, and LiveStatus tells it the rest: the theme, whether time stands,
+/// what the server processes use, and the moment to show while the run goes on. `fillMenu`: adds to the menu of a node
+/// what clients can do there.
 TopologyCanvas* makePicture(const Context& context, std::function<void(QMenu&, NodeId)> fillMenu) {
     TraceIndex& index = context.run.index;
-    LiveFacts& live = context.live;
+    LiveStatus& live = context.live;
     auto* canvas = new TopologyCanvas(index, context.run.state, context.sink);
     canvas->setObjectName(u"picture"_s);
     canvas->setRequests(context.run.clients.requests);
@@ -41,17 +41,17 @@ TopologyCanvas* makePicture(const Context& context, std::function<void(QMenu&, N
         QObject::connect(&live, signal, canvas, refresh);
         refresh();
     };
-    connectTo(&LiveFacts::looksChanged, [canvas, &live] {
+    connectTo(&LiveStatus::looksChanged, [canvas, &live] {
         canvas->setTheme(live.looks().theme);
         canvas->setReducedMotion(live.looks().reducedMotion);
     });
-    connectTo(&LiveFacts::timeChanged,
+    connectTo(&LiveStatus::timeChanged,
               [canvas, &live] { canvas->setPaused(live.speed().inForce == 0, live.pace().paused); });
     const auto followHand = [canvas, &live] { canvas->setByHand(live.pace().byHand, live.hintedStep().isEmpty()); };
-    connectTo(&LiveFacts::timeChanged, followHand);
-    connectTo(&LiveFacts::hintChanged, followHand);
-    connectTo(&LiveFacts::usageChanged, [canvas, &live] { canvas->setNotes(notesOf(live.usage())); });
-    connectTo(&LiveFacts::momentChanged, [canvas, &live, &index] {
+    connectTo(&LiveStatus::timeChanged, followHand);
+    connectTo(&LiveStatus::hintChanged, followHand);
+    connectTo(&LiveStatus::usageChanged, [canvas, &live] { canvas->setNotes(notesOf(live.usage())); });
+    connectTo(&LiveStatus::momentChanged, [canvas, &live, &index] {
         if (index.isLive()) canvas->setMoment(live.moment());
     });
     const auto showPast = [canvas, &index] {

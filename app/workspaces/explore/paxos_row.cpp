@@ -37,7 +37,7 @@ PaxosRow::PaxosRow(const Context& context, Proposing& proposing, const Challenge
         if (const NodeId node = victim()) m_context.sink.submit(command::Kill{command::only(node)});
     });
     connect(&context.run.state, &ViewState::changed, this, &PaxosRow::refresh);
-    connect(&context.live, &LiveFacts::hintChanged, this, &PaxosRow::refresh);
+    connect(&context.live, &LiveStatus::hintChanged, this, &PaxosRow::refresh);
     if (m_deliver) {
         connect(m_deliver, &LargeButton::clicked, this, [this] {
             if (const auto next = nextStep()) m_context.sink.submit(*next);

@@ -4,7 +4,7 @@
 
 namespace qs::app {
 
-Workspace learnWorkspace(const Context& context, LessonFacts* lesson, const LearnDesk& desk) {
+Workspace learnWorkspace(const Context& context, LessonState* lesson, const LearnDesk& desk) {
     Workspace out{QStringLiteral("learn"), LessonList::tr("Learn"), 2, {}, {}, false, lesson != nullptr};
     if (lesson) {
         out.make = [context, lesson, desk] { return new LessonView(context, *lesson, desk); };

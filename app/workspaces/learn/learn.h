@@ -3,7 +3,7 @@
 
 #include <functional>
 
-#include "app/common/lesson_facts.h"
+#include "app/common/lesson_state.h"
 #include "app/model/run/context.h"
 #include "app/ui/frame/workspace.h"
 #include "app/workspaces/learn/lesson_list.h"
@@ -19,6 +19,6 @@ struct LearnDesk {
 };
 
 /// `lesson`: the lesson that the run plays; null: it plays none. Requires: `lesson` outlives the workspace.
-Workspace learnWorkspace(const Context& context, LessonFacts* lesson, const LearnDesk& desk);
+Workspace learnWorkspace(const Context& context, LessonState* lesson, const LearnDesk& desk);
 
 }  // namespace qs::app

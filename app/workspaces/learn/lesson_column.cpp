@@ -79,7 +79,7 @@ private:
     int m_filled = 0;
 };
 
-LessonColumn::LessonColumn(LessonFacts& lesson, QWidget* parent) : QWidget(parent), m_lesson(lesson) {
+LessonColumn::LessonColumn(LessonState& lesson, QWidget* parent) : QWidget(parent), m_lesson(lesson) {
     setObjectName(u"lessonColumn"_s);
     setFixedWidth(scaled(Width));
     auto* column = new QVBoxLayout(this);
@@ -89,7 +89,7 @@ LessonColumn::LessonColumn(LessonFacts& lesson, QWidget* parent) : QWidget(paren
     makeBody(*column);
     makeFoot(*column);
     new QShortcut(Qt::Key_PageDown, this, [this] { (m_doIt->isVisible() ? m_doIt : m_next)->click(); });
-    connect(&m_lesson, &LessonFacts::changed, this, &LessonColumn::refresh);
+    connect(&m_lesson, &LessonState::changed, this, &LessonColumn::refresh);
     refresh();
 }
 
@@ -163,7 +163,7 @@ void LessonColumn::makeFoot(QVBoxLayout& column) {
     column.addSpacing(12);
     column.addLayout(row);
     connect(m_back, &QPushButton::clicked, this, [this] { emit backAsked(pageBehind()); });
-    connect(m_doIt, &QPushButton::clicked, &m_lesson, &LessonFacts::taskAsked);
+    connect(m_doIt, &QPushButton::clicked, &m_lesson, &LessonState::taskAsked);
     connect(m_next, &QPushButton::clicked, this, &LessonColumn::goOn);
 }
 

@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "app/common/lesson_facts.h"
+#include "app/common/lesson_state.h"
 
 class QLabel;
 class QScrollArea;
@@ -24,7 +24,7 @@ public:
     static constexpr int Width = 424;  ///< in pixels, to be scaled
 
     /// Requires: `lesson` outlives the column.
-    explicit LessonColumn(LessonFacts& lesson, QWidget* parent = nullptr);
+    explicit LessonColumn(LessonState& lesson, QWidget* parent = nullptr);
 
     const QList<ChoiceButton*>& choices() const { return m_choices; }
     /// The time that the window shows. The column says what leads on from a pause or the past.
@@ -56,7 +56,7 @@ private:
     int pageBehind() const;
     void goOn();
 
-    LessonFacts& m_lesson;
+    LessonState& m_lesson;
     std::size_t m_filled = 0;  ///< the page whose choices are shown; 0: none yet
     Time m_time = Time::Running;
     QToolButton* m_name = nullptr;

@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 
 using Stage = LessonPlace::Stage;
 
-LessonView::LessonView(const Context& context, LessonFacts& lesson, const LearnDesk& desk)
+LessonView::LessonView(const Context& context, LessonState& lesson, const LearnDesk& desk)
     : m_context(context),
       m_lesson(lesson),
       m_desk(desk),
@@ -27,11 +27,11 @@ LessonView::LessonView(const Context& context, LessonFacts& lesson, const LearnD
     hbox(m_player, NoMargins, {{m_picture, 1}})->setSpacing(0);
     addWidget(m_player);
     setFocusProxy(m_picture);
-    connect(&m_lesson, &LessonFacts::changed, this, &LessonView::follow);
+    connect(&m_lesson, &LessonState::changed, this, &LessonView::follow);
     showColumn();
     connect(&context.run.index, &TraceIndex::updated, this, &LessonView::showLock);
     connect(&context.run.index, &TraceIndex::momentChanged, this, &LessonView::showTime);
-    connect(&context.live, &LiveFacts::timeChanged, this, &LessonView::showTime);
+    connect(&context.live, &LiveStatus::timeChanged, this, &LessonView::showTime);
     showLock();
 }
 

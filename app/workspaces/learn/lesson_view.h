@@ -15,7 +15,7 @@ class TopologyCanvas;
 class LessonView : public QStackedWidget {
     Q_OBJECT
 public:
-    LessonView(const Context& context, LessonFacts& lesson, const LearnDesk& desk);
+    LessonView(const Context& context, LessonState& lesson, const LearnDesk& desk);
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -29,7 +29,7 @@ private:
     void showList();
 
     const Context m_context;
-    LessonFacts& m_lesson;
+    LessonState& m_lesson;
     const LearnDesk m_desk;
     TopologyCanvas* m_picture;
     TaskHint* m_hint;

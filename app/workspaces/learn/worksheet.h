@@ -3,7 +3,7 @@
 
 #include <QString>
 
-#include "app/common/lesson_facts.h"
+#include "app/common/lesson_state.h"
 
 namespace qs::app {
 

@@ -33,7 +33,7 @@ QString fileOf(command::Recipe recipe, const QString& ending) {
 
 }  // namespace
 
-CodePanel::CodePanel(const LiveFacts& live, QWidget* parent)
+CodePanel::CodePanel(const LiveStatus& live, QWidget* parent)
     : QWidget(parent),
       m_live(live),
       m_library(named(new QComboBox(this), u"codeLibrary"_s)),
@@ -55,7 +55,7 @@ CodePanel::CodePanel(const LiveFacts& live, QWidget* parent)
     connect(copy, &QPushButton::clicked, this,
             [this] { QGuiApplication::clipboard()->setText(m_code->toPlainText()); });
     connect(m_library, &QComboBox::currentIndexChanged, this, &CodePanel::fill);
-    connect(&live, &LiveFacts::outsideChanged, this, &CodePanel::fill);
+    connect(&live, &LiveStatus::outsideChanged, this, &CodePanel::fill);
     dress();
     fill();
 }

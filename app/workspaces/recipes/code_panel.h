@@ -4,7 +4,7 @@
 
 #include <QWidget>
 
-#include "app/model/run/live_facts.h"
+#include "app/model/run/live_status.h"
 #include "engine/trace/command/command.h"
 
 class QComboBox;
@@ -19,7 +19,7 @@ class CodePanel : public QWidget {
 public:
     static constexpr int Width = 480;  ///< in pixels, to be scaled
 
-    explicit CodePanel(const LiveFacts& live, QWidget* parent = nullptr);
+    explicit CodePanel(const LiveStatus& live, QWidget* parent = nullptr);
 
     void showRecipe(command::Recipe recipe);
 
@@ -31,7 +31,7 @@ private:
     void fill();
     void dress();
 
-    const LiveFacts& m_live;
+    const LiveStatus& m_live;
     command::Recipe m_recipe = command::Recipe::Lock;
     QComboBox* m_library;
     QPlainTextEdit* m_code;

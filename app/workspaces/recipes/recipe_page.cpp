@@ -87,8 +87,8 @@ RecipePage::RecipePage(const Context& context, std::shared_ptr<ShownRecipe> show
     const TraceIndex& index = context.run.index;
     connect(&index, &TraceIndex::updated, this, &RecipePage::refreshLater);
     connect(&index, &TraceIndex::momentChanged, this, &RecipePage::refresh);
-    connect(&context.live, &LiveFacts::refreshAsked, this, &RecipePage::refresh);
-    connect(&context.live, &LiveFacts::timeChanged, this, [this] {
+    connect(&context.live, &LiveStatus::refreshAsked, this, &RecipePage::refresh);
+    connect(&context.live, &LiveStatus::timeChanged, this, [this] {
         const bool stands = m_context.live.pace().paused;
         if (std::exchange(m_stands, stands) != stands) refresh();
     });
@@ -184,7 +184,7 @@ std::string RecipePage::ownPath(Recipe recipe) const {
 /// clients.
 bool RecipePage::isRunAt(const std::string& path) const {
     const TraceIndex& index = m_context.run.index;
-    const ClientFacts& clients = m_context.run.clients;
+    const ClientInfo& clients = m_context.run.clients;
     switch (m_shown->recipe) {
         case Recipe::Lock:
             return path != ownPath(Recipe::Election) && lockPictureOf(path, index, clients).isLock;
@@ -290,7 +290,7 @@ RecipePage::Waiting RecipePage::waiting() const {
 
 RecipeCanvas::Maker RecipePage::sceneAt(const std::string& path) {
     const TraceIndex& index = m_context.run.index;
-    const ClientFacts& clients = m_context.run.clients;
+    const ClientInfo& clients = m_context.run.clients;
     const Recipe recipe = m_shown->recipe;
     switch (recipe) {
         case Recipe::Registry:

@@ -13,8 +13,8 @@ namespace qs::app {
 
 namespace {
 
-FolderFacts factsOf(const QString& folder) {
-    FolderFacts out;
+FolderInfo scanFolder(const QString& folder) {
+    FolderInfo out;
     if (folder.isEmpty()) {
         out.problem = FolderLook::tr("Choose a folder for the servers' data.");
         return out;
@@ -63,19 +63,19 @@ FolderLook::FolderLook(QObject* parent) : QObject(parent) {
     connect(&m_watcher, &QFutureWatcherBase::finished, this, [this] {
         m_looking = false;
         handoff::takeOver();
-        emit looked(*m_facts);
+        emit looked(*m_info);
     });
 }
 
 void FolderLook::look(const QString& folder) {
     m_looking = true;
-    m_facts = std::make_shared<FolderFacts>();
+    m_info = std::make_shared<FolderInfo>();
     const auto promise = std::make_shared<QPromise<void>>();
     m_watcher.setFuture(promise->future());
-    std::function<void()> look = [promise, facts = m_facts, folder] {
+    std::function<void()> look = [promise, info = m_info, folder] {
         handoff::takeOver();
         promise->start();
-        *facts = factsOf(folder);
+        *info = scanFolder(folder);
         handoff::handOver();
         promise->finish();
     };

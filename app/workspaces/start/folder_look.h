@@ -14,7 +14,7 @@
 namespace qs::app {
 
 /// The contents of a folder, as far as they matter for an ensemble of server processes.
-struct FolderFacts {
+struct FolderInfo {
     QString problem;                        ///< reason why no ensemble can start in the folder; empty: none was found
     std::optional<ServerFiles::Held> held;  ///< an ensemble that this program has configured
     std::optional<ServerSet> set;           ///< servers whose zoo.cfg files were written by others
@@ -33,11 +33,11 @@ public:
     bool looking() const { return m_looking; }
 
 signals:
-    void looked(const qs::app::FolderFacts& facts);
+    void looked(const qs::app::FolderInfo& info);
 
 private:
     QFutureWatcher<void> m_watcher;
-    std::shared_ptr<FolderFacts> m_facts;  ///< the result; another thread writes it until m_watcher has finished
+    std::shared_ptr<FolderInfo> m_info;  ///< the result; another thread writes it until m_watcher has finished
     bool m_looking = false;
 };
 

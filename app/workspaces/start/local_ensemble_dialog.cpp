@@ -136,11 +136,11 @@ void LocalEnsembleDialog::onFolder() {
 
 /// Shows what the folder holds. Disables the fields of settings that existing servers determine. Closes the dialog if
 /// accept() has waited for the folder and an ensemble can start there.
-void LocalEnsembleDialog::onLooked(const FolderFacts& facts) {
+void LocalEnsembleDialog::onLooked(const FolderInfo& info) {
     m_slow.stop();
     const bool accepts = std::exchange(m_accepts, false);
-    m_facts = facts;
-    const auto& [problem, held, set, kept, inUse] = m_facts;
+    m_info = info;
+    const auto& [problem, held, set, kept, inUse] = m_info;
     const int offered = m_voters->value();
     if (held || set) {
         const Membership& members = set ? set->membership : held->membership;
@@ -178,9 +178,9 @@ void LocalEnsembleDialog::accept() {
 
 /// Makes the folder before the dialog closes, because the present run ends then.
 void LocalEnsembleDialog::finish() {
-    const auto error = m_facts.set || m_facts.kept ? std::nullopt : ServerFiles::claimFolder(typedPath(*m_folder));
+    const auto error = m_info.set || m_info.kept ? std::nullopt : ServerFiles::claimFolder(typedPath(*m_folder));
     if (!error) return QDialog::accept();
-    m_facts.problem = QString::fromStdString(error->message());
+    m_info.problem = QString::fromStdString(error->message());
     refresh();
     m_folder->setFocus();
     if (!isVisible()) open();
@@ -210,26 +210,26 @@ QString LocalEnsembleDialog::portProblem(const LocalEnsembleOptions& servers, co
 }
 
 QString LocalEnsembleDialog::problem() const {
-    if (!m_facts.problem.isEmpty() || m_facts.kept) return m_facts.problem;
+    if (!m_info.problem.isEmpty() || m_info.kept) return m_info.problem;
     const bool ends = !m_closing.folder.isEmpty() && QDir(m_closing.folder) == QDir(typedPath(*m_folder));
-    if (m_facts.inUse && !ends) return tr("Another window is running the servers in this folder.");
+    if (m_info.inUse && !ends) return tr("Another window is running the servers in this folder.");
     QString ports = portProblem(chosen(), m_closing.ports);
-    if (!ports.isEmpty() || m_facts.set) return ports;
+    if (!ports.isEmpty() || m_info.set) return ports;
     const auto lines = readOwnLines(m_lines->toPlainText());
     return lines ? QString() : QString::fromStdString(lines.error().message());
 }
 
 QString LocalEnsembleDialog::whatBegins() const {
-    if (m_facts.kept) return tr("This cluster is already running in the background. Quorumscope will reattach to it.");
-    if (m_facts.set) {
+    if (m_info.kept) return tr("This cluster is already running in the background. Quorumscope will reattach to it.");
+    if (m_info.set) {
         QStringList ports;
-        for (const auto& [server, entry] : m_facts.set->servers)
+        for (const auto& [server, entry] : m_info.set->servers)
             ports << u"127.0.0.1:%1"_s.arg(entry.ports.client);
         return tr("This folder contains external zoo.cfg files, which will be used unchanged. Clients connect to %1.")
             .arg(ports.join(u", "_s));
     }
-    QStringList out{m_facts.held ? tr("This folder contains a cluster. Its data will be reused.")
-                                 : tr("A new cluster will be created.")};
+    QStringList out{m_info.held ? tr("This folder contains a cluster. Its data will be reused.")
+                                : tr("A new cluster will be created.")};
     if (!m_keep->isChecked()) out[0] += u' ' + tr("The servers stop when this window closes.");
     return (out + readOwnLines(m_lines->toPlainText())->warnings).join(u'\n');
 }
@@ -254,9 +254,9 @@ void LocalEnsembleDialog::refresh() {
 
 LocalEnsembleOptions LocalEnsembleDialog::chosen() const {
     LocalEnsembleOptions out;
-    out.keepRunning = m_keep->isChecked() || m_facts.kept;
-    if (m_facts.set) {
-        out.servers = *m_facts.set;
+    out.keepRunning = m_keep->isChecked() || m_info.kept;
+    if (m_info.set) {
+        out.servers = *m_info.set;
         return out;
     }
     out.servers = OwnServers{m_voters->value(), m_observers->value(), static_cast<quint16>(m_port->value()),

@@ -48,7 +48,7 @@ public slots:
 private:
     void browse();
     void onFolder();
-    void onLooked(const FolderFacts& facts);
+    void onLooked(const FolderInfo& info);
     void onSlow();
     void finish();
     void refresh();
@@ -57,7 +57,7 @@ private:
 
     const ClosingRun m_closing;
     FolderLook* m_look;
-    FolderFacts m_facts;
+    FolderInfo m_info;
     QTimer m_slow;           ///< fires if reading the folder takes long enough to tell the user
     bool m_accepts = false;  ///< accept() was called and waits for the folder to be read
     bool m_wantsToKeep;      ///< choice of the user for m_keep, which a folder with running servers overrides

@@ -81,7 +81,7 @@ private slots:
         m_language = std::make_unique<LanguageChoice>(u"en"_s);
         m_theme = std::make_unique<ThemeChoice>();
         m_theme->choose(u"light"_s);
-        m_live = std::make_unique<LiveFacts>();
+        m_live = std::make_unique<LiveStatus>();
         m_sink = {};
         build();
         m_window->feed(played->batch);
@@ -252,9 +252,9 @@ private slots:
         lab.scenario.emplace();
         lab.scenario->name = {"A run of seed 1"};
         lab.scenario->file = "/runs/Friday workshop.scenario";
-        QCOMPARE(factsOf(lab).title.text, std::string("A run of seed 1"));
+        QCOMPARE(windowInfoFor(lab).title.text, std::string("A run of seed 1"));
         lab.repeat = true;
-        QCOMPARE(factsOf(lab).title.text, std::string("Friday workshop"));
+        QCOMPARE(windowInfoFor(lab).title.text, std::string("Friday workshop"));
     }
 
     void filesAreChosenForScenariosAndForRuns() {
@@ -698,7 +698,7 @@ private slots:
         QVERIFY(played.ok());
         m_window.reset();
         m_run = std::make_unique<Run>(played->setting);
-        WindowFacts servers;
+        WindowInfo servers;
         servers.folder = folder.path();
         servers.capabilities = capabilitiesOf(LocalEnsembleOptions{});
         build(servers);
@@ -833,12 +833,12 @@ private slots:
     /// Over server processes, everything that needs virtual time is grey, in its place.
     void overServerProcesses() {
         m_window.reset();
-        m_live = std::make_unique<LiveFacts>();
-        m_window = std::make_unique<MainWindow>(WindowFacts{{},
-                                                            0,
-                                                            u"/ensembles/one"_s,
-                                                            {{NodeId{1}, u"/ensembles/one/1/log"_s}},
-                                                            capabilitiesOf(LocalEnsembleOptions{})},
+        m_live = std::make_unique<LiveStatus>();
+        m_window = std::make_unique<MainWindow>(WindowInfo{{},
+                                                           0,
+                                                           u"/ensembles/one"_s,
+                                                           {{NodeId{1}, u"/ensembles/one/1/log"_s}},
+                                                           capabilitiesOf(LocalEnsembleOptions{})},
                                                 Context{*m_run, m_sink, *m_live}, *m_theme, *m_language);
         m_window->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));
@@ -849,7 +849,7 @@ private slots:
         QVERIFY(entryOf(u"Ctrl+Alt+N"_s)->isEnabled());
         QVERIFY(m_window->frame().panels().offers(u"serverLogs"_s));
         QCOMPARE(m_window->findChild<QToolButton*>(u"backendButton"_s)->text(), u"Local cluster: ZAB, 3 nodes"_s);
-        m_live = std::make_unique<LiveFacts>();
+        m_live = std::make_unique<LiveStatus>();
         build();
         QCOMPARE(m_window->findChild<QToolButton*>(u"backendButton"_s)->text(), u"Simulator: ZAB, 3 nodes"_s);
         QVERIFY(!m_window->frame().panels().offers(u"serverLogs"_s));
@@ -889,9 +889,9 @@ private slots:
     }
 
 private:
-    void build(const WindowFacts& facts = {}) {
+    void build(const WindowInfo& info = {}) {
         m_window.reset();
-        m_window = std::make_unique<MainWindow>(facts, Context{*m_run, m_sink, *m_live}, *m_theme, *m_language);
+        m_window = std::make_unique<MainWindow>(info, Context{*m_run, m_sink, *m_live}, *m_theme, *m_language);
         m_window->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));
     }
@@ -931,7 +931,7 @@ private:
     test::OwnSettings m_settings;
     Recorder m_sink;
     std::unique_ptr<Run> m_run;
-    std::unique_ptr<LiveFacts> m_live;
+    std::unique_ptr<LiveStatus> m_live;
     std::unique_ptr<LanguageChoice> m_language;
     std::unique_ptr<ThemeChoice> m_theme;
     std::unique_ptr<MainWindow> m_window;

@@ -73,7 +73,7 @@ void addDebug(MainWindow& window, Places& out) {
         out[u"marks"_s] << band->labelOf(stop);
 }
 
-Places placesOf(MainWindow& window, const Run& run, LiveFacts& live) {
+Places placesOf(MainWindow& window, const Run& run, LiveStatus& live) {
     Places out;
     const auto settle = [&live] {
         emit live.refreshAsked();
@@ -122,7 +122,7 @@ struct Bench : CommandSink {
     LanguageChoice language{u"en"_s};
     SimulatorRun lab{sim::SimulatorConfig{}};
     Run run{lab.simulator().setting()};
-    LiveFacts live;
+    LiveStatus live;
     QStringList submitted;
     MainWindow window{{}, Context{run, *this, live}, theme, language};
     std::set<qint64> ended;  ///< processes that do not run any more

@@ -296,27 +296,27 @@ class TestRandomEvents : public QObject {
     Q_OBJECT
 private:
     /// A lesson whose steps follow each other as soon as the pupil asks for that.
-    static std::shared_ptr<LessonFacts> lessonThatGoesOn() {
+    static std::shared_ptr<LessonState> lessonThatGoesOn() {
         using Stage = LessonPlace::Stage;
         const auto file = QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/minority_partition.scenario");
         const auto scenario = readScenario(file);
-        auto lesson = std::make_shared<LessonFacts>(Lesson{file, scenario->name, scenario::lessonPages(*scenario)});
-        LessonFacts* facts = lesson.get();
-        const auto goOn = [facts] {
-            const LessonPlace& place = facts->place();
-            const bool isLast = place.page == facts->lesson().pages.size();
+        auto lesson = std::make_shared<LessonState>(Lesson{file, scenario->name, scenario::lessonPages(*scenario)});
+        LessonState* state = lesson.get();
+        const auto goOn = [state] {
+            const LessonPlace& place = state->place();
+            const bool isLast = place.page == state->lesson().pages.size();
             switch (place.stage) {
                 case Stage::Asked:
-                    return facts->setPlace({place.page, Stage::Task, {"kill 1"}});
+                    return state->setPlace({place.page, Stage::Task, {"kill 1"}});
                 case Stage::Task:
-                    return facts->setPlace({place.page, Stage::Explained});
+                    return state->setPlace({place.page, Stage::Explained});
                 default:
-                    return facts->setPlace(isLast ? LessonPlace{1, Stage::Asked}
+                    return state->setPlace(isLast ? LessonPlace{1, Stage::Asked}
                                                   : LessonPlace{place.page + 1, Stage::Asked});
             }
         };
-        connect(facts, &LessonFacts::goOnAsked, facts, goOn);
-        connect(facts, &LessonFacts::taskAsked, facts, goOn);
+        connect(state, &LessonState::goOnAsked, state, goOn);
+        connect(state, &LessonState::taskAsked, state, goOn);
         lesson->setPlace({1, Stage::Asked});
         return lesson;
     }
@@ -348,10 +348,10 @@ private slots:
         LanguageChoice language(QStringLiteral("en"));
         ThemeChoice theme;
         theme.choose(QStringLiteral("light"));
-        LiveFacts live;
-        WindowFacts facts;
-        if (workspace == QStringLiteral("learn")) facts.lesson = lessonThatGoesOn();
-        MainWindow window(facts, Context{run, simulator, live}, theme, language);
+        LiveStatus live;
+        WindowInfo info;
+        if (workspace == QStringLiteral("learn")) info.lesson = lessonThatGoesOn();
+        MainWindow window(info, Context{run, simulator, live}, theme, language);
         window.show();
         QVERIFY(QTest::qWaitForWindowExposed(&window));
         simulator.begin();

@@ -38,10 +38,10 @@ private slots:
         }
         lab.runUntil(lab.now() + VirtualTime::ofMs(3000));
         m_run = std::make_unique<Run>(lab.setting());
-        WindowFacts facts;
-        facts.folder = u"/servers"_s;
-        facts.capabilities = capabilitiesOf(LocalEnsembleOptions{});
-        m_window = std::make_unique<MainWindow>(facts, Context{*m_run, m_sink, m_live}, m_theme, m_language);
+        WindowInfo info;
+        info.folder = u"/servers"_s;
+        info.capabilities = capabilitiesOf(LocalEnsembleOptions{});
+        m_window = std::make_unique<MainWindow>(info, Context{*m_run, m_sink, m_live}, m_theme, m_language);
         m_window->show();
         m_window->feed(lab.takeBatch());
         m_window->frame().panels().open(u"znodes"_s);
@@ -194,7 +194,7 @@ private:
 
     test::OwnSettings m_settings;
     Sink m_sink;
-    LiveFacts m_live;
+    LiveStatus m_live;
     ThemeChoice m_theme;
     LanguageChoice m_language{u"en"_s};
     std::unique_ptr<Run> m_run;

@@ -64,7 +64,7 @@ private:
     Run m_run;
     LanguageChoice m_language{u"en"_s};
     ThemeChoice m_theme;
-    LiveFacts m_live;
+    LiveStatus m_live;
 
 public:
     MainWindow window{{}, Context{m_run, *this, m_live}, m_theme, m_language};

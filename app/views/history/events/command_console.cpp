@@ -65,7 +65,7 @@ QStringList storedHistory() {
 
 }  // namespace
 
-CommandConsole::CommandConsole(const TraceIndex& index, CommandSink& sink, LiveFacts& live, QWidget* parent)
+CommandConsole::CommandConsole(const TraceIndex& index, CommandSink& sink, LiveStatus& live, QWidget* parent)
     : QWidget(parent),
       m_index(index),
       m_sink(sink),
@@ -89,10 +89,10 @@ CommandConsole::CommandConsole(const TraceIndex& index, CommandSink& sink, LiveF
     column->addWidget(m_log);
     column->addLayout(row);
     column->addWidget(m_answer);
-    connect(&m_live, &LiveFacts::told, this, [this] {
+    connect(&m_live, &LiveStatus::told, this, [this] {
         if (!m_tell.isActive()) m_tell.start();
     });
-    connect(&m_live, &LiveFacts::answered, this, [this](const QString&, bool ok, const QString& text) {
+    connect(&m_live, &LiveStatus::answered, this, [this](const QString&, bool ok, const QString& text) {
         if (!ok) explain(text);
     });
     writeLines();
@@ -103,7 +103,7 @@ void CommandConsole::makeLog() {
     m_log->setAccessibleName(tr("Command log"));
     m_log->setReadOnly(true);
     m_log->setUndoRedoEnabled(false);
-    m_log->setMaximumBlockCount(static_cast<int>(LiveFacts::MostLines));
+    m_log->setMaximumBlockCount(static_cast<int>(LiveStatus::MostLines));
     m_log->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_log->setFixedHeight(QFontMetrics(m_log->font()).lineSpacing() * LinesShown);
     m_log->setPlaceholderText(tr("Every command, typed or clicked, is logged here with its response."));

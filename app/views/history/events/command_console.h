@@ -1,4 +1,4 @@
-// Command line with completion and history. Above it is the log of LiveFacts: the commands that the ensemble answered,
+// Command line with completion and history. Above it is the log of LiveStatus: the commands that the ensemble answered,
 // typed or clicked, with the answers. A command with a syntax error is not sent; the error is shown below the line.
 #pragma once
 
@@ -8,7 +8,7 @@
 #include <QWidget>
 
 #include "app/model/history/trace_index.h"
-#include "app/model/run/live_facts.h"
+#include "app/model/run/live_status.h"
 #include "app/model/store/command_sink.h"
 
 class QCompleter;
@@ -25,7 +25,7 @@ class RequestLedger;
 class CommandConsole : public QWidget {
     Q_OBJECT
 public:
-    CommandConsole(const TraceIndex& index, CommandSink& sink, LiveFacts& live, QWidget* parent = nullptr);
+    CommandConsole(const TraceIndex& index, CommandSink& sink, LiveStatus& live, QWidget* parent = nullptr);
 
     /// Lets Tab complete the names of all clients of the run. Requires: `requests` outlive the console.
     void setClients(const RequestLedger& requests) { m_requests = &requests; }
@@ -53,7 +53,7 @@ private:
 
     const TraceIndex& m_index;
     CommandSink& m_sink;
-    LiveFacts& m_live;
+    LiveStatus& m_live;
     const RequestLedger* m_requests = nullptr;  ///< null: only the names that were typed are known
     QLineEdit* m_line;
     QPointer<QWidget> m_before;  ///< widget that had the focus before focusLine()
@@ -63,7 +63,7 @@ private:
     QStringListModel* m_candidates;
     QCompleter* m_completer;
     qsizetype m_completedFrom = 0;
-    quint64 m_written = 0;  ///< number of lines of LiveFacts::linesTold() that the log shows or has dropped
+    quint64 m_written = 0;  ///< number of lines of LiveStatus::linesTold() that the log shows or has dropped
     QTimer m_tell;
     QStringList m_history;
     qsizetype m_at = 0;  ///< position in the history; m_history.size(): the new line

@@ -3,7 +3,7 @@
 
 #include <QCoreApplication>
 
-#include "app/model/clients/client_facts.h"
+#include "app/model/clients/client_info.h"
 #include "app/model/history/trace_index.h"
 #include "app/views/history/timeline/band_index.h"
 
@@ -13,7 +13,7 @@ class BandText {
     Q_DECLARE_TR_FUNCTIONS(BandText)
 public:
     /// `clients` provides the current names of clients, and may be null.
-    BandText(const TraceIndex& index, const ClientFacts* clients) : m_index(index), m_clients(clients) {}
+    BandText(const TraceIndex& index, const ClientInfo* clients) : m_index(index), m_clients(clients) {}
 
     QString mark(const BandStop& stop, bool isBrief = false) const;
     QString spanLabel(const Reign& span) const;
@@ -25,7 +25,7 @@ private:
     QString expiry(const BandStop& stop, bool isBrief) const;
 
     const TraceIndex& m_index;
-    const ClientFacts* m_clients;
+    const ClientInfo* m_clients;
 };
 
 }  // namespace qs::app

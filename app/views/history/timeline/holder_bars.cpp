@@ -35,7 +35,7 @@ void addOwnBars(std::vector<HolderBar>& out, const BandIndex& band, const TraceI
 }
 
 void addOtherBars(std::vector<HolderBar>& out, const std::string& path, const BandIndex& band, const TraceIndex& index,
-                  const ClientFacts& clients) {
+                  const ClientInfo& clients) {
     const VirtualTime end = index.live().now();
     const auto placeOf = [&](VirtualTime at) { return at >= end ? band.length() : band.placeOf(at, end); };
     const std::vector<Tenure>& tenures = clients.locks.tenures();
@@ -72,7 +72,7 @@ void giveLanes(std::vector<HolderBar>& bars) {
 }  // namespace
 
 std::vector<HolderBar> holderBarsOf(const std::string& path, const BandIndex& band, const TraceIndex& index,
-                                    const ClientFacts& clients) {
+                                    const ClientInfo& clients) {
     std::vector<HolderBar> out;
     const trace::RecipeChanged* own = index.live().recipes().group(command::Recipe::Lock);
     if (own && index.tables().text(own->path) == path) addOwnBars(out, band, index);

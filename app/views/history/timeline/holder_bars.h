@@ -6,7 +6,7 @@
 #include <QString>
 #include <vector>
 
-#include "app/model/clients/client_facts.h"
+#include "app/model/clients/client_info.h"
 #include "app/views/history/timeline/band_index.h"
 
 namespace qs::app {
@@ -23,6 +23,6 @@ struct HolderBar {
 
 /// The bars for the lock at `path`, in the order of their tokens. Of the bars of other programs, only the newest.
 std::vector<HolderBar> holderBarsOf(const std::string& path, const BandIndex& band, const TraceIndex& index,
-                                    const ClientFacts& clients);
+                                    const ClientInfo& clients);
 
 }  // namespace qs::app

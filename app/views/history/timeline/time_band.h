@@ -22,7 +22,7 @@ public:
 
     const BandIndex& band() const { return m_band; }
     /// Lets the band call clients by their present names. Requires: `clients` outlive the band.
-    void setClients(const ClientFacts& clients) { m_clients = &clients; }
+    void setClients(const ClientInfo& clients) { m_clients = &clients; }
     /// Lets the band show the clients that held the selected lock, in place of the nodes that led. Requires:
     /// setClients().
     void showHolders(bool on);
@@ -61,7 +61,7 @@ private:
     ViewState& m_state;
     BandIndex m_band;
     double m_back = 0;  ///< distance in places between the present and the right end of what is shown
-    const ClientFacts* m_clients = nullptr;  ///< null: not known
+    const ClientInfo* m_clients = nullptr;  ///< null: not known
     bool m_showsHolders = false;
     std::size_t m_stamp = 0;         ///< changes when names, or the bars of other programs, have to be painted again
     bool m_showsFocus = false;       ///< the keyboard came here by a key, not by a click

@@ -118,7 +118,7 @@ void TimelinePanel::setTheme(const Theme& theme) {
     m_overview->setTheme(theme);
 }
 
-void TimelinePanel::setClients(const ClientFacts& clients) {
+void TimelinePanel::setClients(const ClientInfo& clients) {
     m_clients = &clients;
     m_view->setClients(clients);
     showSelected();

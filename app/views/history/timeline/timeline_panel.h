@@ -15,7 +15,7 @@ class QToolButton;
 
 namespace qs::app {
 
-class ClientFacts;
+class ClientInfo;
 class OverviewStrip;
 class TimelineView;
 
@@ -26,7 +26,7 @@ public:
 
     void setTheme(const Theme& theme);
     /// Sets the clients of the run, so that each has its name here. Requires: `clients` outlives the panel.
-    void setClients(const ClientFacts& clients);
+    void setClients(const ClientInfo& clients);
     void toggleAxis();
     /// The buttons for axis, zoom, messages and causes. The caller places them.
     QWidget* tools() const { return m_tools; }
@@ -42,7 +42,7 @@ private:
 
     const TraceIndex& m_index;
     ViewState& m_state;
-    const ClientFacts* m_clients = nullptr;
+    const ClientInfo* m_clients = nullptr;
     TimelineView* m_view;
     OverviewStrip* m_overview;
     QWidget* m_tools;

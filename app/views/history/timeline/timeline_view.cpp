@@ -7,7 +7,7 @@
 #include <cmath>
 #include <utility>
 
-#include "app/model/clients/client_facts.h"
+#include "app/model/clients/client_info.h"
 #include "app/model/store/program_name.h"
 
 namespace qs::app {
@@ -91,7 +91,7 @@ void TimelineView::dropStripsFrom(double pixel) {
     m_strips.removeIf([&](const auto& each) { return each.key() >= first; });
 }
 
-void TimelineView::setClients(const ClientFacts& clients) {
+void TimelineView::setClients(const ClientInfo& clients) {
     m_clients = &clients;
     m_timeline.setPrograms([&clients](SessionId session) { return programOf(clients.requests.outsideName(session)); });
     relayout();

@@ -7,7 +7,7 @@
 #include <QHash>
 #include <QPixmap>
 
-#include "app/model/clients/client_facts.h"
+#include "app/model/clients/client_info.h"
 #include "app/model/history/trace_index.h"
 #include "app/model/store/view_state.h"
 #include "app/ui/style/theme.h"
@@ -24,7 +24,7 @@ public:
 
     void setTheme(const Theme& theme);
     /// Sets the clients of the run, so that each has its name here. Requires: `clients` outlives the view.
-    void setClients(const ClientFacts& clients);
+    void setClients(const ClientInfo& clients);
     const TimeAxis& axis() const { return m_axis; }
     const TimelineIndex& timeline() const { return m_timeline; }
     /// True if the view scrolls with the newest moment.
@@ -103,7 +103,7 @@ private:
 
     const TraceIndex& m_index;
     ViewState& m_state;
-    const ClientFacts* m_clients = nullptr;  ///< null: clients have numbers
+    const ClientInfo* m_clients = nullptr;  ///< null: clients have numbers
     TimelineIndex m_timeline;
     TimeAxis m_axis;
     LaneLayout m_layout;

@@ -54,19 +54,19 @@ QString GridText::removal(std::uint64_t seq) const {
 }
 
 QList<GridText::Line> GridText::story(std::uint64_t seq, std::size_t row, trace::TxnRef txn) const {
-    const EntryFacts facts = m_ledger.facts(seq, row, txn);
+    const EntryHistory seqs = m_ledger.seqs(seq, row, txn);
     QList<Line> lines;
-    const auto add = [&](std::uint64_t fact, const QString& what) {
-        if (fact != 0) lines.append({tr("%1 %2").arg(what, since(fact, txn)), fact});
+    const auto add = [&](std::uint64_t recordSeq, const QString& what) {
+        if (recordSeq != 0) lines.append({tr("%1 %2").arg(what, since(recordSeq, txn)), recordSeq});
     };
-    add(facts.written, tr("appended to the log"));
-    const auto* durable = facts.durable == 0 ? nullptr : trace::as<trace::Persisted>(m_records.at(facts.durable));
+    add(seqs.written, tr("appended to the log"));
+    const auto* durable = seqs.durable == 0 ? nullptr : trace::as<trace::Persisted>(m_records.at(seqs.durable));
     const bool snapshot = durable && durable->what == trace::DurableKind::Snapshot;
-    add(facts.durable, snapshot ? tr("persisted in a snapshot") : tr("synced to disk"));
-    add(facts.acked, tr("ACK received by the leader"));
-    add(facts.committed, tr("committed by the leader"));
-    add(facts.applied, tr("applied to the data tree"));
-    if (facts.removed != 0) add(facts.removed, removal(facts.removed));
+    add(seqs.durable, snapshot ? tr("persisted in a snapshot") : tr("synced to disk"));
+    add(seqs.acked, tr("ACK received by the leader"));
+    add(seqs.committed, tr("committed by the leader"));
+    add(seqs.applied, tr("applied to the data tree"));
+    if (seqs.removed != 0) add(seqs.removed, removal(seqs.removed));
     std::stable_sort(lines.begin(), lines.end(), [](const Line& a, const Line& b) { return a.seq < b.seq; });
     return lines;
 }
@@ -76,11 +76,11 @@ QString GridText::explain(std::uint64_t seq, std::size_t row, trace::TxnRef txn)
     QStringList lines{title(txn)};
     if (opensSession(txn, m_records.tables()))
         lines << tr("A client opened a session. This is logged as a transaction but does not change any znode.");
-    const QList<Line> facts = story(seq, row, txn);
-    const bool here = std::any_of(facts.begin(), facts.end(),
+    const QList<Line> events = story(seq, row, txn);
+    const bool here = std::any_of(events.begin(), events.end(),
                                   [&](const Line& line) { return line.seq != m_ledger.committedAt(txn, seq); });
     lines << (here ? tr("On node %1:").arg(node) : tr("Node %1 does not have this transaction.").arg(node));
-    for (const Line& line : facts)
+    for (const Line& line : events)
         lines << line.text;
     return lines.join(QLatin1Char('\n'));
 }

@@ -215,7 +215,7 @@ std::optional<GridCell> LogGrid::currentCell() const {
 }
 
 std::uint64_t LogGrid::recordOf(GridCell cell) const {
-    const EntryFacts f = m_ledger.facts(shownSeq(), cell.row, txnAt(cell.column));
+    const EntryHistory f = m_ledger.seqs(shownSeq(), cell.row, txnAt(cell.column));
     const std::uint64_t own = std::max({f.written, f.durable, f.acked, f.applied, f.removed});
     return f.applied > f.removed || f.removed == 0 ? own : f.removed;
 }

@@ -11,8 +11,8 @@ using trace::TxnRef;
 
 namespace {
 
-std::uint32_t ifBy(std::uint32_t fact, std::uint64_t seq) {
-    return fact <= seq ? fact : 0;
+std::uint32_t ifBy(std::uint32_t eventSeq, std::uint64_t seq) {
+    return eventSeq <= seq ? eventSeq : 0;
 }
 
 }  // namespace
@@ -309,7 +309,7 @@ std::uint64_t LogLedger::appliedSince(const Replica& row, TxnRef txn, std::uint6
     return std::partition_point(from, after, [&](const Position& p) { return !m_branches.holds(p.txn, txn); })->seq;
 }
 
-EntryFacts LogLedger::facts(std::uint64_t seq, std::size_t row, TxnRef txn) const {
+EntryHistory LogLedger::seqs(std::uint64_t seq, std::size_t row, TxnRef txn) const {
     const Life life = lifeAt(m_rows[row], txn, seq);
     return {life.written, life.durable, life.acked, committedAt(txn, seq), appliedSince(m_rows[row], txn, seq),
             life.removed};

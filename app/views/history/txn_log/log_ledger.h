@@ -32,7 +32,7 @@ struct EntryMark {
 };
 
 /// The changes of a transaction on a replica, each as the seq of its record; 0: none up to the requested moment.
-struct EntryFacts {
+struct EntryHistory {
     std::uint64_t written = 0;
     std::uint64_t durable = 0;
     std::uint64_t acked = 0;
@@ -69,7 +69,7 @@ public:
     };
     Moment momentAt(std::uint64_t seq) const;
     EntryMark mark(const Moment& moment, std::size_t row, trace::TxnRef txn) const;
-    EntryFacts facts(std::uint64_t seq, std::size_t row, trace::TxnRef txn) const;
+    EntryHistory seqs(std::uint64_t seq, std::size_t row, trace::TxnRef txn) const;
     /// Seq of the record that committed the transaction; 0: not committed at `seq`.
     std::uint64_t committedAt(trace::TxnRef txn, std::uint64_t seq) const;
 

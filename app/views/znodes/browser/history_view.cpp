@@ -23,10 +23,10 @@ public:
 
 }  // namespace
 
-HistoryView::HistoryView(const TraceIndex& index, const ClientFacts& facts, ViewState& state, QWidget* parent)
+HistoryView::HistoryView(const TraceIndex& index, const ClientInfo& clients, ViewState& state, QWidget* parent)
     : QWidget(parent),
       m_records(index.records()),
-      m_facts(facts),
+      m_clients(clients),
       m_state(state),
       m_model(new HistoryModel(index.tables(), this)),
       m_summary(named(wrappingLabel(this), u"historyWords"_s)),
@@ -36,8 +36,8 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientFacts& facts, View
       m_take(named(new QPushButton(tr("&Edit"), this), u"historyTake"_s)),
       m_go(named(new QPushButton(tr("G&o to write"), this), u"historyGo"_s)) {
     m_model->setNames([this](SessionId session) {
-        return isWindowClient(m_facts.requests.clientOf(session)) ? tr("you")
-                                                                  : shortSessionName(session, m_facts.requests);
+        return isWindowClient(m_clients.requests.clientOf(session)) ? tr("you")
+                                                                    : shortSessionName(session, m_clients.requests);
     });
     m_view->setAccessibleName(tr("Znode history"));
     m_view->setModel(m_model);

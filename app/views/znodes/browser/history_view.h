@@ -5,7 +5,7 @@
 #include <QWidget>
 #include <string>
 
-#include "app/model/clients/client_facts.h"
+#include "app/model/clients/client_info.h"
 #include "app/model/store/view_state.h"
 #include "app/views/znodes/browser/history_model.h"
 
@@ -19,7 +19,7 @@ namespace qs::app {
 class HistoryView : public QWidget {
     Q_OBJECT
 public:
-    HistoryView(const TraceIndex& index, const ClientFacts& facts, ViewState& state, QWidget* parent = nullptr);
+    HistoryView(const TraceIndex& index, const ClientInfo& clients, ViewState& state, QWidget* parent = nullptr);
 
     void refresh(const std::string& path, trace::TxnRef head);
     /// Selects the change that the transaction `zxid` made, and its proposal, as soon as the change is listed.
@@ -39,7 +39,7 @@ private:
     void goToProposal();
 
     const RecordStore& m_records;
-    const ClientFacts& m_facts;
+    const ClientInfo& m_clients;
     ViewState& m_state;
     HistoryModel* m_model;
     QLabel* m_summary;

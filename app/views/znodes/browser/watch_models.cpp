@@ -13,14 +13,14 @@ QString who(SessionId session, const RequestLedger& requests, int role) {
 
 }  // namespace
 
-WatchHolders::WatchHolders(const TraceIndex& index, const ClientFacts& facts, QObject* parent)
-    : TableModel({tr("Client"), tr("Server"), tr("Type")}, parent), m_index(index), m_facts(facts) {}
+WatchHolders::WatchHolders(const TraceIndex& index, const ClientInfo& clients, QObject* parent)
+    : TableModel({tr("Client"), tr("Server"), tr("Type")}, parent), m_index(index), m_clients(clients) {}
 
 void WatchHolders::refresh(const std::string& path) {
     std::vector<Row> rows;
     const VirtualTime now = m_index.now();
     for (const auto& [id, client] : m_index.clients()) {
-        const ConnectionSpan* span = path.empty() ? nullptr : m_facts.sessions.connection(id);
+        const ConnectionSpan* span = path.empty() ? nullptr : m_clients.sessions.connection(id);
         if (!span) continue;
         for (const WatchSpan& watch : span->watches) {
             const auto tables = watch.at(now);
@@ -42,7 +42,7 @@ void WatchHolders::refresh(const std::string& path) {
 QVariant WatchHolders::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || (role != Qt::DisplayRole && role != Qt::ToolTipRole)) return {};
     const Row& row = m_rows.at(static_cast<std::size_t>(index.row()));
-    if (index.column() == Who) return who(row.session, m_facts.requests, role);
+    if (index.column() == Who) return who(row.session, m_clients.requests, role);
     if (index.column() == Server) return tr("node %1").arg(row.node.value);
     if (row.above.empty()) return watchTypeText(row.kind, row.tables);
     const QString above = QString::fromStdString(row.above);
@@ -50,15 +50,15 @@ QVariant WatchHolders::data(const QModelIndex& index, int role) const {
     return deletions ? tr("deletions under %1").arg(above) : tr("recursive on %1").arg(above);
 }
 
-FiredWatches::FiredWatches(const TraceIndex& index, const ClientFacts& facts, QObject* parent)
-    : TableModel({tr("Time"), tr("Event"), tr("Znode"), tr("Client")}, parent), m_index(index), m_facts(facts) {}
+FiredWatches::FiredWatches(const TraceIndex& index, const ClientInfo& clients, QObject* parent)
+    : TableModel({tr("Time"), tr("Event"), tr("Znode"), tr("Client")}, parent), m_index(index), m_clients(clients) {}
 
 bool FiredWatches::shown(const WatchEvent& event) const {
     return event.at <= m_upTo && (m_onlyPath.empty() || m_index.tables().text(event.path) == m_onlyPath);
 }
 
 void FiredWatches::refresh(const std::string& onlyPath) {
-    const std::vector<WatchEvent>& events = m_facts.sessions.fired();
+    const std::vector<WatchEvent>& events = m_clients.sessions.fired();
     const VirtualTime now = m_index.now();
     const bool anew = onlyPath != m_onlyPath || now < m_upTo;
     m_upTo = now;
@@ -82,7 +82,7 @@ void FiredWatches::refresh(const std::string& onlyPath) {
 }
 
 const WatchEvent& FiredWatches::eventAt(int row) const {
-    return m_facts.sessions.fired().at(m_rows.at(m_rows.size() - 1 - static_cast<std::size_t>(row)));
+    return m_clients.sessions.fired().at(m_rows.at(m_rows.size() - 1 - static_cast<std::size_t>(row)));
 }
 
 QVariant FiredWatches::data(const QModelIndex& index, int role) const {
@@ -96,7 +96,7 @@ QVariant FiredWatches::data(const QModelIndex& index, int role) const {
         case Path:
             return QString::fromStdString(m_index.tables().text(event.path));
         case Who:
-            return who(event.session, m_facts.requests, role);
+            return who(event.session, m_clients.requests, role);
     }
     return {};
 }

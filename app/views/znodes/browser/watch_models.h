@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "app/model/clients/client_facts.h"
+#include "app/model/clients/client_info.h"
 #include "app/ui/widgets/table_model.h"
 
 namespace qs::app {
@@ -14,7 +14,7 @@ class WatchHolders : public TableModel {
 public:
     enum Column { Who, Server, Kind };
 
-    WatchHolders(const TraceIndex& index, const ClientFacts& facts, QObject* parent = nullptr);
+    WatchHolders(const TraceIndex& index, const ClientInfo& clients, QObject* parent = nullptr);
     /// Shows the watches on `path` and the recursive watches on its ancestors, at the moment that the index shows.
     void refresh(const std::string& path);
     /// Sequence number of the WatchSet record behind the row.
@@ -34,7 +34,7 @@ private:
         bool operator==(const Row&) const = default;
     };
     const TraceIndex& m_index;
-    const ClientFacts& m_facts;
+    const ClientInfo& m_clients;
     std::vector<Row> m_rows;
 };
 
@@ -44,7 +44,7 @@ class FiredWatches : public TableModel {
 public:
     enum Column { When, Event, Path, Who };
 
-    FiredWatches(const TraceIndex& index, const ClientFacts& facts, QObject* parent = nullptr);
+    FiredWatches(const TraceIndex& index, const ClientInfo& clients, QObject* parent = nullptr);
     /// Shows the watches that have fired up to the moment that the index shows. `onlyPath`: only those on this path;
     /// empty: all.
     void refresh(const std::string& onlyPath);
@@ -57,7 +57,7 @@ private:
     bool shown(const WatchEvent& event) const;
 
     const TraceIndex& m_index;
-    const ClientFacts& m_facts;
+    const ClientInfo& m_clients;
     std::string m_onlyPath;
     VirtualTime m_upTo;
     std::size_t m_seen = 0;             ///< number of the ledger's events that refresh() has looked at

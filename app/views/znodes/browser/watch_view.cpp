@@ -13,13 +13,13 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-WatchView::WatchView(const TraceIndex& index, const ClientFacts& facts, ViewState& state, WindowClient& client,
+WatchView::WatchView(const TraceIndex& index, const ClientInfo& clients, ViewState& state, WindowClient& client,
                      QWidget* parent)
     : QWidget(parent),
       m_state(state),
       m_client(client),
-      m_holders(new WatchHolders(index, facts, this)),
-      m_fired(new FiredWatches(index, facts, this)),
+      m_holders(new WatchHolders(index, clients, this)),
+      m_fired(new FiredWatches(index, clients, this)),
       m_nobody(named(wrappingLabel(this), u"watchNobody"_s)),
       m_holdersView(makeTable(u"watchHolders"_s, tr("Watches on this znode"), m_holders)),
       m_kind(named(new QComboBox(this), u"watchKind"_s)),

@@ -20,7 +20,7 @@ namespace qs::app {
 class WatchView : public QWidget {
     Q_OBJECT
 public:
-    WatchView(const TraceIndex& index, const ClientFacts& facts, ViewState& state, WindowClient& client,
+    WatchView(const TraceIndex& index, const ClientInfo& clients, ViewState& state, WindowClient& client,
               QWidget* parent = nullptr);
 
     /// Shows the watches on `path`; empty: no znode is chosen.

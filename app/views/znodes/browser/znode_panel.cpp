@@ -84,13 +84,13 @@ bool isPanelKey(const QKeyEvent& event) {
 
 }  // namespace
 
-ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientFacts& clients, CommandSink& sink,
+ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientInfo& clients, CommandSink& sink,
                        QWidget* parent)
     : QWidget(parent),
       m_index(index),
       m_state(state),
-      m_facts(clients),
-      m_client(sink, m_facts.requests),
+      m_clients(clients),
+      m_client(sink, m_clients.requests),
       m_run(m_client),
       m_replicas(new ReplicaBar(index, this)),
       m_position(named(new ElidedLabel(this), u"znodePosition"_s)),
@@ -99,10 +99,11 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientFa
       m_unsaved(new UnsavedLine(this)),
       m_editor(new ZnodeEditor(this)),
       m_stat(new StatView(this)),
-      m_history(new HistoryView(index, m_facts, state, this)),
-      m_watches(new WatchView(index, m_facts, state, m_client, this)),
+      m_history(new HistoryView(index, m_clients, state, this)),
+      m_watches(new WatchView(index, m_clients, state, m_client, this)),
       m_actions(new ZnodeActions(
-          m_client, m_facts.requests, m_run, [this]() -> const tree::Tree& { return m_tree->source().tree(); }, this)) {
+          m_client, m_clients.requests, m_run, [this]() -> const tree::Tree& { return m_tree->source().tree(); },
+          this)) {
     m_replicas->addBeside(m_position);
     auto* column = vbox(this, {16, 0, 16 - BarRoom, 12}, {m_replicas, makeTools(), {makeTree(), 1}, m_unsaved});
     column->setSpacing(8);
@@ -117,10 +118,10 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientFa
     connectTree();
     connectDetails();
     connectWays();
-    connect(&clients, &ClientFacts::answered, this, [this](const RequestAnswer& answer) {
+    connect(&clients, &ClientInfo::answered, this, [this](const RequestAnswer& answer) {
         if (isWindowClient(answer.client)) takeAnswer(answer);
     });
-    connect(&clients, &ClientFacts::watchesFired, this, &ZnodePanel::sayFired);
+    connect(&clients, &ClientInfo::watchesFired, this, &ZnodePanel::sayFired);
     const auto refreshReadOnly = [this, &sink] { setReadOnly(sink.whyNot(command::ClientRequest{})); };
     connect(&index, &TraceIndex::momentChanged, this, refreshReadOnly);
     refreshReadOnly();
@@ -502,7 +503,7 @@ void ZnodePanel::showDetails() {
     const QWidget* shown = shownDetails();
     if (shown == m_stat) {
         const tree::Znode* znode = path.empty() ? nullptr : m_tree->source().find(path);
-        m_stat->setZnode(path, znode, znode ? clientName(znode->owner, m_facts.requests) : QString());
+        m_stat->setZnode(path, znode, znode ? clientName(znode->owner, m_clients.requests) : QString());
     }
     if (shown == m_watches) m_watches->refresh(path);
     if (shown == m_history) m_history->refresh(path, m_shown ? m_index.node(m_shown).history : trace::TxnRef{});
@@ -555,9 +556,9 @@ void ZnodePanel::takeAnswer(const RequestAnswer& answer) {
 /// on. Those of an earlier window are no news.
 void ZnodePanel::sayFired(std::size_t before) {
     if (!m_client.hasAsked()) return;
-    const std::vector<WatchEvent>& fired = m_facts.sessions.fired();
+    const std::vector<WatchEvent>& fired = m_clients.sessions.fired();
     for (std::size_t i = before; i < fired.size(); ++i) {
-        if (!isWindowClient(m_facts.requests.clientOf(fired[i].session))) continue;
+        if (!isWindowClient(m_clients.requests.clientOf(fired[i].session))) continue;
         emit said(tr("Watch fired: %1 on %2.")
                       .arg(spelt(tree::toString(fired[i].type)), spelt(m_index.tables().text(fired[i].path))));
     }

@@ -5,7 +5,7 @@
 #include <QTimer>
 #include <QWidget>
 
-#include "app/model/clients/client_facts.h"
+#include "app/model/clients/client_info.h"
 #include "app/model/clients/window_client.h"
 #include "app/model/history/trace_index.h"
 #include "app/model/store/view_state.h"
@@ -34,7 +34,7 @@ class ZnodeEditor;
 class ZnodePanel : public QWidget {
     Q_OBJECT
 public:
-    ZnodePanel(const TraceIndex& index, ViewState& state, const ClientFacts& clients, CommandSink& sink,
+    ZnodePanel(const TraceIndex& index, ViewState& state, const ClientInfo& clients, CommandSink& sink,
                QWidget* parent = nullptr);
 
     /// Actions on the chosen znode, for menus and shortcuts.
@@ -102,7 +102,7 @@ private:
 
     const TraceIndex& m_index;
     ViewState& m_state;
-    const ClientFacts& m_facts;
+    const ClientInfo& m_clients;
     WindowClient m_client;
     WriteRun m_run;
     ReplicaBar* m_replicas;

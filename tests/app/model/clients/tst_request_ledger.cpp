@@ -2,7 +2,7 @@
 // session.
 #include <QTest>
 
-#include "app/model/clients/client_facts.h"
+#include "app/model/clients/client_info.h"
 #include "tests/support/small_ensemble.h"
 
 namespace tst_request_ledger {
@@ -14,13 +14,13 @@ namespace {
 
 struct Bench {
     test::SmallEnsemble ensemble;
-    ClientFacts clients{ensemble.index};
+    ClientInfo clients{ensemble.index};
     const RequestLedger& ledger = clients.requests;
     std::vector<RequestAnswer> answers;
 
     Bench() {
         ensemble.observer = [this](const trace::Batch&) { clients.finishBatch(); };
-        QObject::connect(&clients, &ClientFacts::answered,
+        QObject::connect(&clients, &ClientInfo::answered,
                          [this](const RequestAnswer& each) { answers.push_back(each); });
     }
     void run(const std::string& text) {

@@ -18,7 +18,7 @@ namespace {
 /// A lock whose znodes belong to clients of other programs.
 struct Bench {
     test::SmallEnsemble ensemble;
-    ClientFacts clients{ensemble.index};
+    ClientInfo clients{ensemble.index};
     std::uint32_t connections = 900;
 
     Bench() {

@@ -25,7 +25,7 @@ namespace {
 struct Bench {
     test::SmallEnsemble ensemble;
     Run run{trace::Setting{Membership::ofSize(3, 0)}};
-    LiveFacts live;
+    LiveStatus live;
     std::unique_ptr<ClientsPanel> panel;
     QTreeView* sessions = nullptr;
 
@@ -92,7 +92,7 @@ private slots:
         QCOMPARE(b.ensemble.commands.last(), u"client ada: close"_s);
     }
 
-    /// Server processes have their connections themselves, so that LiveFacts has no list of them.
+    /// Server processes have their connections themselves, so that LiveStatus has no list of them.
     void a_program_at_a_server_process_is_listed_with_its_fault() {
         Bench b;
         const auto* none = b.panel->findChild<QLabel*>(u"noClients"_s);

@@ -17,12 +17,12 @@ namespace {
 
 struct Bench {
     test::SmallEnsemble ensemble;
-    ClientFacts facts{ensemble.index};
-    SessionModel model{ensemble.index, facts};
+    ClientInfo clients{ensemble.index};
+    SessionModel model{ensemble.index, clients};
     QAbstractItemModelTester tester{&model, QAbstractItemModelTester::FailureReportingMode::QtTest};
 
     Bench() {
-        ensemble.observer = [this](const trace::Batch&) { facts.finishBatch(); };
+        ensemble.observer = [this](const trace::Batch&) { clients.finishBatch(); };
     }
     void refresh() {
         ensemble.flush();
@@ -61,8 +61,8 @@ private slots:
 
     void a_watch_that_fired_is_gone_from_the_session_and_stands_in_the_list() {
         Bench b;
-        FiredWatches fired(b.ensemble.index, b.facts);
-        WatchHolders holders(b.ensemble.index, b.facts);
+        FiredWatches fired(b.ensemble.index, b.clients);
+        WatchHolders holders(b.ensemble.index, b.clients);
         const QAbstractItemModelTester firedTester(&fired, QAbstractItemModelTester::FailureReportingMode::QtTest);
         b.ensemble.run("client ada: create /a x");
         b.ensemble.run("client ada: get -w /a");
@@ -102,7 +102,7 @@ private slots:
 
     void a_recursive_watch_covers_what_is_below() {
         Bench b;
-        WatchHolders holders(b.ensemble.index, b.facts);
+        WatchHolders holders(b.ensemble.index, b.clients);
         b.ensemble.run("client ada: create /a x");
         b.ensemble.run("client ada: addwatch -r /a");
         b.refresh();
@@ -181,16 +181,16 @@ private slots:
     }
 
     /// While rows are removed, a view with a selected fact (a row below a session) asks for the session of that fact.
-    void aFactKnowsItsSessionWhenOthersGo() {
+    void detailRowKeepsSessionWhileOtherRowsAreRemoved() {
         Bench b;
         for (const char* line : {"client a: create /a x", "client b: create -e /b x"})
             b.ensemble.run(line);
         b.refresh();
-        const QPersistentModelIndex fact(b.model.index(0, 0, b.model.index(1, 0)));
-        QVERIFY(fact.isValid());
+        const QPersistentModelIndex detail(b.model.index(0, 0, b.model.index(1, 0)));
+        QVERIFY(detail.isValid());
         SessionId whose;
         connect(&b.model, &QAbstractItemModel::rowsRemoved, this, [&](const QModelIndex& above) {
-            if (!above.isValid()) whose = b.model.sessionAt(fact);
+            if (!above.isValid()) whose = b.model.sessionAt(detail);
         });
         b.ensemble.apply(tree::CloseSessionTxn{{}}, b.ensemble.sessionOf("a"));
         b.refresh();

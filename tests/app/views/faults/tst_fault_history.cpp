@@ -3,7 +3,7 @@
 #include <QSignalSpy>
 #include <QTest>
 
-#include "app/model/clients/client_facts.h"
+#include "app/model/clients/client_info.h"
 #include "app/model/history/trace_index.h"
 #include "app/views/faults/fault_history.h"
 #include "engine/base/rng.h"
@@ -91,7 +91,7 @@ public:
 
     sim::Simulator simulator{sim::SimulatorConfig{}};
     TraceIndex index{simulator.setting()};
-    ClientFacts clients{index};
+    ClientInfo clients{index};
     FaultHistory history{*this, index.records(), clients.requests};
     QStringList lines;
     std::map<NodeId, bool> noPower;  ///< by node: whether it died last by a power failure

@@ -31,7 +31,7 @@ QModelIndexList rowsOf(const InboxModel& model, const QModelIndex& parent) {
 }
 
 struct Bench : SimulatorFixture {
-    LiveFacts live;
+    LiveStatus live;
     NodeInbox panel{index, view, *this, live};
     QTreeView* tree = panel.findChild<QTreeView*>(u"inbox"_s);
     QCheckBox* byHand = panel.findChild<QCheckBox*>(u"inboxByHand"_s);
@@ -221,7 +221,7 @@ private slots:
 
     void by_hand_is_asked_for_and_shown() {
         Bench b;
-        QSignalSpy asked(&b.live, &LiveFacts::byHandAsked);
+        QSignalSpy asked(&b.live, &LiveStatus::byHandAsked);
         b.click(b.byHand);
         QCOMPARE(asked.size(), 1);
         QVERIFY(asked.first().first().toBool());

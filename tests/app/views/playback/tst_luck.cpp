@@ -18,11 +18,11 @@ namespace {
 /// Runs a Lab, and pauses it at the goal of the transport bar as an ensemble does.
 struct Stage {
     SimulatorFixture bench;
-    LiveFacts live;
+    LiveStatus live;
     QWidget window;
     Transport bar{bench.index, bench.view, live, window};
     Luck luck{bar, bench, bench.index, live};
-    QSignalSpy said{&live, &LiveFacts::noticed};
+    QSignalSpy said{&live, &LiveStatus::noticed};
     std::optional<RunGoal> goal;
     std::uint64_t metAt = 0;
 

@@ -127,7 +127,7 @@ bool reasonHolds(const Caption& c, const TraceIndex& index) {
 struct Bench {
     Run run{trace::Setting{Membership::ofSize(3, 0)}};
     RecordingSink sink;
-    LiveFacts live;
+    LiveStatus live;
     test::Batches b;
     std::unique_ptr<Narrator> narrator;
 
@@ -202,7 +202,7 @@ private slots:
         Bench b;
         QVERIFY(b.captionText().contains(u"restarted"_s));
         QVERIFY(!b.narrator->present()->isEnabled());
-        QSignalSpy next(&b.live, &LiveFacts::nextSentenceAsked);
+        QSignalSpy next(&b.live, &LiveStatus::nextSentenceAsked);
         b.narrator->forward()->trigger();  // in the present, the run goes on to the next sentence
         QCOMPARE(next.size(), 1);
         b.live.setCapabilities({});
@@ -310,7 +310,7 @@ private slots:
         sim::Simulator simulator(config);
         Run run(simulator.setting());
         RecordingSink sink;
-        LiveFacts live;
+        LiveStatus live;
         const Narrator narrator(Context{run, sink, live});
         const auto isTakenOver = [](const trace::Record& r) {
             const auto* proposed = trace::as<trace::ValueProposed>(r);
@@ -344,7 +344,7 @@ private slots:
         sim::Simulator simulator(config);
         Run run(simulator.setting());
         RecordingSink sink;
-        LiveFacts live;
+        LiveStatus live;
         for (const char* order : {"propose P1 tea", "propose P2 coffee"}) {
             QVERIFY(simulator.execute(command::parse(order).value(), trace::CommandSource::User).ok());
             simulator.runUntil(simulator.now() + VirtualTime::ofMs(3000));
@@ -418,7 +418,7 @@ private slots:
         sim::Simulator simulator(config);
         Run run(simulator.setting());
         RecordingSink sink;
-        LiveFacts live;
+        LiveStatus live;
         const auto pass = [&](int millis) { simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis)); };
         const auto order = [&](const char* text) {
             QVERIFY(simulator.execute(command::parse(text).value(), trace::CommandSource::User).ok());
@@ -500,7 +500,7 @@ private slots:
         sim::Simulator simulator(sim::SimulatorConfig{});
         Run run(simulator.setting());
         RecordingSink sink;
-        LiveFacts live;
+        LiveStatus live;
         for (const std::string& order : {std::string("client amy at 1"), command.toStdString()}) {
             simulator.runUntil(simulator.now() + VirtualTime::ofMs(3000));
             QVERIFY(simulator.execute(command::parse(order).value(), trace::CommandSource::User).ok());

@@ -29,7 +29,7 @@ namespace {
 
 struct Bench {
     TraceIndex index{{Membership::ofSize(3, 0)}};
-    LiveFacts live;
+    LiveStatus live;
     QWidget window;
     ViewState state;
     Transport& time = *new Transport(index, state, live, window);
@@ -106,12 +106,12 @@ private slots:
         sim::SimulatorConfig paxos;
         paxos.protocol = Protocol::Paxos;
         SimulatorFixture bench(paxos);
-        LiveFacts live;
+        LiveStatus live;
         QWidget window;
         Transport time(bench.index, bench.view, live, window);
         QObject::connect(&time, &Transport::stepByHandAsked, [&](const command::Command& it) { bench.submit(it); });
         time.setByHand(true);
-        const QSignalSpy said(&live, &LiveFacts::noticed);
+        const QSignalSpy said(&live, &LiveStatus::noticed);
         time.step();
         QCOMPARE(said.size(), 1);
         bench.order("propose P1 tea");
@@ -178,7 +178,7 @@ private slots:
 
     void the_run_stops_at_each_new_sentence() {
         SimulatorFixture bench;
-        LiveFacts live;
+        LiveStatus live;
         QWidget window;
         Transport time(bench.index, bench.view, live, window);
         bench.order("kill 1");
@@ -201,7 +201,7 @@ private slots:
     /// Each sentence of a crash can be read before the next one comes.
     void the_run_goes_on_to_the_next_sentence() {
         SimulatorFixture bench;
-        LiveFacts live;
+        LiveStatus live;
         QWidget window;
         Transport time(bench.index, bench.view, live, window);
         time.setPaused(true);
@@ -251,7 +251,7 @@ private slots:
     /// Somebody who shows a moment again wants to see what came after it.
     void continue_plays_the_past_up_to_the_present() {
         SimulatorFixture bench;
-        LiveFacts live;
+        LiveStatus live;
         QWidget window;
         Transport time(bench.index, bench.view, live, window);
         connect(&bench.view, &ViewState::cursorChanged, &bench.index, [&bench] {

@@ -55,7 +55,7 @@ private slots:
         b.writer.writeNext();
         b.pass(1000);
         std::vector<bool> known;
-        connect(&b.run.clients, &ClientFacts::answered, &b.window,
+        connect(&b.run.clients, &ClientInfo::answered, &b.window,
                 [&](const RequestAnswer& answer) { known.push_back(answer.known); });
         b.order("kill 1");  // the writer connects to node 1
         b.writer.writeNext();

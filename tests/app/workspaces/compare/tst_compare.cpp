@@ -35,7 +35,7 @@ namespace {
 constexpr int PatienceMs = 60'000;  ///< other load may slow the machine down
 
 struct Bench {
-    LiveFacts live;
+    LiveStatus live;
     std::shared_ptr<KeptComparison> kept = std::make_shared<KeptComparison>();
     std::optional<scenario::Scenario> explored;
     std::unique_ptr<QWidget> widget{makePage()};

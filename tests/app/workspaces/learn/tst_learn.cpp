@@ -29,14 +29,14 @@ LessonPage page(const char* question, const char* task) {
 }
 
 struct Desk {
-    LessonFacts facts{Lesson{u"/somewhere/two.scenario"_s, {"Two"}, {page("first", "crash it"), page("second", "")}}};
-    LessonColumn column{facts};
-    QSignalSpy wentOn{&facts, &LessonFacts::goOnAsked};
+    LessonState state{Lesson{u"/somewhere/two.scenario"_s, {"Two"}, {page("first", "crash it"), page("second", "")}}};
+    LessonColumn column{state};
+    QSignalSpy wentOn{&state, &LessonState::goOnAsked};
 
     Desk() {
         column.resize(column.width(), 700);
         column.show();
-        facts.setPlace({1, Stage::Asked});
+        state.setPlace({1, Stage::Asked});
     }
     QAbstractButton& button(const char* name) const { return *column.findChild<QAbstractButton*>(QLatin1String(name)); }
     QString text(const char* name) const { return column.findChild<QLabel*>(QLatin1String(name))->text(); }
@@ -60,17 +60,17 @@ private slots:
         d.click("lessonChoice2");  // may be changed until the task is done
         QCOMPARE(d.wentOn.count(), 1);
         QVERIFY(!d.button("lessonNext").isEnabled());
-        d.facts.setPlace({1, Stage::Task, {"kill 3"}});
+        d.state.setPlace({1, Stage::Task, {"kill 3"}});
         QVERIFY(d.button("lessonDoIt").isVisible());
         QCOMPARE(d.button("lessonDoIt").toolTip(), u"kill 3"_s);
         QVERIFY(!d.button("lessonNext").isEnabled());
-        QSignalSpy asked(&d.facts, &LessonFacts::taskAsked);
+        QSignalSpy asked(&d.state, &LessonState::taskAsked);
         d.click("lessonDoIt");
         QCOMPARE(asked.count(), 1);
-        d.facts.setPlace({1, Stage::Playing});
+        d.state.setPlace({1, Stage::Playing});
         QVERIFY(!d.button("lessonNext").isEnabled());
         QVERIFY(!d.button("lessonChoice1").isEnabled());
-        d.facts.setPlace({1, Stage::Explained});
+        d.state.setPlace({1, Stage::Explained});
         QVERIFY(d.button("lessonNext").isEnabled());
         d.click("lessonNext");
         d.click("lessonNext");  // a double click leaves one place, not two
@@ -84,24 +84,24 @@ private slots:
         QVERIFY(QTest::qWaitForWindowActive(&d.column));
         d.button("lessonChoice1").setFocus();
         QTest::keyClick(&d.column, Qt::Key_2);
-        QCOMPARE(d.facts.guess(), 1);
-        d.facts.setPlace({1, Stage::Playing});
+        QCOMPARE(d.state.guess(), 1);
+        d.state.setPlace({1, Stage::Playing});
         QVERIFY(!d.button("lessonBack").hasFocus());
-        d.facts.setPlace({1, Stage::Task, {"kill 3"}});
+        d.state.setPlace({1, Stage::Task, {"kill 3"}});
         QVERIFY(d.button("lessonDoIt").hasFocus());
-        QSignalSpy asked(&d.facts, &LessonFacts::taskAsked);
+        QSignalSpy asked(&d.state, &LessonState::taskAsked);
         QTest::keyClick(&d.column, Qt::Key_PageDown);
         QCOMPARE(asked.count(), 1);
-        d.facts.setPlace({1, Stage::Explained});
+        d.state.setPlace({1, Stage::Explained});
         QTest::keyClick(&d.column, Qt::Key_1);
-        QCOMPARE(d.facts.guess(), 1);
+        QCOMPARE(d.state.guess(), 1);
         QTest::keyClick(&d.column, Qt::Key_PageDown);
         QCOMPARE(d.wentOn.count(), 2);
     }
 
     void a_page_without_a_task_waits_for_next() {
         Desk d;
-        d.facts.setPlace({2, Stage::Asked});
+        d.state.setPlace({2, Stage::Asked});
         QVERIFY(!d.button("lessonNext").isEnabled());
         d.click("lessonChoice1");
         QCOMPARE(d.wentOn.count(), 0);
@@ -123,30 +123,30 @@ private slots:
         QFETCH(QString, title);
         QFETCH(QString, feedback);
         Desk d;
-        d.facts.choose(choice);
-        d.facts.setPlace({1, Stage::Playing});
+        d.state.choose(choice);
+        d.state.setPlace({1, Stage::Playing});
         for (const ChoiceButton* each : d.column.choices())
             QCOMPARE(each->verdict(), Verdict::Open);
-        d.facts.setPlace({1, Stage::Explained});
+        d.state.setPlace({1, Stage::Explained});
         QCOMPARE(d.text("lessonVerdict"), title);
         QCOMPARE(d.text("lessonWords"), feedback);
         for (int i = 0; i < 3; ++i)
             QCOMPARE(d.column.choices().at(i)->verdict(), i == 1        ? Verdict::Right
                                                           : i == choice ? Verdict::Wrong
                                                                         : Verdict::Open);
-        d.facts.choose(1 - choice);  // too late
-        QCOMPARE(d.facts.guess(), choice);
-        QCOMPARE(guessedRight(d.facts.lesson().file), choice == 1 ? 1 : 0);
+        d.state.choose(1 - choice);  // too late
+        QCOMPARE(d.state.guess(), choice);
+        QCOMPARE(guessedRight(d.state.lesson().file), choice == 1 ? 1 : 0);
     }
 
     void a_pause_and_the_past_say_what_leads_on() {
         Desk d;
-        d.facts.setPlace({1, Stage::Task, {"kill 3"}});
+        d.state.setPlace({1, Stage::Task, {"kill 3"}});
         d.column.setTime(LessonColumn::Time::Past);
         QVERIFY(d.text("lessonVerdict").contains(u"Go to live"_s));
         d.column.setTime(LessonColumn::Time::Paused);
         QCOMPARE(d.text("lessonVerdict"), QString());
-        d.facts.setPlace({1, Stage::Playing});
+        d.state.setPlace({1, Stage::Playing});
         QVERIFY(d.text("lessonVerdict").contains(u"Resume"_s));
     }
 
@@ -159,12 +159,12 @@ private slots:
         QCOMPARE(back.takeFirst().first().toInt(), 1);
         const auto* task = d.column.findChild<QWidget*>(u"lessonTask"_s);
         QVERIFY(task->isVisible());
-        d.facts.setPlace({1, Stage::Failed});
+        d.state.setPlace({1, Stage::Failed});
         QVERIFY(!task->isVisible());  // it can be done once the step is played again
-        d.facts.setPlace({2, Stage::Asked});
+        d.state.setPlace({2, Stage::Asked});
         d.click("lessonBack");
         QCOMPARE(back.takeFirst().first().toInt(), 1);
-        d.facts.setPlace({2, Stage::Failed});
+        d.state.setPlace({2, Stage::Failed});
         d.click("lessonBack");
         QCOMPARE(back.takeFirst().first().toInt(), 2);
     }
@@ -182,7 +182,7 @@ private slots:
     void progress_is_kept_by_the_name_of_the_file() {
         Desk d;
         d.click("lessonChoice1");
-        d.facts.setPlace({1, Stage::Explained});
+        d.state.setPlace({1, Stage::Explained});
         QCOMPARE(pagesDone(u"/elsewhere/two.scenario"_s), 1);
         keepPagesDone(u"two.scenario"_s, 0);
         QCOMPARE(pagesDone(u"two.scenario"_s), 1);
@@ -197,7 +197,7 @@ private slots:
     }
 
     void a_worksheet_has_its_answers_behind_all_questions() {
-        const QString paper = worksheetOf(Desk().facts.lesson());
+        const QString paper = worksheetOf(Desk().state.lesson());
         const qsizetype answers = paper.indexOf(u"Answer key: Two"_s);
         QVERIFY(paper.indexOf(u"second"_s) < answers);
         for (const QString& told : {u"because"_s, u"explanation"_s})
@@ -207,8 +207,8 @@ private slots:
     void a_low_column_keeps_the_right_answer_and_the_own_one() {
         Desk d;
         d.column.resize(d.column.width(), 360);
-        d.facts.choose(0);
-        d.facts.setPlace({1, Stage::Explained});
+        d.state.choose(0);
+        d.state.setPlace({1, Stage::Explained});
         QVERIFY(d.column.choices().at(0)->isVisible());
         QVERIFY(d.column.choices().at(1)->isVisible());
         QVERIFY(!d.column.choices().at(2)->isVisible());

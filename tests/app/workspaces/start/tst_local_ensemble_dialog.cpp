@@ -157,7 +157,7 @@ private slots:
         auto* line = find<QLineEdit>(u"localFolder"_s);
         line->setText(folder);
         QTest::keyClick(line, Qt::Key_Return);
-        waitForFacts();
+        waitForScan();
         QVERIFY(m_dialog->isVisible());
         QVERIFY(!find<QPushButton>(u"localStart"_s)->isEnabled());
     }
@@ -223,7 +223,7 @@ private:
         m_dialog = std::make_unique<LocalEnsembleDialog>(begin, false, closing);
         m_dialog->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_dialog.get()));
-        waitForFacts();
+        waitForScan();
     }
     QString brokenFolder() {
         const QString folder = m_home->filePath(u"broken"_s);
@@ -249,9 +249,9 @@ private:
         line->selectAll();
         QTest::keyClick(line, Qt::Key_Delete);
         QTest::keyClicks(line, folder);
-        waitForFacts();
+        waitForScan();
     }
-    void waitForFacts() { QTRY_VERIFY(!m_dialog->findChild<FolderLook*>()->looking()); }
+    void waitForScan() { QTRY_VERIFY(!m_dialog->findChild<FolderLook*>()->looking()); }
 
     std::unique_ptr<QTemporaryDir> m_home;
     quint16 m_firstPort = 0;  ///< first of nine free ports

@@ -27,7 +27,7 @@ namespace {
 struct Bench {
     RecordingSink sink;
     TraceIndex index{{Membership::ofSize(3, 0)}};
-    LiveFacts live;
+    LiveStatus live;
     CommandConsole console{index, sink, live};
     QPlainTextEdit* log = console.findChild<QPlainTextEdit*>(u"consoleLog"_s);
     QAbstractItemView* popup = console.findChild<QCompleter*>()->popup();
@@ -70,7 +70,7 @@ private slots:
     /// A sentence for the audience is no command of the ensemble, but part of the run.
     void a_sentence_is_said() {
         Bench b;
-        QSignalSpy said(&b.live, &LiveFacts::sayAsked);
+        QSignalSpy said(&b.live, &LiveStatus::sayAsked);
         b.type(u"say \"Who leads now?\""_s);
         QCOMPARE(said.size(), 1);
         QCOMPARE(said.first().first().toString(), u"Who leads now?"_s);
@@ -131,14 +131,14 @@ private slots:
     void what_was_answered_before_stands_in_the_log() {
         RecordingSink sink;
         const TraceIndex index{{Membership::ofSize(3, 0)}};
-        LiveFacts live;
-        for (std::size_t i = 0; i <= LiveFacts::MostLines; ++i)
+        LiveStatus live;
+        for (std::size_t i = 0; i <= LiveStatus::MostLines; ++i)
             live.tell(QString::number(i));
         const CommandConsole console(index, sink, live);
         const QStringList lines = console.findChild<QPlainTextEdit*>(u"consoleLog"_s)->toPlainText().split(u'\n');
-        QCOMPARE(lines.size(), static_cast<qsizetype>(LiveFacts::MostLines));
+        QCOMPARE(lines.size(), static_cast<qsizetype>(LiveStatus::MostLines));
         QCOMPARE(lines.first(), u"1"_s);
-        QCOMPARE(lines.last(), QString::number(LiveFacts::MostLines));
+        QCOMPARE(lines.last(), QString::number(LiveStatus::MostLines));
     }
 
     void the_history_outlives_the_window() {
@@ -208,7 +208,7 @@ private slots:
         QLineEdit before(&window);
         RecordingSink sink;
         TraceIndex index{{Membership::ofSize(3, 0)}};
-        LiveFacts live;
+        LiveStatus live;
         CommandConsole console(index, sink, live, &window);
         window.show();
         window.activateWindow();

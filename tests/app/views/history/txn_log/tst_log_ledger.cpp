@@ -57,8 +57,8 @@ struct Run {
         return ledger.mark(ledger.momentAt(seq), static_cast<std::size_t>(node - 1), t);
     }
     EntryStep step(std::uint64_t seq, int node, TxnRef t) { return at(seq, node, t).step; }
-    EntryFacts facts(std::uint64_t seq, int node, TxnRef t) {
-        return ledger.facts(seq, static_cast<std::size_t>(node - 1), t);
+    EntryHistory info(std::uint64_t seq, int node, TxnRef t) {
+        return ledger.seqs(seq, static_cast<std::size_t>(node - 1), t);
     }
 };
 
@@ -83,13 +83,13 @@ private slots:
         QCOMPARE(run.step(committed, 2, t), EntryStep::Acked);  // node 2 has not heard of the commit yet
         QCOMPARE(run.step(applied, 2, t), EntryStep::Applied);
         QCOMPARE(run.step(applied, 3, t), EntryStep::Absent);
-        const EntryFacts facts = run.facts(applied, 2, t);
-        QCOMPARE(facts.written, written);
-        QCOMPARE(facts.durable, durable);
-        QCOMPARE(facts.acked, acked);
-        QCOMPARE(facts.committed, committed);
-        QCOMPARE(facts.applied, applied);
-        QCOMPARE(run.facts(acked, 2, t).applied, std::uint64_t{0});
+        const EntryHistory info = run.info(applied, 2, t);
+        QCOMPARE(info.written, written);
+        QCOMPARE(info.durable, durable);
+        QCOMPARE(info.acked, acked);
+        QCOMPARE(info.committed, committed);
+        QCOMPARE(info.applied, applied);
+        QCOMPARE(run.info(acked, 2, t).applied, std::uint64_t{0});
     }
 
     /// A leader that has crashed no longer knows what it committed, and a cut-off node cannot hear of it.
@@ -127,9 +127,9 @@ private slots:
         QCOMPARE(run.step(cut, 1, base), EntryStep::Durable);
         QCOMPARE(run.step(again, 1, tail), EntryStep::Written);
         QCOMPARE(run.step(second, 1, tail), EntryStep::Durable);
-        QCOMPARE(run.facts(first, 1, tail).durable, first);
-        QCOMPARE(run.facts(second, 1, tail).durable, second);
-        QCOMPARE(run.facts(cut, 1, tail).removed, cut);
+        QCOMPARE(run.info(first, 1, tail).durable, first);
+        QCOMPARE(run.info(second, 1, tail).durable, second);
+        QCOMPARE(run.info(cut, 1, tail).removed, cut);
     }
 
     /// A truncation removes only durable transactions. A transaction that is logged but not durable yet was written
@@ -172,8 +172,8 @@ private slots:
         QCOMPARE(run.step(killed, 1, t), EntryStep::Durable);
         run.add(1, trace::TreeReset{});
         const auto second = run.apply(1, t);
-        QCOMPARE(run.facts(second, 1, t).applied, second);
-        QCOMPARE(run.facts(first, 1, t).applied, first);
+        QCOMPARE(run.info(second, 1, t).applied, second);
+        QCOMPARE(run.info(first, 1, t).applied, first);
     }
 
     void snapshotBringsItsHistoryAndReplacesTheRest() {

@@ -188,7 +188,7 @@ private:
         auto next = std::make_unique<ZnodePanel>(m_ensemble.run.index, m_ensemble.run.state, m_ensemble.run.clients,
                                                  m_ensemble);
         next->resize(500, 760);
-        QObject::connect(&m_ensemble.live, &LiveFacts::answered, next.get(), &ZnodePanel::takeVerdict);
+        QObject::connect(&m_ensemble.live, &LiveStatus::answered, next.get(), &ZnodePanel::takeVerdict);
         if (m_panel) next->takeTextsOf(*m_panel);
         m_panel = std::move(next);
         m_panel->show();

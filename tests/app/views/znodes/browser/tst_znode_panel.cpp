@@ -37,7 +37,7 @@ namespace {
 struct Bench {
     test::SmallEnsemble e;
     ViewState state;
-    ClientFacts clients{e.index};
+    ClientInfo clients{e.index};
     ZnodePanel panel{e.index, state, clients, e};
     QSignalSpy said{&panel, &ZnodePanel::said};
     QTreeView* tree = find<QTreeView>("znodeTree");

@@ -32,7 +32,7 @@ struct Looks {
     bool reducedMotion = false;  ///< messages stand still and are counted; changes are not animated
 };
 
-class LiveFacts : public QObject {
+class LiveStatus : public QObject {
     Q_OBJECT
 public:
     /// Number of lines that lines() keeps.

@@ -1,4 +1,4 @@
-#include "app/model/run/live_facts.h"
+#include "app/model/run/live_status.h"
 
 #include <utility>
 
@@ -6,72 +6,72 @@
 
 namespace qs::app {
 
-void LiveFacts::setPace(const Pace& pace) {
+void LiveStatus::setPace(const Pace& pace) {
     if (std::exchange(m_pace, pace) != pace) emit timeChanged();
 }
 
-void LiveFacts::setSpeed(const Speed& speed) {
+void LiveStatus::setSpeed(const Speed& speed) {
     if (std::exchange(m_speed, speed) != speed) emit timeChanged();
 }
 
-void LiveFacts::setCapabilities(const Capabilities& capabilities) {
+void LiveStatus::setCapabilities(const Capabilities& capabilities) {
     if (std::exchange(m_capabilities, capabilities) != capabilities) emit timeChanged();
 }
 
-void LiveFacts::setRecording(bool on) {
+void LiveStatus::setRecording(bool on) {
     if (std::exchange(m_recording, on) != on) emit timeChanged();
 }
 
-void LiveFacts::setOutsideWaits(bool waits) {
+void LiveStatus::setOutsideWaits(bool waits) {
     if (std::exchange(m_outsideWaits, waits) != waits) emit timeChanged();
 }
 
-void LiveFacts::setMoment(VirtualTime moment) {
+void LiveStatus::setMoment(VirtualTime moment) {
     if (std::exchange(m_moment, moment) != moment) emit momentChanged();
 }
 
-void LiveFacts::setEndpoints(const QList<Endpoint>& endpoints) {
+void LiveStatus::setEndpoints(const QList<Endpoint>& endpoints) {
     if (std::exchange(m_endpoints, endpoints) != endpoints) emit outsideChanged();
 }
 
-void LiveFacts::setClients(const QList<OutsideClient>& clients) {
+void LiveStatus::setClients(const QList<OutsideClient>& clients) {
     if (std::exchange(m_clients, clients) != clients) emit outsideChanged();
 }
 
-void LiveFacts::setUsage(const QList<ReplicaUsage>& usage) {
+void LiveStatus::setUsage(const QList<ReplicaUsage>& usage) {
     if (std::exchange(m_usage, usage) != usage) emit usageChanged();
 }
 
-void LiveFacts::setFailure(const QString& why) {
+void LiveStatus::setFailure(const QString& why) {
     m_failure = why;
     emit failed();
 }
 
-void LiveFacts::setLooks(const Looks& looks) {
+void LiveStatus::setLooks(const Looks& looks) {
     m_looks = looks;
     emit looksChanged();
 }
 
-void LiveFacts::setTrap(const QString& text) {
+void LiveStatus::setTrap(const QString& text) {
     if (std::exchange(m_trap, text) != text) emit trapChanged();
 }
 
-void LiveFacts::setHintedStep(const QString& command) {
+void LiveStatus::setHintedStep(const QString& command) {
     if (std::exchange(m_hintedStep, command) != command) emit hintChanged();
 }
 
-void LiveFacts::tell(const QString& line) {
+void LiveStatus::tell(const QString& line) {
     if (m_lines.size() == MostLines) m_lines.pop_front();
     m_lines.push_back(line);
     ++m_told;
     emit told();
 }
 
-void LiveFacts::answer(const QString& command, bool ok, const QString& text) {
+void LiveStatus::answer(const QString& command, bool ok, const QString& text) {
     tell((ok ? tr("%1    - %2") : tr("%1    - failed: %2")).arg(briefCommand(command), text));
     emit answered(command, ok, text);
 }
 
 }  // namespace qs::app
 
-#include "moc_live_facts.cpp"
+#include "moc_live_status.cpp"

@@ -13,11 +13,11 @@
 
 namespace qs::app {
 
-class ClientFacts : public QObject, private Projection {
+class ClientInfo : public QObject, private Projection {
     Q_OBJECT
 public:
     /// Attaches the client projections to `index`, which from then on applies each record to them.
-    explicit ClientFacts(TraceIndex& index);
+    explicit ClientInfo(TraceIndex& index);
 
     /// Emits the signals for the batch that the index has just taken. Call it once after each batch.
     void finishBatch();
@@ -63,7 +63,7 @@ struct SessionLife {
     /// `left` tells, even in the state Renewed.
     bool isOutside = false;
 };
-SessionLife lifeOf(SessionId session, std::int32_t timeoutMs, const TraceIndex& index, const ClientFacts& clients);
+SessionLife lifeOf(SessionId session, std::int32_t timeoutMs, const TraceIndex& index, const ClientInfo& clients);
 QString lifetimeText(const SessionLife& life);
 
 /// Name of the session: "client ada (0x1000...)", for an outside client "python3 (0x1000...)", or "0x1000..." if the

@@ -6,12 +6,12 @@
 #include <memory>
 
 #include "app/backend/world.h"
-#include "app/common/lesson_facts.h"
+#include "app/common/lesson_state.h"
 #include "app/workspaces/compare/kept_comparison.h"
 
 namespace qs::app {
 
-struct WindowFacts {
+struct WindowInfo {
     BilingualText title;             ///< name of the scenario; empty if none is played
     quint64 seed = 0;                ///< seed of the simulation; 0 for server processes
     QString folder;                  ///< folder of the servers' zoo.cfg files; empty for a Lab (the simulation)
@@ -19,7 +19,7 @@ struct WindowFacts {
     Capabilities capabilities = SimulatorCapabilities;
     BilingualText question = {};                   ///< question that the scenario answers; may be empty
     Challenge challenge = {};                      ///< game that the user plays with the ensemble
-    std::shared_ptr<LessonFacts> lesson = {};      ///< the lesson that the run plays; null: it plays none
+    std::shared_ptr<LessonState> lesson = {};      ///< the lesson that the run plays; null: it plays none
     QHostAddress listen{QHostAddress::LocalHost};  ///< address of this computer at which programs outside connect
     /// The comparison, which outlives this ensemble.
     std::shared_ptr<KeptComparison> comparison = std::make_shared<KeptComparison>();
@@ -27,6 +27,6 @@ struct WindowFacts {
     QString badge() const;
 };
 
-WindowFacts factsOf(const World& world);
+WindowInfo windowInfoFor(const World& world);
 
 }  // namespace qs::app

@@ -17,10 +17,10 @@ struct Lesson {
     std::vector<LessonPage> pages;  ///< at least one
 };
 
-class LessonFacts : public QObject {
+class LessonState : public QObject {
     Q_OBJECT
 public:
-    explicit LessonFacts(Lesson lesson) : m_lesson(std::move(lesson)) {}
+    explicit LessonState(Lesson lesson) : m_lesson(std::move(lesson)) {}
 
     const Lesson& lesson() const { return m_lesson; }
     const LessonPlace& place() const { return m_place; }

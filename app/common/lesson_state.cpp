@@ -1,14 +1,14 @@
-#include "app/common/lesson_facts.h"
+#include "app/common/lesson_state.h"
 
 namespace qs::app {
 
 using Stage = LessonPlace::Stage;
 
-const LessonPage* LessonFacts::page() const {
+const LessonPage* LessonState::page() const {
     return m_place.page == 0 ? nullptr : &m_lesson.pages.at(m_place.page - 1);
 }
 
-void LessonFacts::setPlace(const LessonPlace& place) {
+void LessonState::setPlace(const LessonPlace& place) {
     if (place == m_place) return;
     if (place.page != m_place.page) m_guess = -1;
     m_place = place;
@@ -16,7 +16,7 @@ void LessonFacts::setPlace(const LessonPlace& place) {
     emit changed();
 }
 
-void LessonFacts::choose(int choice) {
+void LessonState::choose(int choice) {
     if (m_place.stage != Stage::Asked && m_place.stage != Stage::Task) return;
     m_guess = choice;
     emit changed();
@@ -24,19 +24,19 @@ void LessonFacts::choose(int choice) {
 }
 
 /// A second click must not leave the place that comes next.
-void LessonFacts::leave() {
+void LessonState::leave() {
     if (!std::exchange(m_leaves, true)) emit goOnAsked();
 }
 
-bool LessonFacts::mayGoOn() const {
+bool LessonState::mayGoOn() const {
     return m_place.stage == Stage::Explained ||
            (m_place.stage == Stage::Asked && m_guess >= 0 && page()->task.text.empty());
 }
 
-void LessonFacts::next() {
+void LessonState::next() {
     if (mayGoOn()) leave();
 }
 
 }  // namespace qs::app
 
-#include "moc_lesson_facts.cpp"
+#include "moc_lesson_state.cpp"

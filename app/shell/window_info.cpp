@@ -1,4 +1,4 @@
-#include "app/shell/window_facts.h"
+#include "app/shell/window_info.h"
 
 #include <QFileInfo>
 
@@ -16,14 +16,14 @@ BilingualText titleOf(const scenario::Scenario& scenario, bool isRun) {
 
 }  // namespace
 
-QString WindowFacts::badge() const {
+QString WindowInfo::badge() const {
     if (capabilities.runsInBackground) return MainWindow::tr("Local cluster (background) - %1").arg(folder);
     return capabilities.inMemory ? MainWindow::tr("Simulator - seed %1").arg(seed)
                                  : MainWindow::tr("Local cluster - %1").arg(folder);
 }
 
-WindowFacts factsOf(const World& world) {
-    WindowFacts out;
+WindowInfo windowInfoFor(const World& world) {
+    WindowInfo out;
     out.capabilities = capabilitiesOf(world);
     out.listen = listenOf(world);
     if (const auto* local = std::get_if<LocalEnsembleOptions>(&world)) {
@@ -39,7 +39,7 @@ WindowFacts factsOf(const World& world) {
     out.title = titleOf(scenario, simulator.repeat);
     out.question = scenario.question;
     if (simulator.page > 0)
-        out.lesson = std::make_shared<LessonFacts>(
+        out.lesson = std::make_shared<LessonState>(
             Lesson{QString::fromStdString(scenario.file), titleOf(scenario, false), scenario::lessonPages(scenario)});
     return out;
 }

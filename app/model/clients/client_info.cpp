@@ -1,4 +1,4 @@
-#include "app/model/clients/client_facts.h"
+#include "app/model/clients/client_info.h"
 
 #include <QCoreApplication>
 #include <algorithm>
@@ -34,7 +34,7 @@ VirtualTime silentSince(const ConnectionSpan& span, const TraceIndex& index, con
 
 }  // namespace
 
-ClientFacts::ClientFacts(TraceIndex& index)
+ClientInfo::ClientInfo(TraceIndex& index)
     : sessions(index.clientIndex()),
       requests(sessions, index.tables()),
       expiries(index, requests),
@@ -44,7 +44,7 @@ ClientFacts::ClientFacts(TraceIndex& index)
     index.attach(*this);
 }
 
-void ClientFacts::apply(const trace::Record& record) {
+void ClientInfo::apply(const trace::Record& record) {
     requests.apply(record);
     m_answers.insert(m_answers.end(), requests.answers().begin(), requests.answers().end());
     expiries.apply(record);
@@ -52,7 +52,7 @@ void ClientFacts::apply(const trace::Record& record) {
     calls.apply(record);
 }
 
-void ClientFacts::finishBatch() {
+void ClientInfo::finishBatch() {
     expiries.advance(m_index.live().now());
     for (const RequestAnswer& answer : std::exchange(m_answers, {}))
         emit answered(answer);
@@ -60,7 +60,7 @@ void ClientFacts::finishBatch() {
     if (m_reportedWatches > first) emit watchesFired(first);
 }
 
-SessionLife lifeOf(SessionId session, std::int32_t timeoutMs, const TraceIndex& index, const ClientFacts& clients) {
+SessionLife lifeOf(SessionId session, std::int32_t timeoutMs, const TraceIndex& index, const ClientInfo& clients) {
     using enum SessionLife::State;
     const ClientIndex& ledger = clients.sessions;
     const VirtualTime now = index.now();
@@ -140,4 +140,4 @@ QString listedName(const std::string& client) {
 
 }  // namespace qs::app
 
-#include "moc_client_facts.cpp"
+#include "moc_client_info.cpp"
