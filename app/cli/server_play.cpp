@@ -22,27 +22,27 @@ public:
     const trace::Tables& tables() const override { return m_play.m_tables; }
     std::vector<NodeId> nodes(const command::Selection& selection) const override {
         command::Standing standing{m_play.m_setting.membership, leader(), {}, {}};
-        for (const auto& [id, node] : m_play.m_picture.nodes())
+        for (const auto& [id, node] : m_play.m_state.nodes())
             if (node.alive && node.zab.role == trace::Role::Following) standing.following.insert(id);
         const auto found = command::select(standing, selection);
         return found ? *found : std::vector<NodeId>();
     }
-    NodeId leader() const override { return m_play.m_picture.leader(); }
+    NodeId leader() const override { return m_play.m_state.leader(); }
     trace::Role role(NodeId node) const override {
-        const NodeView& view = m_play.m_picture.node(node);
+        const NodeView& view = m_play.m_state.node(node);
         return view.alive ? view.zab.role : trace::Role::Down;
     }
     bool serving(NodeId node) const override {
-        const NodeView& view = m_play.m_picture.node(node);
+        const NodeView& view = m_play.m_state.node(node);
         return view.alive && view.serving && !view.frozen;
     }
     const tree::Tree* treeOf(NodeId node) const override {
-        const NodeView& view = m_play.m_picture.node(node);
+        const NodeView& view = m_play.m_state.node(node);
         return view.alive ? &view.tree : nullptr;
     }
     bool converged() const override {
         std::optional<trace::TxnRef> history;
-        for (const auto& [id, node] : m_play.m_picture.nodes()) {
+        for (const auto& [id, node] : m_play.m_state.nodes()) {
             if (!node.alive) continue;
             if (!serving(id) || (history && *history != node.history)) return false;
             history = node.history;
@@ -50,7 +50,7 @@ public:
         return leader() && history;
     }
     bool hasClient(const std::string& name) const override {
-        return std::ranges::any_of(m_play.m_picture.clients(), [&](const auto& client) {
+        return std::ranges::any_of(m_play.m_state.clients(), [&](const auto& client) {
             const SessionId session = client.second.session;
             return session &&
                    (m_play.m_requests.outsideName(session) == name || m_play.m_requests.clientOf(session) == name);
@@ -58,7 +58,7 @@ public:
     }
     std::vector<std::string> clients() const override {
         std::vector<std::string> out;
-        for (const auto& [connection, client] : m_play.m_picture.clients()) {
+        for (const auto& [connection, client] : m_play.m_state.clients()) {
             if (!client.session) continue;
             const std::string& outside = m_play.m_requests.outsideName(client.session);
             const std::string& name = outside.empty() ? m_play.m_requests.clientOf(client.session) : outside;
@@ -69,7 +69,7 @@ public:
     const PaxosRules& paxos() const override { return m_play.m_setting.paxos; }
     std::string status() const override {
         std::string out;
-        for (const auto& [id, node] : m_play.m_picture.nodes())
+        for (const auto& [id, node] : m_play.m_state.nodes())
             out += (out.empty() ? "" : "; ") +
                    trace::formatNodeStatus(id, role(id), node.zab.epoch, node.logged, node.serving, node.frozen);
         return out;
@@ -85,7 +85,7 @@ ServerPlay::ServerPlay(scenario::Scenario scenario, const trace::Setting& settin
       m_desk(desk),
       m_ended(std::move(ended)),
       m_histories(setting.firstSequence),
-      m_picture(setting, m_tables, m_histories) {}
+      m_state(setting, m_tables, m_histories) {}
 
 std::string ServerPlay::problemOf(const scenario::Scenario& scenario) {
     using namespace scenario;
@@ -150,7 +150,7 @@ void ServerPlay::proceed() {
         const trace::Record record = m_coming.front();
         m_coming.pop_front();
         if (m_unseen.empty()) m_judge.noteNodesBefore(nextOn(), Servers(*this));
-        m_picture.apply(record);
+        m_state.apply(record);
         m_unseen.push_back(record);
         m_now = std::max(m_now, record.at);
         noteDone(record);

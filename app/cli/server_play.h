@@ -8,7 +8,7 @@
 
 #include "app/backend/api/ensemble_desk.h"
 #include "app/model/clients/request_ledger.h"
-#include "app/model/state/picture.h"
+#include "app/model/state/cluster_state.h"
 #include "engine/simulation/scenario/judge.h"
 #include "engine/simulation/scenario/report.h"
 
@@ -52,11 +52,11 @@ private:
     scenario::Judge m_judge;
     trace::Tables m_tables;
     TreeHistories m_histories;
-    Picture m_picture;
+    ClusterState m_state;
     ClientIndex m_clients{m_tables, ClientIndex::History::Discard};
     RequestLedger m_requests{m_clients, m_tables};
     std::vector<trace::CheckStatus> m_checks;
-    std::deque<trace::Record> m_coming;   ///< records that are not in m_picture yet
+    std::deque<trace::Record> m_coming;   ///< records that are not in m_state yet
     std::vector<trace::Record> m_unseen;  ///< records that are there, and that no step has seen yet
     VirtualTime m_heardUpTo;              ///< time up to which the trace is known
     VirtualTime m_now;                    ///< time up to which the steps have seen it

@@ -109,8 +109,8 @@ int report(const Options& options) {
 int renderScreenshot(const Options& options) {
     const auto scene = StillWindow::open({options.scenario, options.at, options.theme, options.language, options.size});
     if (!scene) return failWith(scene.error().message());
-    const QPixmap picture = (*scene)->window().grab();
-    const QString problem = saveFile(options.screenshot, [&picture](QIODevice& out) { picture.save(&out, "PNG"); });
+    const QPixmap image = (*scene)->window().grab();
+    const QString problem = saveFile(options.screenshot, [&image](QIODevice& out) { image.save(&out, "PNG"); });
     return problem.isEmpty() ? 0 : failWith(problem.toStdString(), 1);
 }
 

@@ -128,7 +128,7 @@ MainWindow::MainWindow(const WindowInfo& info, const Context& context, ThemeChoi
     connect(menus, &WindowMenus::settingsRequested, this, &MainWindow::showSettings);
     connect(m_actions, &EnsembleActions::stopServersRequested, this, &MainWindow::endAsked);
     m_files->setTextCheck([this] { return m_panels->znodes().unsavedTexts(); });
-    m_frame->currentPicture()->setFocus();
+    m_frame->currentView()->setFocus();
 }
 
 MainWindow::~MainWindow() {
@@ -187,7 +187,7 @@ void MainWindow::addWorkspaces() {
                           [this](const std::string& path) { m_panels->znodes().expandTo(path); },
                           [this](const std::string& path) {
                               m_frame->open(u"recipes"_s);
-                              qobject_cast<RecipePage*>(m_frame->currentPicture())->showLock(path);
+                              qobject_cast<RecipePage*>(m_frame->currentView())->showLock(path);
                           }};
     m_frame->addWorkspace(isZab ? debugWorkspace(m_context, debug) : noDebugWorkspace(beginZab));
     connect(m_frame, &WindowFrame::opened, this, [this](const Workspace& workspace) {

@@ -55,7 +55,7 @@ private:
 
 }  // namespace
 
-LearnDesk learnDesk(RunFiles& files, const std::function<QWidget*()>& makePicture, const Workspace& lock) {
+LearnDesk learnDesk(RunFiles& files, const std::function<QWidget*()>& makeView, const Workspace& lock) {
     const auto list = [] {
         QList<LessonList::Entry> out;
         for (const SuppliedScenario& each : listSuppliedScenarios())
@@ -65,7 +65,7 @@ LearnDesk learnDesk(RunFiles& files, const std::function<QWidget*()>& makePictur
     const auto open = [&files](const QString& file, int page) {
         files.open(file, false, static_cast<std::size_t>(page));
     };
-    return {list, open, makePicture, lock};
+    return {list, open, makeView, lock};
 }
 
 StartPage* makeStartPage(RunFiles& files, QWidget* parent) {

@@ -64,7 +64,7 @@ void WindowMenus::updateFor(const Workspace& workspace) {
     m_runActions.setEnabled(workspace.hasTime);
     m_panelActions.setEnabled(workspace.hasRail);
     if (m_znodeMenu) m_znodeMenu->menuAction()->setEnabled(workspace.showsEnsemble);
-    m_find->setEnabled(workspace.hasRail || dynamic_cast<FindHere*>(m_targets.frame.currentPicture()));
+    m_find->setEnabled(workspace.hasRail || dynamic_cast<FindHere*>(m_targets.frame.currentView()));
     m_canvasMenu->clear();
     if (canvas()) m_canvasMenu->addActions(canvas()->viewActions());
     m_canvasMenu->setEnabled(canvas());
@@ -213,7 +213,7 @@ void WindowMenus::addPresenterKeys() {
 void WindowMenus::find() {
     for (QWidget* at = QApplication::focusWidget(); at; at = at->parentWidget())
         if (auto* here = dynamic_cast<FindHere*>(at)) return here->find();
-    if (auto* here = dynamic_cast<FindHere*>(m_targets.frame.currentPicture())) return here->find();
+    if (auto* here = dynamic_cast<FindHere*>(m_targets.frame.currentView())) return here->find();
     m_targets.frame.panels().open(u"events"_s);
     m_targets.panels.events().list().find();
 }
@@ -229,13 +229,13 @@ void WindowMenus::zoom(int steps) {
 
 /// Entering presenter mode also opens the highlighted lesson, or the search result on the start page.
 void WindowMenus::togglePresenterMode() {
-    auto* start = qobject_cast<StartPage*>(m_targets.frame.currentPicture());
+    auto* start = qobject_cast<StartPage*>(m_targets.frame.currentView());
     if (start) m_targets.frame.open(u"explore"_s);
     m_targets.presenter.setOn(!m_targets.presenter.isOn());
     if (m_targets.presenter.isOn() && start) return start->openFound();
-    QWidget* picture = m_targets.frame.currentPicture();
-    auto* lessons = qobject_cast<LessonList*>(picture);
-    if (!lessons) lessons = picture->findChild<LessonList*>();
+    QWidget* view = m_targets.frame.currentView();
+    auto* lessons = qobject_cast<LessonList*>(view);
+    if (!lessons) lessons = view->findChild<LessonList*>();
     if (m_targets.presenter.isOn() && lessons && lessons->isVisible()) lessons->openHighlighted();
 }
 
@@ -256,7 +256,7 @@ void WindowMenus::showAbout() {
 }
 
 TopologyCanvas* WindowMenus::canvas() const {
-    QWidget* shown = m_targets.frame.currentPicture();
+    QWidget* shown = m_targets.frame.currentView();
     while (shown->focusProxy())
         shown = shown->focusProxy();
     return qobject_cast<TopologyCanvas*>(shown);

@@ -131,7 +131,7 @@ enum class Compared { Cut, Healed, Apart };
 Arrange comparison(Compared what) {
     return [what](StillWindow& scene) -> QWidget* {
         scene.window().frame().open(u"compare"_s);
-        auto* page = static_cast<ComparePage*>(scene.window().frame().currentPicture());
+        auto* page = static_cast<ComparePage*>(scene.window().frame().currentView());
         // The page learns late how far a fast run has come. So the end passes slowly, and each picture shows nearly the
         // same moment whenever it is drawn.
         const auto press = [page](const char* name, int forMs) {
@@ -166,13 +166,13 @@ Arrange comparison(Compared what) {
 
 QWidget* startFilms(StillWindow& scene) {
     startPage(scene);
-    scene.window().frame().currentPicture()->findChild<QAbstractButton*>(u"startDemos"_s)->click();
+    scene.window().frame().currentView()->findChild<QAbstractButton*>(u"startDemos"_s)->click();
     return &scene.window();
 }
 
 QWidget* startSearch(StillWindow& scene) {
     startPage(scene);
-    scene.window().frame().currentPicture()->findChild<QLineEdit*>()->setText(u"lo"_s);
+    scene.window().frame().currentView()->findChild<QLineEdit*>()->setText(u"lo"_s);
     return &scene.window();
 }
 

@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/model/recipes/lock_picture.h"
+#include "app/model/recipes/lock_state.h"
 #include "app/model/run/run.h"
 #include "engine/trace/stream/stream_reader.h"
 
@@ -24,11 +24,11 @@ int main(int argc, char** argv) {
     if (!opened) return 2;
     trace::StreamReader reader = std::move(opened).value();
     Run run(reader.setting());
-    LockPicture lock;
+    LockState lock;
     std::ptrdiff_t most = 0;
     for (auto batch = reader.next(1); batch && !batch->records.empty(); batch = reader.next(1)) {
         run.append(*batch);
-        LockPicture now = lockPictureOf(argv[2], run.index, run.clients);
+        LockState now = lockStateOf(argv[2], run.index, run.clients);
         const auto watches =
             std::ranges::count_if(now.queue, [](const LockPlace& place) { return place.watches.has_value(); });
         const std::ptrdiff_t size = std::ssize(now.queue) + watches;

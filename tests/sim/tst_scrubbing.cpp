@@ -8,8 +8,8 @@
 
 #include "app/model/history/trace_index.h"
 #include "app/model/text/status_sentence.h"
-#include "tests/support/picture_summary.h"
 #include "tests/support/random_run.h"
+#include "tests/support/state_summary.h"
 
 namespace tst_scrubbing {
 

@@ -24,28 +24,28 @@ std::optional<VirtualTime> lostAt(const OwnClient& client, const std::optional<R
 }
 
 /// The node at which a client without a connection is shown; none: it has asked nothing yet, or the node is not known.
-NodeId lastPlace(const std::string& name, const OwnClient& client, const Picture& picture,
+NodeId lastPlace(const std::string& name, const OwnClient& client, const ClusterState& state,
                  const RequestLedger& requests) {
-    const auto last = requests.history().last(name, picture.now());
+    const auto last = requests.history().last(name, state.now());
     if (!last) return {};
     const NodeId node = last->node ? last->node : client.first;
-    return picture.nodes().contains(node) ? node : NodeId{};
+    return state.nodes().contains(node) ? node : NodeId{};
 }
 
 }  // namespace
 
-ClientLink linkOf(const Picture& picture, const std::string& client, NodeId node) {
-    const auto fault = picture.clientFaults().find(client);
-    if (fault == picture.clientFaults().end()) return ClientLink::Good;
+ClientLink linkOf(const ClusterState& state, const std::string& client, NodeId node) {
+    const auto fault = state.clientFaults().find(client);
+    if (fault == state.clientFaults().end()) return ClientLink::Good;
     if (node && NodeSet{fault->second.cutFrom}.contains(node)) return ClientLink::Cut;
     return fault->second.delay.us != 0 ? ClientLink::Delayed : ClientLink::Good;
 }
 
-std::vector<PlacedClient> clientsAt(const Picture& picture, const RequestLedger& requests) {
+std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestLedger& requests) {
     std::vector<PlacedClient> out;
     std::map<std::pair<SessionId, std::string>, std::size_t> placed;  // index in `out`
     std::set<std::string> names;
-    for (const auto& [connection, view] : picture.clients()) {
+    for (const auto& [connection, view] : state.clients()) {
         if (!view.session) continue;
         const std::string& name = view.outside ? requests.outsideName(view.session) : requests.clientOf(view.session);
         const PlacedClient client{view.node, name, connection, view.since, false, view.outside};
@@ -61,28 +61,28 @@ std::vector<PlacedClient> clientsAt(const Picture& picture, const RequestLedger&
         }
     }
     for (const auto& [name, client] : requests.clients()) {
-        if (!isThere(client, picture.now()) || names.contains(name)) continue;
-        const NodeId node = client.home ? client.home : lastPlace(name, client, picture, requests);
+        if (!isThere(client, state.now()) || names.contains(name)) continue;
+        const NodeId node = client.home ? client.home : lastPlace(name, client, state, requests);
         if (node) out.push_back({node, name, {}});
     }
-    const auto& processes = picture.recipes().clients();
+    const auto& processes = state.recipes().clients();
     for (PlacedClient& client : out) {
         const auto process = client.outside ? processes.end() : processes.find(client.name);
         client.isFrozen = process != processes.end() && process->second.state == trace::ClientState::Frozen;
-        client.link = linkOf(picture, requests.nameAt(client.name, picture.seq()), client.node);
+        client.link = linkOf(state, requests.nameAt(client.name, state.seq()), client.node);
         const auto own = requests.clients().find(client.name);
         client.stays = !client.outside && own != requests.clients().end() && own->second.home;
-        if (!client.name.empty()) client.last = requests.history().last(client.name, picture.now());
+        if (!client.name.empty()) client.last = requests.history().last(client.name, state.now());
         if (!client.outside && own != requests.clients().end())
-            client.lostAt = lostAt(own->second, client.last, picture.now());
+            client.lostAt = lostAt(own->second, client.last, state.now());
     }
     std::ranges::sort(out, {}, [](const PlacedClient& c) { return std::tie(c.node, c.name, c.connection); });
     return out;
 }
 
-NodeId nodeOf(const std::string& client, const Picture& picture, const RequestLedger& requests) {
+NodeId nodeOf(const std::string& client, const ClusterState& state, const RequestLedger& requests) {
     const ClientView* newest = nullptr;
-    for (const auto& [connection, view] : picture.clients()) {
+    for (const auto& [connection, view] : state.clients()) {
         const bool its = view.session && !view.outside && requests.clientOf(view.session) == client;
         if (its && (!newest || newest->since <= view.since)) newest = &view;
     }

@@ -6,14 +6,14 @@
 #include <vector>
 
 #include "app/model/clients/request_ledger.h"
-#include "app/model/state/picture.h"
+#include "app/model/state/cluster_state.h"
 
 namespace qs::app {
 
 /// A fault between a client and a node.
 enum class ClientLink : std::uint8_t { Good, Delayed, Cut };
 /// `client`: its name in commands.
-ClientLink linkOf(const Picture& picture, const std::string& client, NodeId node);
+ClientLink linkOf(const ClusterState& state, const std::string& client, NodeId node);
 
 struct PlacedClient {
     NodeId node;
@@ -36,10 +36,10 @@ struct ChosenClient {
 };
 
 /// All clients that have a session, and those of this program that wait for one, by node and name.
-std::vector<PlacedClient> clientsAt(const Picture& picture, const RequestLedger& requests);
+std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestLedger& requests);
 
 /// The node that serves a client of this program; none: no node does.
-NodeId nodeOf(const std::string& client, const Picture& picture, const RequestLedger& requests);
+NodeId nodeOf(const std::string& client, const ClusterState& state, const RequestLedger& requests);
 
 /// A client that stays at the node and has not ended; empty: there is none. Of several, the one that began last.
 std::string clientOfNode(NodeId node, const RequestLedger& requests);

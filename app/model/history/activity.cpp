@@ -31,7 +31,7 @@ void Bucket::merge(const Bucket& later) {
 }
 
 Activity::Activity(const Membership& membership, const trace::Tables& tables, const IntervalIndex& intervals,
-                   const ClientIndex& clients, const Picture& before)
+                   const ClientIndex& clients, const ClusterState& before)
     : m_tables(tables),
       m_intervals(intervals),
       m_clients(clients),

@@ -9,8 +9,8 @@
 #include "app/model/history/band_list.h"
 #include "app/model/history/latency_histogram.h"
 #include "app/model/state/client_index.h"
+#include "app/model/state/cluster_state.h"
 #include "app/model/state/interval_index.h"
-#include "app/model/state/picture.h"
 #include "app/model/store/history_places.h"
 
 namespace qs::app {
@@ -46,7 +46,7 @@ public:
     /// Requires: `intervals` receives each record before this projection, and `clients` and `before` receive it
     /// afterwards.
     Activity(const Membership& membership, const trace::Tables& tables, const IntervalIndex& intervals,
-             const ClientIndex& clients, const Picture& before);
+             const ClientIndex& clients, const ClusterState& before);
 
     void apply(const trace::Record& r) override;
     /// Extends the activity up to `moment`, without further records.
@@ -81,7 +81,7 @@ private:
     const trace::Tables& m_tables;
     const IntervalIndex& m_intervals;
     const ClientIndex& m_clients;
-    const Picture& m_before;
+    const ClusterState& m_before;
     std::vector<NodeId> m_nodes;
     std::map<NodeId, std::size_t> m_indexOf;
     BandList<FaultKind> m_faults;

@@ -57,9 +57,9 @@ GiveUp giveUpOf(const trace::Record& r, const NodeView& before, const RecordStor
     return atOnce || before.serving ? GiveUp::Unknown : GiveUp::NoConnection;
 }
 
-NodeSet linkedWith(NodeId node, const Picture& picture, const std::set<Link>& cuts) {
+NodeSet linkedWith(NodeId node, const ClusterState& state, const std::set<Link>& cuts) {
     NodeSet out;
-    for (const NodeId id : picture.runningVoters().nodes())
+    for (const NodeId id : state.runningVoters().nodes())
         if (id == node || (!cuts.contains({node, id}) && !cuts.contains({id, node}))) out.insert(id);
     return out;
 }
@@ -67,8 +67,8 @@ NodeSet linkedWith(NodeId node, const Picture& picture, const std::set<Link>& cu
 namespace {
 
 /// `rival`: becomes the proposer whose client wants another value than the chosen one, if there is one.
-PaxosStepInfo paxosStepInfo(const trace::Record& r, const Picture& before, NodeId& rival) {
-    const PaxosPicture& paxos = before.paxos();
+PaxosStepInfo paxosStepInfo(const trace::Record& r, const ClusterState& before, NodeId& rival) {
+    const PaxosState& paxos = before.paxos();
     const PaxosNodeView& node = paxos.node(r.node);
     PaxosStepInfo out;
     out.hasLostVotes = paxos.hasLostVotes();
@@ -476,7 +476,7 @@ private:
     }
 
     const trace::Record& m_r;
-    const Picture& m_before;
+    const ClusterState& m_before;
     const CaptionContext& m_context;
 };
 

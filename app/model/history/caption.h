@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "app/model/state/client_index.h"
-#include "app/model/state/picture.h"
+#include "app/model/state/cluster_state.h"
 #include "app/model/state/undecided_proposals.h"
 #include "app/model/store/record_store.h"
 
@@ -131,7 +131,7 @@ struct Caption {
 };
 
 struct CaptionContext {
-    const Picture& before;  ///< the picture before the record
+    const ClusterState& before;  ///< the picture before the record
     const Membership& membership;
     const RecordStore& records;           ///< all records up to the one that gets the caption; may hold later ones
     const UndecidedProposals& undecided;  ///< the undecided proposals before the record
@@ -145,6 +145,6 @@ std::optional<Caption> captionOf(const trace::Record& r, const CaptionContext& c
 GiveUp giveUpOf(const trace::Record& r, const NodeView& before, const RecordStore& records);
 
 /// The running voters whose links to and from `node` are not cut, and `node` itself if it is a running voter.
-NodeSet linkedWith(NodeId node, const Picture& picture, const std::set<Link>& cuts);
+NodeSet linkedWith(NodeId node, const ClusterState& state, const std::set<Link>& cuts);
 
 }  // namespace qs::app

@@ -101,7 +101,7 @@ bool sameStory(const Caption& a, const Caption& b, const trace::Tables& tables) 
 }
 
 /// True: what `older` says of its nodes still holds, so that a newer caption may repeat it.
-bool stillHolds(const Caption& older, const Picture& before) {
+bool stillHolds(const Caption& older, const ClusterState& before) {
     return std::ranges::all_of(older.nodes.nodes(), [&](NodeId id) {
         const NodeView& node = before.node(id);
         switch (older.kind) {

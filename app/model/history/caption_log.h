@@ -15,7 +15,7 @@ class CaptionLog final : public Projection {
 public:
     /// Requires: `clients` and `before` receive each record after this projection.
     CaptionLog(const Membership& membership, const RecordStore& records, const ClientIndex& clients,
-               const Picture& before)
+               const ClusterState& before)
         : m_membership(membership), m_records(records), m_clients(clients), m_before(before) {}
 
     void apply(const trace::Record& r) override;
@@ -61,7 +61,7 @@ private:
     Membership m_membership;
     const RecordStore& m_records;
     const ClientIndex& m_clients;
-    const Picture& m_before;
+    const ClusterState& m_before;
     std::deque<Caption> m_captions;
     std::vector<trace::Saying> m_sayings;
     VirtualTime m_lastProposal = VirtualTime::ofMs(-1'000'000);

@@ -43,7 +43,7 @@ void TraceIndex::take(const trace::Batch& batch) {
 }
 
 void TraceIndex::show(std::uint64_t seq, VirtualTime moment) {
-    const Picture& keyframe = *std::prev(std::ranges::upper_bound(m_keyframes, seq, {}, &Picture::seq));
+    const ClusterState& keyframe = *std::prev(std::ranges::upper_bound(m_keyframes, seq, {}, &ClusterState::seq));
     // m_past can go on to a later moment, but not back to an earlier one: advance() has removed proposals that the
     // earlier one needs.
     const bool goOn = m_past && m_past->seq() <= seq && m_past->now() <= moment && m_past->seq() >= keyframe.seq();

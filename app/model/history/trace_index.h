@@ -10,8 +10,8 @@
 #include "app/model/history/activity.h"
 #include "app/model/history/caption_log.h"
 #include "app/model/state/client_index.h"
+#include "app/model/state/cluster_state.h"
 #include "app/model/state/interval_index.h"
-#include "app/model/state/picture.h"
 #include "app/model/store/record_store.h"
 
 namespace qs::app {
@@ -48,8 +48,8 @@ public:
     const RecordStore& records() const { return m_records; }
     const trace::Tables& tables() const { return m_records.tables(); }
     /// The picture at the moment shown; valid until the next call of append() or a show function.
-    const Picture& shown() const { return m_past ? *m_past : m_live; }
-    const Picture& live() const { return m_live; }
+    const ClusterState& shown() const { return m_past ? *m_past : m_live; }
+    const ClusterState& live() const { return m_live; }
 
     VirtualTime now() const { return shown().now(); }
     const std::map<NodeId, NodeView>& nodes() const { return shown().nodes(); }
@@ -87,9 +87,9 @@ private:
     trace::Setting m_setting;
     RecordStore m_records;
     mutable TreeHistories m_histories;  ///< a cache: asking it changes nothing that can be seen
-    Picture m_live;
-    std::deque<Picture> m_keyframes;  ///< Copies of earlier states, ordered by seq().
-    std::optional<Picture> m_past;
+    ClusterState m_live;
+    std::deque<ClusterState> m_keyframes;  ///< Copies of earlier states, ordered by seq().
+    std::optional<ClusterState> m_past;
     IntervalIndex m_intervals;
     ClientIndex m_clients;
     Activity m_activity;

@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "app/model/run/live_status.h"
-#include "app/model/state/picture.h"
+#include "app/model/state/cluster_state.h"
 #include "engine/trace/command/command.h"
 #include "engine/trace/record/record.h"
 
@@ -23,8 +23,8 @@ inline command::Deliver arrivalOf(NodeId from, const trace::MessageSent& message
 
 /// The selected message or, if none is selected, the one that was sent first and is not held. Null: none is under way.
 /// `selected`: seq of the selected record.
-inline const FlightView* nextByHand(const Picture& picture, std::uint64_t selected) {
-    const auto& flights = picture.flights();
+inline const FlightView* nextByHand(const ClusterState& state, std::uint64_t selected) {
+    const auto& flights = state.flights();
     auto next = flights.find(selected);
     if (next == flights.end()) next = std::ranges::find_if(flights, [](const auto& each) { return !each.second.held; });
     return next == flights.end() ? nullptr : &next->second;
@@ -32,10 +32,10 @@ inline const FlightView* nextByHand(const Picture& picture, std::uint64_t select
 
 /// The step that comes next by hand: the one that a hint proposes or, without a hint, the delivery of nextByHand().
 /// Nullopt: no message is under way.
-inline std::optional<command::Command> nextStep(const Picture& picture, std::uint64_t selected,
+inline std::optional<command::Command> nextStep(const ClusterState& state, std::uint64_t selected,
                                                 const LiveStatus& live) {
     if (!live.hintedStep().isEmpty()) return command::parse(live.hintedStep().toStdString()).value();
-    const FlightView* next = nextByHand(picture, selected);
+    const FlightView* next = nextByHand(state, selected);
     if (!next) return std::nullopt;
     return arrivalOf(next->from, next->message, next->sent);
 }

@@ -1,5 +1,5 @@
 // The clients of this program that run recipes, at one moment, as their own records tell: who takes itself for the
-// holder of a lock, and what the file that they write to has seen. Part of the picture; LockPicture and its like tell
+// holder of a lock, and what the file that they write to has seen. Part of the picture; LockState and its like tell
 // what the ensemble knows.
 #pragma once
 

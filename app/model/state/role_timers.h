@@ -2,7 +2,7 @@
 // cancelled, so NodeView::timers also holds timers that no longer run.
 #pragma once
 
-#include "app/model/state/picture.h"
+#include "app/model/state/cluster_state.h"
 
 namespace qs::app {
 

@@ -1,6 +1,6 @@
 #include "app/model/state/undecided_proposals.h"
 
-#include "app/model/state/picture.h"
+#include "app/model/state/cluster_state.h"
 
 namespace qs::app {
 

@@ -288,13 +288,13 @@ private:
 
 }  // namespace
 
-std::vector<Link> disturbedLinks(const Caption& caption, const Picture& picture) {
+std::vector<Link> disturbedLinks(const Caption& caption, const ClusterState& state) {
     std::vector<Link> out;
     std::ranges::copy_if(caption.links, std::back_inserter(out), [&](const Link& link) {
-        const auto clog = picture.clogs().find(link);
-        return picture.cuts().contains(link) || picture.delays().contains(link) ||
-               (clog != picture.clogs().end() && clog->second > picture.now()) ||
-               std::ranges::any_of(picture.holds(), [&](const trace::HoldChanged& hold) {
+        const auto clog = state.clogs().find(link);
+        return state.cuts().contains(link) || state.delays().contains(link) ||
+               (clog != state.clogs().end() && clog->second > state.now()) ||
+               std::ranges::any_of(state.holds(), [&](const trace::HoldChanged& hold) {
                    return hold.from == link.first && hold.to == link.second;
                });
     });

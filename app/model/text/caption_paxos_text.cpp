@@ -306,7 +306,7 @@ private:
     const Caption& m_c;
     const TraceIndex& m_index;
     const trace::Tables& m_tables;
-    const PaxosPicture& m_paxos;  ///< the ensemble at the moment shown
+    const PaxosState& m_paxos;  ///< the ensemble at the moment shown
     const PaxosRules& m_rules;
 };
 

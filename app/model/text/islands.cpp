@@ -40,20 +40,20 @@ std::vector<NodeSet> sidesOf(const std::set<std::pair<NodeId, NodeId>>& cuts, co
 }
 
 /// The sides of the ensemble. If only nodes that do not answer keep it together, they stand apart.
-std::vector<NodeSet> sidesOf(const Picture& picture, const Membership& membership) {
+std::vector<NodeSet> sidesOf(const ClusterState& state, const Membership& membership) {
     const std::vector<NodeId> all = membership.all().nodes();
-    std::vector<NodeSet> sides = sidesOf(picture.cuts(), all);
+    std::vector<NodeSet> sides = sidesOf(state.cuts(), all);
     if (!sides.empty()) return sides;
     std::vector<NodeId> running;
     NodeSet others;
     for (const NodeId node : all) {
-        if (answers(picture.node(node))) {
+        if (answers(state.node(node))) {
             running.push_back(node);
         } else {
             others.insert(node);
         }
     }
-    sides = sidesOf(picture.cuts(), running);
+    sides = sidesOf(state.cuts(), running);
     if (sides.size() < 2) return {};
     sides.push_back(others);
     return sides;
@@ -61,26 +61,26 @@ std::vector<NodeSet> sidesOf(const Picture& picture, const Membership& membershi
 
 /// Whether a serving leader of the island is followed by a quorum. Without leaders, enough servers for a write must
 /// run.
-bool canWrite(const Island& island, const Picture& picture, const Membership& membership) {
-    if (picture.isLeaderless()) return island.voting.size() >= picture.store().writes;
+bool canWrite(const Island& island, const ClusterState& state, const Membership& membership) {
+    if (state.isLeaderless()) return island.voting.size() >= state.store().writes;
     for (const NodeId leader : island.voting.nodes()) {
-        const NodeView& view = picture.node(leader);
+        const NodeView& view = state.node(leader);
         if (view.zab.role != trace::Role::Leading || !view.serving) continue;
         NodeSet followers;
         for (const NodeId node : island.voting.nodes())
-            if (picture.node(node).zab.leader == leader) followers.insert(node);
+            if (state.node(node).zab.leader == leader) followers.insert(node);
         if (membership.isQuorum(followers)) return true;
     }
     return false;
 }
 
-IslandState stateOf(const Island& island, const Picture& picture, const Membership& membership) {
-    if (canWrite(island, picture, membership)) return IslandState::CanWrite;
-    if (picture.isLeaderless())
-        return island.voting.empty()                           ? IslandState::Refuses
-               : island.voting.size() >= picture.store().reads ? IslandState::ReadsOnly
-                                                               : IslandState::Unconfirmed;
-    const auto isServing = [&](NodeId node) { return answers(picture.node(node)) && picture.node(node).serving; };
+IslandState stateOf(const Island& island, const ClusterState& state, const Membership& membership) {
+    if (canWrite(island, state, membership)) return IslandState::CanWrite;
+    if (state.isLeaderless())
+        return island.voting.empty()                         ? IslandState::Refuses
+               : island.voting.size() >= state.store().reads ? IslandState::ReadsOnly
+                                                             : IslandState::Unconfirmed;
+    const auto isServing = [&](NodeId node) { return answers(state.node(node)) && state.node(node).serving; };
     if (membership.isQuorum(island.voting)) {
         const bool noticed = !std::ranges::all_of(island.voting.nodes(), isServing);
         return noticed ? IslandState::Electing : IslandState::LostLeader;
@@ -88,7 +88,7 @@ IslandState stateOf(const Island& island, const Picture& picture, const Membersh
     const std::vector<NodeId> nodes = island.nodes.nodes();
     if (std::ranges::any_of(nodes, isServing)) return IslandState::CannotCommit;
     const bool reads = std::ranges::any_of(
-        nodes, [&](NodeId node) { return answers(picture.node(node)) && picture.node(node).zab.readOnly; });
+        nodes, [&](NodeId node) { return answers(state.node(node)) && state.node(node).zab.readOnly; });
     return reads ? IslandState::ReadsOnly : IslandState::Refuses;
 }
 
@@ -106,15 +106,15 @@ std::ptrdiff_t groupsOf(NodeSet voters, const Membership& membership) {
     });
 }
 
-QString reachTitle(const Picture& picture, const Membership& membership) {
-    const std::set<Link>& cuts = picture.cuts();
+QString reachTitle(const ClusterState& state, const Membership& membership) {
+    const std::set<Link>& cuts = state.cuts();
     const auto [from, to] = *cuts.begin();
     if (cuts.size() == 1) return PartitionText::tr("Node %1 cannot receive from node %2").arg(to.value).arg(from.value);
     if (cuts.size() == 2 && cuts.contains({to, from}))
         return PartitionText::tr("Nodes %1 and %2 cannot reach each other").arg(from.value).arg(to.value);
     NodeSet whole;
     for (const NodeId node : membership.all().nodes())
-        if (answers(picture.node(node))) whole.insert(node);
+        if (answers(state.node(node))) whole.insert(node);
     for (const auto& [a, b] : cuts) {
         whole.erase(a);
         whole.erase(b);
@@ -126,13 +126,13 @@ QString reachTitle(const Picture& picture, const Membership& membership) {
 }
 
 /// Without leaders, a server needs others only to have enough of them for a request.
-QString whoAnswers(const Picture& picture) {
-    const StoreRules& rules = picture.store();
+QString whoAnswers(const ClusterState& state) {
+    const StoreRules& rules = state.store();
     if (rules.isAlone()) return PartitionText::tr("Each node serves requests on its own.");
-    const NodeSet running = picture.runningVoters();
+    const NodeSet running = state.runningVoters();
     NodeSet able;
     for (const NodeId node : running.nodes())
-        if (linkedWith(node, picture, picture.cuts()).size() >= std::max(rules.reads, rules.writes)) able.insert(node);
+        if (linkedWith(node, state, state.cuts()).size() >= std::max(rules.reads, rules.writes)) able.insert(node);
     if (able.empty()) return PartitionText::tr("No node can reach enough peers to respond.");
     if (able == running) return PartitionText::tr("Every node can still reach enough peers to respond.");
     return PartitionText::tr("Only these nodes can reach enough peers to respond: %1.").arg(spoken(able));
@@ -140,15 +140,15 @@ QString whoAnswers(const Picture& picture) {
 
 }  // namespace
 
-std::optional<Reach> reachOf(const Picture& picture, const Membership& membership) {
-    const std::set<Link>& cuts = picture.cuts();
-    if (cuts.empty() || !sidesOf(picture, membership).empty()) return std::nullopt;
-    if (picture.isLeaderless()) return Reach{reachTitle(picture, membership), whoAnswers(picture)};
-    const NodeSet running = picture.runningVoters();
+std::optional<Reach> reachOf(const ClusterState& state, const Membership& membership) {
+    const std::set<Link>& cuts = state.cuts();
+    if (cuts.empty() || !sidesOf(state, membership).empty()) return std::nullopt;
+    if (state.isLeaderless()) return Reach{reachTitle(state, membership), whoAnswers(state)};
+    const NodeSet running = state.runningVoters();
     NodeSet able;
     for (const NodeId voter : running.nodes())
-        if (membership.isQuorum(linkedWith(voter, picture, cuts))) able.insert(voter);
-    Reach out{reachTitle(picture, membership), {}};
+        if (membership.isQuorum(linkedWith(voter, state, cuts))) able.insert(voter);
+    Reach out{reachTitle(state, membership), {}};
     if (able.empty()) {
         out.whoLeads = PartitionText::tr("No node can reach a quorum, so none can lead.");
     } else if (able == running) {
@@ -163,12 +163,12 @@ std::optional<Reach> reachOf(const Picture& picture, const Membership& membershi
     return out;
 }
 
-std::vector<Island> islandsOf(const Picture& picture, const Membership& membership) {
+std::vector<Island> islandsOf(const ClusterState& state, const Membership& membership) {
     std::vector<Island> islands;
-    if (!picture.paxos().rules().all().empty()) return islands;  // the roles of Paxos have places of their own
-    for (const NodeSet& side : sidesOf(picture, membership)) {
-        Island island{side, side.intersect(picture.runningVoters()), {}};
-        island.state = stateOf(island, picture, membership);
+    if (!state.paxos().rules().all().empty()) return islands;  // the roles of Paxos have places of their own
+    for (const NodeSet& side : sidesOf(state, membership)) {
+        Island island{side, side.intersect(state.runningVoters()), {}};
+        island.state = stateOf(island, state, membership);
         islands.push_back(island);
     }
     return islands;

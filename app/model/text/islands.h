@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "app/model/state/picture.h"
+#include "app/model/state/cluster_state.h"
 
 namespace qs::app {
 
@@ -30,7 +30,7 @@ struct Island {
 /// nodes of different sides hear each other. Crashed and frozen nodes that stand on no side are together the last.
 /// Empty: no link is cut, or the cuts make no such sides, like a bridge or a cut in one direction; or the ensemble runs
 /// Paxos.
-std::vector<Island> islandsOf(const Picture& picture, const Membership& membership);
+std::vector<Island> islandsOf(const ClusterState& state, const Membership& membership);
 
 /// Part of the votes that the island has: "3 of 5". Counts voters; with weights their weight, and with groups the
 /// groups in which the island has a majority.
@@ -47,6 +47,6 @@ struct Reach {
     bool operator==(const Reach&) const = default;
 };
 /// None: no link is cut, or the cuts make sides.
-std::optional<Reach> reachOf(const Picture& picture, const Membership& membership);
+std::optional<Reach> reachOf(const ClusterState& state, const Membership& membership);
 
 }  // namespace qs::app

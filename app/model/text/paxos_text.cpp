@@ -12,8 +12,8 @@ namespace {
 class PaxosText {
     Q_DECLARE_TR_FUNCTIONS(Paxos)
 public:
-    PaxosText(const Picture& picture, const trace::Tables& tables)
-        : m_paxos(picture.paxos()), m_tables(tables), m_outlook(m_paxos.outlook(tables)) {}
+    PaxosText(const ClusterState& state, const trace::Tables& tables)
+        : m_paxos(state.paxos()), m_tables(tables), m_outlook(m_paxos.outlook(tables)) {}
 
     PaxosStanding standing() const {
         const auto& chosen = m_paxos.chosen();
@@ -58,7 +58,7 @@ private:
         return {tr("Nothing is chosen yet: %1 or %2 can win").arg(values.join(tr(", ", "between values")), last)};
     }
 
-    const PaxosPicture& m_paxos;
+    const PaxosState& m_paxos;
     const trace::Tables& m_tables;
     const PaxosOutlook m_outlook;
 };
@@ -103,8 +103,8 @@ QString eitherName(NodeSet nodes, const trace::Tables& tables) {
     return inSentence(nodes, joined(nodes, tables, PaxosText::tr("%1 or %2", "the last two names of nodes")));
 }
 
-PaxosStanding paxosStanding(const Picture& picture, const trace::Tables& tables) {
-    return PaxosText(picture, tables).standing();
+PaxosStanding paxosStanding(const ClusterState& state, const trace::Tables& tables) {
+    return PaxosText(state, tables).standing();
 }
 
 QString standingSentence(const TraceIndex& index) {

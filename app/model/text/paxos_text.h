@@ -23,7 +23,7 @@ struct PaxosStanding {
     trace::TextRef value = {};  ///< the one value that `words` are about; 0: there is none
     bool isBad = false;         ///< two values are chosen, or another one can still be
 };
-PaxosStanding paxosStanding(const Picture& picture, const trace::Tables& tables);
+PaxosStanding paxosStanding(const ClusterState& state, const trace::Tables& tables);
 
 /// One sentence on the ensemble at the moment shown: who leads and can write, or for Paxos what is chosen.
 QString standingSentence(const TraceIndex& index);

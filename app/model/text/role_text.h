@@ -3,7 +3,7 @@
 
 #include <QString>
 
-#include "app/model/state/picture.h"
+#include "app/model/state/cluster_state.h"
 
 namespace qs::app {
 

@@ -12,16 +12,16 @@ namespace {
 class Sentence {
     Q_DECLARE_TR_FUNCTIONS(StatusSentence)
 public:
-    Sentence(const Picture& picture, const Membership& membership) : m_picture(picture), m_membership(membership) {}
+    Sentence(const ClusterState& state, const Membership& membership) : m_state(state), m_membership(membership) {}
 
     QString text() const {
-        if (m_picture.isLeaderless()) return withoutLeaders();
-        const NodeId leader = m_picture.leader();
+        if (m_state.isLeaderless()) return withoutLeaders();
+        const NodeId leader = m_state.leader();
         if (!leader) return withoutLeader();
-        if (m_picture.node(leader).frozen && !m_membership.isQuorum(m_picture.runningVoters())) return withoutLeader();
-        if (m_picture.node(leader).frozen)
+        if (m_state.node(leader).frozen && !m_membership.isQuorum(m_state.runningVoters())) return withoutLeader();
+        if (m_state.node(leader).frozen)
             return tr("The leader, node %1, is frozen. Writes stall until it is replaced.").arg(leader.value);
-        const NodeSet linked = linkedWith(leader, m_picture, m_picture.cuts());
+        const NodeSet linked = linkedWith(leader, m_state, m_state.cuts());
         if (!m_membership.isQuorum(linked) && linked.size() == 1)
             return tr("The leader, node %1, is isolated. Writes cannot commit.").arg(leader.value);
         if (!m_membership.isQuorum(linked))
@@ -38,9 +38,9 @@ public:
 
 private:
     QString withoutLeaders() const {
-        const NodeSet running = m_picture.runningVoters();
+        const NodeSet running = m_state.runningVoters();
         if (running.empty()) return tr("Writes are unavailable: no node is running.");
-        const int needed = m_picture.store().writes;
+        const int needed = m_state.store().writes;
         if (running.size() < needed) return tr("Writes are unavailable: they need %n node(s).", nullptr, needed);
         if (needed > 1)
             return tr("Nodes %1 accept writes. Each write needs %2 of them.").arg(spoken(running)).arg(needed);
@@ -50,12 +50,12 @@ private:
     }
 
     QString withoutLeader() const {
-        const NodeSet running = m_picture.runningVoters();
+        const NodeSet running = m_state.runningVoters();
         bool hear = false;  // a quorum of running voters hear each other
         NodeId elected;     // it leads, and does not serve yet
         for (const NodeId id : running.nodes()) {
-            const NodeView& node = m_picture.node(id);
-            const bool reaches = m_membership.isQuorum(linkedWith(id, m_picture, m_picture.cuts()));
+            const NodeView& node = m_state.node(id);
+            const bool reaches = m_membership.isQuorum(linkedWith(id, m_state, m_state.cuts()));
             hear = hear || reaches;
             if (reaches && node.zab.role == trace::Role::Leading) elected = id;
         }
@@ -71,21 +71,21 @@ private:
     /// The nodes that serve clients under this leader, and reach it.
     NodeSet servedBy(NodeId leader) const {
         NodeSet out;
-        for (const auto& [id, node] : m_picture.nodes()) {
-            const bool cut = m_picture.cuts().contains({id, leader}) || m_picture.cuts().contains({leader, id});
+        for (const auto& [id, node] : m_state.nodes()) {
+            const bool cut = m_state.cuts().contains({id, leader}) || m_state.cuts().contains({leader, id});
             if (node.alive && !node.frozen && node.serving && node.zab.leader == leader && !cut) out.insert(id);
         }
         return out;
     }
 
-    const Picture& m_picture;
+    const ClusterState& m_state;
     const Membership& m_membership;
 };
 
 }  // namespace
 
-QString statusSentence(const Picture& picture, const Membership& membership) {
-    return Sentence(picture, membership).text();
+QString statusSentence(const ClusterState& state, const Membership& membership) {
+    return Sentence(state, membership).text();
 }
 
 QString shortOfQuorum(NodeSet nodes, const Membership& membership) {

@@ -3,11 +3,11 @@
 
 #include <QString>
 
-#include "app/model/state/picture.h"
+#include "app/model/state/cluster_state.h"
 
 namespace qs::app {
 
-QString statusSentence(const Picture& picture, const Membership& membership);
+QString statusSentence(const ClusterState& state, const Membership& membership);
 
 /// Part of the voters, like "2 of 5 nodes (a quorum is 3)". With weights or groups it names no number for a quorum.
 QString shortOfQuorum(NodeSet nodes, const Membership& membership);

@@ -23,7 +23,7 @@ FrameBody::FrameBody(QWidget* parent)
         layOut();
     });
     connect(m_column, &PanelColumn::left, this, [this] {
-        if (m_picture) m_picture->setFocus(Qt::OtherFocusReason);
+        if (m_view) m_view->setFocus(Qt::OtherFocusReason);
     });
     connect(m_grip, &Grip::dragged, this,
             [this](int pixels) { setPanelWidth(m_panelWidth - static_cast<int>(pixels / typeScale())); });
@@ -35,13 +35,13 @@ void FrameBody::setPanels(const QList<Panel>& panels) {
     m_rail->setPanels(panels);
 }
 
-void FrameBody::setPicture(QWidget* picture) {
-    if (m_picture) m_picture->hide();
-    m_picture = picture;
-    m_picture->setParent(this);
-    m_picture->lower();
+void FrameBody::setView(QWidget* view) {
+    if (m_view) m_view->hide();
+    m_view = view;
+    m_view->setParent(this);
+    m_view->lower();
     layOut();
-    m_picture->show();
+    m_view->show();
 }
 
 QStringList FrameBody::notePanels() {
@@ -79,7 +79,7 @@ void FrameBody::layOut() {
     m_grip->setGeometry(room - panels, 0, Grip::Thickness, height());
     m_grip->raise();
     const bool beside = width() >= scaled(WidthBeside);
-    if (m_picture) m_picture->setGeometry(0, 0, beside ? room - panels : room, height());
+    if (m_view) m_view->setGeometry(0, 0, beside ? room - panels : room, height());
 }
 
 void FrameBody::resizeEvent(QResizeEvent*) {

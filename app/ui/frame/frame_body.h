@@ -24,7 +24,7 @@ public:
     Rail& rail() { return *m_rail; }
     void setPanels(const QList<Panel>& panels);
     /// Shows this picture, and hides the one before it.
-    void setPicture(QWidget* picture);
+    void setView(QWidget* view);
     /// Notes the open panels, if the rail is shown. Returns the noted ones.
     QStringList notePanels();
     /// The panels close when the rail goes. The noted ones open when it comes back.
@@ -42,7 +42,7 @@ protected:
 private:
     void layOut();
 
-    QWidget* m_picture = nullptr;
+    QWidget* m_view = nullptr;
     Rail* m_rail;
     PanelColumn* m_column;
     Grip* m_grip;

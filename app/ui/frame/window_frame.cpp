@@ -80,7 +80,7 @@ void WindowFrame::open(int workspace) {
     m_body->notePanels();  // before the new picture borrows one of them
     make(workspace);
     const bool fromTabs = m_tabs->isAncestorOf(QApplication::focusWidget());
-    m_body->setPicture(m_pictures.at(workspace));
+    m_body->setView(m_pictures.at(workspace));
     if (!fromTabs) m_pictures.at(workspace)->setFocus();
     m_tabs->setCurrent(workspace);
     showBars();
@@ -117,7 +117,7 @@ int WindowFrame::indexOf(const QString& name) const {
     qFatal("unknown workspace: %s", qPrintable(name));
 }
 
-QWidget* WindowFrame::picture(const QString& name) {
+QWidget* WindowFrame::view(const QString& name) {
     const int workspace = indexOf(name);
     make(workspace);
     return m_pictures.at(workspace);

@@ -38,10 +38,10 @@ public:
     void open(const QString& name) { open(indexOf(name)); }
     int current() const { return m_current; }
     /// The picture of the open workspace.
-    QWidget* currentPicture() const { return m_pictures.at(m_current); }
+    QWidget* currentView() const { return m_pictures.at(m_current); }
     /// The picture of the workspace of that name, which is made if it was never open. Requires: there is such a
     /// workspace.
-    QWidget* picture(const QString& name);
+    QWidget* view(const QString& name);
     PanelColumn& panels() { return m_body->panels(); }
     FrameBody& body() { return *m_body; }
     Rail& rail() { return m_body->rail(); }

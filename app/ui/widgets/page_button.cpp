@@ -123,7 +123,7 @@ void PageButton::paintEvent(QPaintEvent*) {
     if (filled && hasFocus()) paintPlate(painter, rect().adjusted(3, 3, -3, -3), Qt::transparent, ink, 2);
 
     const int above = height() - usualHeight();
-    if (above > 0) paintPicture(painter, QRectF(0, scaled(ButtonGap), width(), above));
+    if (above > 0) paintIllustration(painter, QRectF(0, scaled(ButtonGap), width(), above));
     QRect inside = rect().adjusted(scaled(ButtonPadding), above, -scaled(ButtonPadding), 0);
     if (!m_note.isEmpty()) {
         painter.setFont(typeFont(Type::Small));

@@ -35,7 +35,7 @@ protected:
     bool event(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     /// Draws what stands above the text.
-    virtual void paintPicture(QPainter& /*painter*/, const QRectF& /*area*/) const {}
+    virtual void paintIllustration(QPainter& /*painter*/, const QRectF& /*area*/) const {}
 
 private:
     int besideText() const;

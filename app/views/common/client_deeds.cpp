@@ -17,7 +17,7 @@ struct ClientDeeds {
 };
 
 /// The fault between the client and the nodes; without a cut and a delay if there is none.
-trace::ClientLinkChanged faultOf(const std::string& client, const Picture& now) {
+trace::ClientLinkChanged faultOf(const std::string& client, const ClusterState& now) {
     const auto known = now.clientFaults().find(client);
     return known == now.clientFaults().end() ? trace::ClientLinkChanged{} : known->second;
 }
@@ -29,7 +29,7 @@ ClientDeed connecting(const std::string& client, NodeSet cutFrom) {
 
 }  // namespace
 
-std::vector<ClientDeed> clientDeeds(const std::string& client, ConnectionId outside, const Picture& now) {
+std::vector<ClientDeed> clientDeeds(const std::string& client, ConnectionId outside, const ClusterState& now) {
     std::vector<ClientDeed> out{{Icon::Split, ClientDeeds::tr("Break connection"), breakingOf(client, outside),
                                  ClientDeeds::tr("will reconnect")}};
     if (!command::isClientName(client)) return out;
@@ -45,18 +45,18 @@ std::vector<ClientDeed> clientDeeds(const std::string& client, ConnectionId outs
     return out;
 }
 
-bool isCutFromAll(const std::string& client, const Picture& now) {
+bool isCutFromAll(const std::string& client, const ClusterState& now) {
     const NodeSet cutFrom{faultOf(client, now).cutFrom};
     return std::ranges::all_of(now.nodes(), [cutFrom](const auto& node) { return cutFrom.contains(node.first); });
 }
 
-ClientDeed cutFromAll(const std::string& client, const Picture& now) {
+ClientDeed cutFromAll(const std::string& client, const ClusterState& now) {
     if (isCutFromAll(client, now)) return connecting(client, NodeSet{faultOf(client, now).cutFrom});
     return {Icon::Split, ClientDeeds::tr("Isolate from all servers"), command::CutClient{client, {}},
             ClientDeeds::tr("will expire", "the session of a client")};
 }
 
-ClientDeed cutFromNode(const std::string& client, NodeId node, const Picture& now) {
+ClientDeed cutFromNode(const std::string& client, NodeId node, const ClusterState& now) {
     const NodeSet cutFrom{faultOf(client, now).cutFrom};
     if (!cutFrom.empty() && !isCutFromAll(client, now)) return connecting(client, cutFrom);
     return {Icon::Split, ClientDeeds::tr("Cut off from node %1").arg(node.value),

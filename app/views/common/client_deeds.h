@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "app/model/state/picture.h"
+#include "app/model/state/cluster_state.h"
 #include "app/ui/style/icons.h"
 #include "engine/trace/command/command.h"
 
@@ -21,13 +21,13 @@ struct ClientDeed {
 
 /// The deeds, in the order of the menu. A fault that is in force can be ended. `client`: name of the client.
 /// `outside`: its connection, if it is a program outside; its name may then be none that commands know.
-std::vector<ClientDeed> clientDeeds(const std::string& client, ConnectionId outside, const Picture& now);
+std::vector<ClientDeed> clientDeeds(const std::string& client, ConnectionId outside, const ClusterState& now);
 /// Whether the client is cut off from every node.
-bool isCutFromAll(const std::string& client, const Picture& now);
+bool isCutFromAll(const std::string& client, const ClusterState& now);
 /// Cuts the client off from all nodes; or connects it again if it is cut off from all.
-ClientDeed cutFromAll(const std::string& client, const Picture& now);
+ClientDeed cutFromAll(const std::string& client, const ClusterState& now);
 /// Cuts the client off from that node alone, so that it goes to another one; or connects it with all nodes again if it
 /// is cut off from some, but not from all.
-ClientDeed cutFromNode(const std::string& client, NodeId node, const Picture& now);
+ClientDeed cutFromNode(const std::string& client, NodeId node, const ClusterState& now);
 
 }  // namespace qs::app

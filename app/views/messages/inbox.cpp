@@ -106,7 +106,7 @@ using Lane = std::tuple<NodeId, trace::Channel, std::uint64_t>;
 bool wasCancelled(TimerKind kind, const TimerView& timer, NodeId node, const TraceIndex& index) {
     if (kind != TimerKind::Repeat && kind != TimerKind::Backoff && kind != TimerKind::Ask) return false;
     if (timer.due < index.now()) return true;
-    const PaxosPicture& paxos = index.shown().paxos();
+    const PaxosState& paxos = index.shown().paxos();
     const PaxosNodeView& view = paxos.node(node);
     const auto ballot = paxos.ballots().find(view.ballot);
     return kind == TimerKind::Repeat && view.learned.index != 0 && ballot != paxos.ballots().end() &&

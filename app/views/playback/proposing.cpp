@@ -12,11 +12,11 @@ namespace qs::app {
 Proposing::Proposing(const Context& context, QObject* parent) : QObject(parent), m_context(context) {}
 
 NodeId Proposing::nextProposer() const {
-    const Picture& picture = m_context.run.index.live();
+    const ClusterState& state = m_context.run.index.live();
     NodeId out;
-    for (const NodeId node : picture.paxos().rules().proposers.nodes()) {
-        if (!picture.node(node).alive || picture.node(node).frozen) continue;
-        if (!out || picture.paxos().node(node).ballot < picture.paxos().node(out).ballot) out = node;
+    for (const NodeId node : state.paxos().rules().proposers.nodes()) {
+        if (!state.node(node).alive || state.node(node).frozen) continue;
+        if (!out || state.paxos().node(node).ballot < state.paxos().node(out).ballot) out = node;
     }
     return out;
 }

@@ -58,9 +58,9 @@ void Writer::takeAnswer(const RequestAnswer& answer) {
 }
 
 const tree::Znode* Writer::find(const std::string& path) const {
-    const Picture& picture = m_context.run.index.live();
+    const ClusterState& state = m_context.run.index.live();
     const NodeView* newest = nullptr;
-    for (const auto& [id, node] : picture.nodes())
+    for (const auto& [id, node] : state.nodes())
         if (!newest || newest->applied < node.applied) newest = &node;
     return newest->tree.find(path);
 }

@@ -17,20 +17,20 @@ class FaultActs {
 };
 
 /// Whether no message passes between the node and any other.
-bool isCutOff(NodeId node, const Picture& picture) {
-    const auto& cuts = picture.cuts();
-    return picture.nodes().size() > 1 && std::ranges::all_of(picture.nodes(), [&](const auto& other) {
+bool isCutOff(NodeId node, const ClusterState& state) {
+    const auto& cuts = state.cuts();
+    return state.nodes().size() > 1 && std::ranges::all_of(state.nodes(), [&](const auto& other) {
                return other.first == node || (cuts.contains({node, other.first}) && cuts.contains({other.first, node}));
            });
 }
 
 }  // namespace
 
-std::vector<FaultAct> faultActsOf(const NodeView& node, const Picture& picture) {
+std::vector<FaultAct> faultActsOf(const NodeView& node, const ClusterState& state) {
     const command::Selection it = command::only(node.id);
     const command::Selection all{command::NodeSelector::all()};
     std::vector<FaultAct> out;
-    if (isCutOff(node.id, picture)) {
+    if (isCutOff(node.id, state)) {
         out.push_back({Icon::Heal, FaultActs::tr("Reconnect"), command::Heal{it, all, true}});
     } else {
         out.push_back({Icon::Split, FaultActs::tr("Isolate"), command::Cut{it, all, true}});

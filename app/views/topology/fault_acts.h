@@ -4,7 +4,7 @@
 #include <QString>
 #include <vector>
 
-#include "app/model/state/picture.h"
+#include "app/model/state/cluster_state.h"
 #include "app/ui/style/icons.h"
 #include "engine/trace/command/command.h"
 
@@ -21,7 +21,7 @@ struct FaultAct {
 };
 
 /// The four faults that are needed most, or the end of each that is active.
-std::vector<FaultAct> faultActsOf(const NodeView& node, const Picture& picture);
+std::vector<FaultAct> faultActsOf(const NodeView& node, const ClusterState& state);
 
 /// Begins a menu with the name of the item that it acts on.
 void addMenuTitle(QMenu& menu, const QString& title);

@@ -9,7 +9,7 @@ namespace qs::app {
 namespace {
 
 // Lengths at scale 1.
-constexpr qreal LowPicture = 520;  ///< below this height, everything stands closer
+constexpr qreal CompactHeight = 520;  ///< below this height, everything stands closer
 constexpr qreal TitlesHeight = 30;
 constexpr qreal BoxWidth = 240;
 constexpr qreal NarrowBoxWidth = 190;  ///< with two lines of text; the cards of messages need the room beside it
@@ -25,7 +25,7 @@ public:
     PaxosPlacer(const PaxosRules& rules, QSizeF size, qreal scale) : m_rules(rules), m_size(size), m_scale(scale) {}
 
     Layout place() {
-        const bool isLow = m_size.height() < LowPicture * m_scale;
+        const bool isLow = m_size.height() < CompactHeight * m_scale;
         const qreal margin = (isLow ? 8 : 14) * m_scale;
         const qreal headline = (isLow ? 36 : 44) * m_scale;
         const qreal tallies = (isLow ? 80 : 108) * m_scale;

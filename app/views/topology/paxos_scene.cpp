@@ -17,7 +17,7 @@ class PaxosSceneMaker {
     Q_DECLARE_TR_FUNCTIONS(PaxosScene)
 public:
     explicit PaxosSceneMaker(const TraceIndex& index)
-        : m_picture(index.shown()), m_paxos(m_picture.paxos()), m_tables(index.tables()), m_rules(m_paxos.rules()) {}
+        : m_state(index.shown()), m_paxos(m_state.paxos()), m_tables(index.tables()), m_rules(m_paxos.rules()) {}
 
     PaxosScene make(const TraceIndex& index) const {
         PaxosScene out;
@@ -37,7 +37,7 @@ public:
     QStringList describe(NodeId id) const {
         const PaxosNodeItem node = nodeItem(id);
         QStringList out;
-        const bool isAlive = m_picture.node(id).alive;
+        const bool isAlive = m_state.node(id).alive;
         if (m_rules.proposers.contains(id) && isAlive) {
             out << (node.wants ? tr("Its client requested %1.").arg(node.wants.name)
                                : tr("No client has requested a value."));
@@ -86,7 +86,7 @@ private:
         out.wants = value(node.wants);
         out.proposes = value(node.proposes);
         out.ballot = ballotText(node.ballot);
-        out.promised = ballotText(m_picture.node(id).alive ? node.bound() : onDisk(node));
+        out.promised = ballotText(m_state.node(id).alive ? node.bound() : onDisk(node));
         out.isWriting = bool(node.writes);
         out.accepted = value(node.accepted);
         out.acceptedIn = ballotText(node.acceptedIn);
@@ -150,8 +150,8 @@ private:
                       : tr("accepted by %1; %n more needed", nullptr, missing).arg(who);
     }
 
-    const Picture& m_picture;
-    const PaxosPicture& m_paxos;
+    const ClusterState& m_state;
+    const PaxosState& m_paxos;
     const trace::Tables& m_tables;
     const PaxosRules& m_rules;
 };

@@ -4,7 +4,7 @@
 #include <QPainter>
 #include <vector>
 
-#include "app/model/state/picture.h"
+#include "app/model/state/cluster_state.h"
 #include "app/ui/style/theme.h"
 #include "app/views/topology/geometry.h"
 

@@ -97,7 +97,7 @@ ComparePage::ComparePage(ComparedRun& run, LiveStatus& live, QWidget* parent)
     makeActions();
     m_looks.setInterval(LookEveryMs);
     connect(&m_looks, &QTimer::timeout, this, &ComparePage::look);
-    setFocusProxy(m_panes.front()->picture());
+    setFocusProxy(m_panes.front()->topologyView());
     refresh();
 }
 

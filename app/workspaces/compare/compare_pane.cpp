@@ -8,7 +8,7 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/elided_label.h"
 #include "app/workspaces/compare/compare_text.h"
-#include "app/workspaces/compare/compared_picture.h"
+#include "app/workspaces/compare/compare_topology_view.h"
 #include "app/workspaces/compare/distance_plots.h"
 
 namespace qs::app {
@@ -32,7 +32,7 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
                                tr("Plot the effect of distance between nodes instead of showing the topology"))),
       m_explore(
           makeButton(u"compareExplore"_s, tr("Open in Explore"), tr("Continue from this point with only this system"))),
-      m_picture(new ComparedPicture(system.config.membership(), this)),
+      m_topologyView(new CompareTopologyView(system.config.membership(), this)),
       m_plots(new DistancePlots(this)),
       m_meters(new MeterTable(this)) {
     m_description->setForegroundRole(QPalette::PlaceholderText);
@@ -45,8 +45,8 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
     m_plotsButton->setCheckable(true);
     auto* head = hbox({m_name, {m_description, 1}, m_plotsButton, m_explore});
     head->setSpacing(12);
-    vbox(this, {PaneMargin, 0, PaneMargin, 0}, {head, {m_picture, 1}, {m_plots, 1}, m_meters})->setSpacing(0);
-    connect(m_picture, &ComparedPicture::faultAsked, this, &ComparePane::faultAsked);
+    vbox(this, {PaneMargin, 0, PaneMargin, 0}, {head, {m_topologyView, 1}, {m_plots, 1}, m_meters})->setSpacing(0);
+    connect(m_topologyView, &CompareTopologyView::faultAsked, this, &ComparePane::faultAsked);
     connect(m_plotsButton, &QPushButton::clicked, this, &ComparePane::plotsAsked);
     connect(m_explore, &QPushButton::clicked, this, &ComparePane::exploreAsked);
     showPlots(false);
@@ -82,21 +82,21 @@ QMenu& ComparePane::systems() const {
     return *m_name->menu();
 }
 
-QWidget* ComparePane::picture() const {
-    return m_picture;
+QWidget* ComparePane::topologyView() const {
+    return m_topologyView;
 }
 
 void ComparePane::showPlots(bool on) {
     m_plotsButton->setChecked(on);
-    QWidget* shown = on ? static_cast<QWidget*>(m_plots) : m_picture;
-    QWidget* hidden = on ? static_cast<QWidget*>(m_picture) : m_plots;
+    QWidget* shown = on ? static_cast<QWidget*>(m_plots) : m_topologyView;
+    QWidget* hidden = on ? static_cast<QWidget*>(m_topologyView) : m_plots;
     shown->show();
     if (hidden->hasFocus()) shown->setFocus(Qt::OtherFocusReason);  // else it goes to the next button
     hidden->hide();
 }
 
 void ComparePane::showMoment(const ComparedMoment& moment, std::size_t system, bool glides) {
-    m_picture->showSystem(moment.systems[system], glides);
+    m_topologyView->showSystem(moment.systems[system], glides);
     m_plots->showMoment(moment, system);
     m_meters->setLines(meterLinesOf(moment.systems[system], moment));
 }

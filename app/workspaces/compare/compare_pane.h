@@ -12,7 +12,7 @@ class QToolButton;
 
 namespace qs::app {
 
-class ComparedPicture;
+class CompareTopologyView;
 class DistancePlots;
 class MeterTable;
 
@@ -21,7 +21,7 @@ class ComparePane : public QWidget {
 public:
     explicit ComparePane(const compare::SystemPlan& system, QWidget* parent = nullptr);
 
-    QWidget* picture() const;
+    QWidget* topologyView() const;
     /// The menu below the name, for other systems.
     QMenu& systems() const;
     void setSystem(const compare::SystemPlan& system);
@@ -46,7 +46,7 @@ private:
     QLabel* m_description;
     QPushButton* m_plotsButton;
     QPushButton* m_explore;
-    ComparedPicture* m_picture;
+    CompareTopologyView* m_topologyView;
     DistancePlots* m_plots;
     MeterTable* m_meters;
 };

@@ -192,7 +192,7 @@ private:
     QString story() const {
         CompareBand band;
         band.showMoment(m_moment);
-        return u"<p>%1</p>\n"_s.arg(picture(band, BandLine * (static_cast<int>(m_moment->systems.size()) + 1)));
+        return u"<p>%1</p>\n"_s.arg(renderImage(band, BandLine * (static_cast<int>(m_moment->systems.size()) + 1)));
     }
 
     QString figures() const {
@@ -237,7 +237,7 @@ private:
             DistancePlots plots;
             plots.showMoment(*m_moment, i);
             out += u"<p><b>%1</b><br>%2</p>\n"_s.arg(systemName(m_moment->systems[i].plan).toHtmlEscaped(),
-                                                     picture(plots, PlotHeight));
+                                                     renderImage(plots, PlotHeight));
         }
         return out.isEmpty() ? out : out + paragraph(tr("Each point represents one node at one distance."), "muted");
     }
@@ -268,7 +268,7 @@ private:
     }
 
     /// A view of the window in light colours, at twice its size, so that it is sharp on paper.
-    static QString picture(QWidget& view, int height) {
+    static QString renderImage(QWidget& view, int height) {
         constexpr int Sharpness = 2;
         const Theme light = lightTheme();
         QPalette palette(light.text, light.surface, light.surface, light.border, light.border, light.text,

@@ -81,7 +81,7 @@ void ClientFaults::offer(Place place, const ClientDeed& deed, const QString& why
 }
 
 void ClientFaults::showClient(const PlacedClient* client) {
-    const Picture& now = m_context.run.index.shown();
+    const ClusterState& now = m_context.run.index.shown();
     const bool isNameless = client && !command::isClientName(client->name);
     // A client that is cut off loses its session, and can still be connected again.
     const std::string& selected = m_context.run.state.selectedClient();

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "app/common/plain_text.h"
-#include "app/model/recipes/lock_picture.h"
+#include "app/model/recipes/lock_state.h"
 #include "app/model/store/text.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"

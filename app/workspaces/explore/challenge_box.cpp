@@ -269,12 +269,12 @@ void ChallengeBox::hint() {
 /// A PREPARE that makes an acceptor promise more comes first. Answers let the proposers begin their next ballots, and
 /// an ACCEPT that comes too late is refused.
 std::optional<explorer::PaxosMove> ChallengeBox::stallingMove() const {
-    const Picture& picture = m_context.run.index.live();
+    const ClusterState& cluster = m_context.run.index.live();
     constexpr int Unfit = 3;
-    const auto rankOf = [&picture](const FlightView& flight) {
+    const auto rankOf = [&cluster](const FlightView& flight) {
         const trace::SentBallot* sent = flight.message.ballot();
-        if (!sent || !picture.node(flight.message.to).alive) return Unfit;
-        const Ballot bound = picture.paxos().node(flight.message.to).bound();
+        if (!sent || !cluster.node(flight.message.to).alive) return Unfit;
+        const Ballot bound = cluster.paxos().node(flight.message.to).bound();
         const MessageKind kind = flight.message.kind;
         if (kind == MessageKind::Prepare && sent->ballot > bound) return 0;
         if (kind == MessageKind::Promise || kind == MessageKind::Reject) return 1;
@@ -282,7 +282,7 @@ std::optional<explorer::PaxosMove> ChallengeBox::stallingMove() const {
     };
     explorer::PaxosMove move;
     int best = Unfit;
-    for (const auto& [sent, flight] : picture.flights()) {
+    for (const auto& [sent, flight] : cluster.flights()) {
         const int rank = rankOf(flight);
         if (rank >= best) continue;
         best = rank;

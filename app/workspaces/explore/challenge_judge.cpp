@@ -28,7 +28,7 @@ void ChallengeJudge::apply(const trace::Record& r) {
 }
 
 ChallengeJudge::Verdict ChallengeJudge::judge() {
-    const PaxosPicture& paxos = m_index.live().paxos();
+    const PaxosState& paxos = m_index.live().paxos();
     const bool isSound = m_index.setting().variant == ProtocolVariant::None;
     if (m_kind == Challenge::Kind::StallIt) {
         if (m_wasTooMuchDown || m_hasLostMessage) return Verdict::Void;  // each alone could go on for ever
@@ -44,7 +44,7 @@ ChallengeJudge::Verdict ChallengeJudge::judge() {
 
 /// No second value can be chosen as soon as a single one can still win.
 Challenge::Defeat ChallengeJudge::defeatNow() const {
-    const PaxosPicture& paxos = m_index.live().paxos();
+    const PaxosState& paxos = m_index.live().paxos();
     const PaxosOutlook outlook = paxos.outlook(m_index.tables());
     if (!outlook.isKnown || outlook.any || outlook.values.size() != 1) return {};
     const trace::TextRef value = outlook.values.front();

@@ -30,7 +30,7 @@ std::map<NodeId, QString> notesOf(const QList<ReplicaUsage>& usage) {
 /// Makes the topology canvas. It shows the trace, and LiveStatus tells it the rest: the theme, whether time stands,
 /// what the server processes use, and the moment to show while the run goes on. `fillMenu`: adds to the menu of a node
 /// what clients can do there.
-TopologyCanvas* makePicture(const Context& context, std::function<void(QMenu&, NodeId)> fillMenu) {
+TopologyCanvas* createTopologyView(const Context& context, std::function<void(QMenu&, NodeId)> fillMenu) {
     TraceIndex& index = context.run.index;
     LiveStatus& live = context.live;
     auto* canvas = new TopologyCanvas(index, context.run.state, context.sink);
@@ -70,15 +70,15 @@ Workspace exploreWorkspace(const Context& context, Writer& writer, Proposing& pr
         const auto fillMenu = [context, &proposing](QMenu& menu, NodeId node) {
             if (context.run.index.setting().paxos.proposers.contains(node)) proposing.fillMenu(menu, node);
         };
-        out.make = [context, fillMenu] { return makePicture(context, fillMenu); };
+        out.make = [context, fillMenu] { return createTopologyView(context, fillMenu); };
         out.large = [context, &proposing, challenge] { return new PaxosRow(context, proposing, challenge); };
     } else {
         const auto fillMenu = [&writer](QMenu& menu, NodeId node) { writer.fillMenu(menu, node); };
         out.make = [context, fillMenu, &writer] {
-            TopologyCanvas* picture = makePicture(context, fillMenu);
-            picture->setClientActs(
+            TopologyCanvas* view = createTopologyView(context, fillMenu);
+            view->setClientActs(
                 [&writer](QMenu& menu, const ChosenClient& client) { writer.fillClientMenu(menu, client); });
-            return picture;
+            return view;
         };
         out.large = [context, &writer] { return new ExploreRow(context, writer); };
     }

@@ -74,8 +74,8 @@ std::optional<command::Command> PaxosRow::nextStep() const {
 /// The words for the step of the first button. The Inbox has those of a hinted step.
 QString PaxosRow::nextStepText() const {
     if (!m_context.live.hintedStep().isEmpty()) return tr("Perform the step suggested in the Messages panel");
-    const Picture& picture = m_context.run.index.live();
-    const FlightView* next = nextByHand(picture, m_context.run.state.selectedRecord());
+    const ClusterState& cluster = m_context.run.index.live();
+    const FlightView* next = nextByHand(cluster, m_context.run.state.selectedRecord());
     if (!next) return {};
     const trace::Tables& tables = m_context.run.index.tables();
     const trace::SentBallot* content = next->message.ballot();
@@ -85,14 +85,14 @@ QString PaxosRow::nextStepText() const {
 }
 
 NodeId PaxosRow::victim() const {
-    const Picture& picture = m_context.run.index.live();
+    const ClusterState& cluster = m_context.run.index.live();
     const NodeId selected = m_context.run.state.selectedNode();
-    if (selected && picture.node(selected).alive) return selected;
-    const auto& ballots = picture.paxos().ballots();
+    if (selected && cluster.node(selected).alive) return selected;
+    const auto& ballots = cluster.paxos().ballots();
     for (auto it = ballots.rbegin(); it != ballots.rend(); ++it)
-        if (picture.node(it->first.proposer()).alive) return it->first.proposer();
-    const auto running = std::ranges::find_if(picture.nodes(), [](const auto& each) { return each.second.alive; });
-    return running == picture.nodes().end() ? NodeId() : running->first;
+        if (cluster.node(it->first.proposer()).alive) return it->first.proposer();
+    const auto running = std::ranges::find_if(cluster.nodes(), [](const auto& each) { return each.second.alive; });
+    return running == cluster.nodes().end() ? NodeId() : running->first;
 }
 
 void PaxosRow::fillProposals() {

@@ -14,7 +14,7 @@ namespace qs::app {
 struct LearnDesk {
     std::function<QList<LessonList::Entry>()> list;           ///< the lessons on offer
     std::function<void(const QString& file, int page)> open;  ///< plays a lesson from the begin of a page on
-    std::function<QWidget*()> makePicture;                    ///< makes a topology canvas of the run
+    std::function<QWidget*()> createTopologyView;             ///< makes a topology canvas of the run
     Workspace lock;                                           ///< the workspace that shows a lock of the run's clients
 };
 

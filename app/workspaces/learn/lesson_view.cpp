@@ -20,13 +20,13 @@ LessonView::LessonView(const Context& context, LessonState& lesson, const LearnD
     : m_context(context),
       m_lesson(lesson),
       m_desk(desk),
-      m_picture(static_cast<TopologyCanvas*>(desk.makePicture())),
-      m_hint(new TaskHint(*m_picture)),
+      m_topologyView(static_cast<TopologyCanvas*>(desk.createTopologyView())),
+      m_hint(new TaskHint(*m_topologyView)),
       m_player(new QWidget) {
-    m_picture->setObjectName(QStringLiteral("lessonPicture"));
-    hbox(m_player, NoMargins, {{m_picture, 1}})->setSpacing(0);
+    m_topologyView->setObjectName(QStringLiteral("lessonPicture"));
+    hbox(m_player, NoMargins, {{m_topologyView, 1}})->setSpacing(0);
     addWidget(m_player);
-    setFocusProxy(m_picture);
+    setFocusProxy(m_topologyView);
     connect(&m_lesson, &LessonState::changed, this, &LessonView::follow);
     showColumn();
     connect(&context.run.index, &TraceIndex::updated, this, &LessonView::showLock);
@@ -82,8 +82,8 @@ void LessonView::showLock() {
     QWidget* buttons = m_desk.lock.large();
     buttons->setFixedHeight(scaled(ButtonRow::Height));
     vbox(m_lock, NoMargins, {{clients, 1}, buttons})->setSpacing(0);
-    delete m_player->layout()->replaceWidget(m_picture, m_lock);
-    m_picture->hide();
+    delete m_player->layout()->replaceWidget(m_topologyView, m_lock);
+    m_topologyView->hide();
     setFocusProxy(m_lock);
 }
 

@@ -31,12 +31,12 @@ private:
     const Context m_context;
     LessonState& m_lesson;
     const LearnDesk m_desk;
-    TopologyCanvas* m_picture;
+    TopologyCanvas* m_topologyView;
     TaskHint* m_hint;
     QWidget* m_player;
     LessonColumn* m_column = nullptr;
     qreal m_type = 0;           ///< typeScale() for which the column was made
-    QWidget* m_lock = nullptr;  ///< the lock, in the place of m_picture; null: the clients share none
+    QWidget* m_lock = nullptr;  ///< the lock, in the place of m_topologyView; null: the clients share none
     QWidget* m_list = nullptr;
     LessonPlace::Stage m_stage = LessonPlace::Stage::Playing;  ///< stage of the lesson at the last call of follow()
 };

@@ -62,38 +62,38 @@ Hint hintFor(const std::vector<std::string>& task, const trace::Tables& tables) 
     return hint;
 }
 
-TaskHint::TaskHint(TopologyCanvas& picture) : QWidget(&picture), m_picture(picture) {
+TaskHint::TaskHint(TopologyCanvas& topologyView) : QWidget(&topologyView), m_topologyView(topologyView) {
     setObjectName(QStringLiteral("taskHint"));
     setAttribute(Qt::WA_TransparentForMouseEvents);
     setFocusPolicy(Qt::NoFocus);
-    resize(picture.size());
-    picture.installEventFilter(this);
+    resize(topologyView.size());
+    topologyView.installEventFilter(this);
     hide();
 }
 
 void TaskHint::setHint(const Hint& hint) {
     m_hint = hint;
     setVisible(hint.node && !hint.text.isEmpty());
-    if (isHidden()) m_picture.setCovered({});
+    if (isHidden()) m_topologyView.setCovered({});
     update();
 }
 
 bool TaskHint::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::Resize) resize(m_picture.size());
+    if (event->type() == QEvent::Resize) resize(m_topologyView.size());
     // Nodes glide to new places when the network splits or heals, and cards of clients come and go.
     if (event->type() == QEvent::Paint && isVisible() &&
-        (m_picture.pointOf(m_hint.node) != m_painted || plate() != m_paintedPlate))
+        (m_topologyView.pointOf(m_hint.node) != m_painted || plate() != m_paintedPlate))
         update();
     return QWidget::eventFilter(watched, event);
 }
 
 qreal TaskHint::ringRadius() const {
-    return std::min<qreal>(scaled(RingRadius), 0.1 * height()) * m_picture.camera().scale;
+    return std::min<qreal>(scaled(RingRadius), 0.1 * height()) * m_topologyView.camera().scale;
 }
 
 /// Place of the words: above the ring, or where they cover no card of a client. Below many nodes stands what they do.
 QRect TaskHint::plate() const {
-    const QPointF centre = m_picture.pointOf(m_hint.node);
+    const QPointF centre = m_topologyView.pointOf(m_hint.node);
     const int wide = QFontMetrics(typeFont(Type::Text, true)).horizontalAdvance(m_hint.text) + 2 * scaled(HintPadding);
     const int high = scaled(HintHeight);
     const qreal away = ringRadius() + scaled(AboveCrown);
@@ -103,7 +103,7 @@ QRect TaskHint::plate() const {
          {QPointF(left, centre.y() - away - high), below, QPointF(centre.x() - away - wide, centre.y() - high / 2.0),
           QPointF(centre.x() + away, centre.y() - high / 2.0)}) {
         const QRect place(corner.toPoint(), QSize(wide, high));
-        if (rect().contains(place) && !m_picture.hasCardIn(place)) return place;
+        if (rect().contains(place) && !m_topologyView.hasCardIn(place)) return place;
     }
     return {below.toPoint(), QSize(wide, high)};
 }
@@ -112,9 +112,9 @@ void TaskHint::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
     const Theme theme = themeOf(palette());
-    m_painted = m_picture.pointOf(m_hint.node);
+    m_painted = m_topologyView.pointOf(m_hint.node);
     m_paintedPlate = plate();
-    m_picture.setCovered(m_paintedPlate);
+    m_topologyView.setCovered(m_paintedPlate);
     p.setPen(QPen(theme.accent, 2.5));
     p.drawEllipse(m_painted, ringRadius(), ringRadius());
     paintPlate(p, m_paintedPlate, theme.accent, theme.accent);

@@ -25,7 +25,7 @@ class TaskHint : public QWidget {
     Q_OBJECT
 public:
     /// Covers `picture`, which becomes its parent.
-    explicit TaskHint(TopologyCanvas& picture);
+    explicit TaskHint(TopologyCanvas& topologyView);
 
     void setHint(const Hint& hint);
 
@@ -37,7 +37,7 @@ private:
     qreal ringRadius() const;
     QRect plate() const;
 
-    TopologyCanvas& m_picture;
+    TopologyCanvas& m_topologyView;
     Hint m_hint;
     QPointF m_painted;     ///< place of the ring in the last painting
     QRect m_paintedPlate;  ///< place of the words in the last painting

@@ -18,7 +18,7 @@ QString configValueText(const ConfigValue& value) {
     return value.text.isEmpty() ? ConfigScene::tr("(empty)", "a value") : value.text;
 }
 
-RecipeCard cardOf(const ConfigPicture& config, std::size_t i, const QRectF& box) {
+RecipeCard cardOf(const ConfigState& config, std::size_t i, const QRectF& box) {
     const ConfigValue& value = config.values[i];
     const bool isNow = i + 1 == config.values.size();
     const auto readers = std::ranges::count(config.readers, std::optional(i), &ConfigReader::value);
@@ -36,7 +36,7 @@ RecipeCard cardOf(const ConfigPicture& config, std::size_t i, const QRectF& box)
     return out;
 }
 
-RecipeCard cardOf(const ConfigPicture& config, const ConfigReader& reader, const QRectF& box) {
+RecipeCard cardOf(const ConfigState& config, const ConfigReader& reader, const QRectF& box) {
     const bool isRight = reader.value == config.values.size() - 1;
     RecipeCard out;
     out.look = isRight ? RecipeCard::Look::Waiting : RecipeCard::Look::Bad;
@@ -51,7 +51,7 @@ RecipeCard cardOf(const ConfigPicture& config, const ConfigReader& reader, const
 
 }  // namespace
 
-RecipeScene configSceneOf(const ConfigPicture& config, QSizeF size, qreal scale) {
+RecipeScene configSceneOf(const ConfigState& config, QSizeF size, qreal scale) {
     const std::vector<ConfigValue>& values = config.values;
     if (values.empty())
         return FramedScene::empty(config.path, ConfigScene::tr("No client is reading a configuration value yet. Any "

@@ -50,7 +50,7 @@ struct Measures {
 class SceneMaker {
     Q_DECLARE_TR_FUNCTIONS(LockScene)
 public:
-    SceneMaker(const LockPicture& lock, command::Recipe recipe, const TraceIndex& index, QSizeF size, qreal scale)
+    SceneMaker(const LockState& lock, command::Recipe recipe, const TraceIndex& index, QSizeF size, qreal scale)
         : m_lock(lock),
           m_recipe(recipe),
           m_index(index),
@@ -325,7 +325,7 @@ private:
     static constexpr qreal LostWidth = 380;   ///< usual width of the card of a client that lost the lock
     static constexpr qreal WriteWidth = 204;  ///< room between the file and the client that writes too late
 
-    const LockPicture& m_lock;
+    const LockState& m_lock;
     std::vector<std::size_t> m_places;  ///< for each card of the queue, its index in m_lock.queue
     const command::Recipe m_recipe;
     const TraceIndex& m_index;
@@ -338,7 +338,7 @@ private:
 
 }  // namespace
 
-RecipeScene lockSceneOf(const LockPicture& lock, command::Recipe recipe, const TraceIndex& index, QSizeF size,
+RecipeScene lockSceneOf(const LockState& lock, command::Recipe recipe, const TraceIndex& index, QSizeF size,
                         qreal scale) {
     return SceneMaker(lock, recipe, index, size, scale).make();
 }

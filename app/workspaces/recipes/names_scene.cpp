@@ -12,7 +12,7 @@ struct NamesScene {
     Q_DECLARE_TR_FUNCTIONS(NamesScene)
 };
 
-QString titleText(const NamesPicture& names) {
+QString titleText(const NamesState& names) {
     if (!names.isThere) return NamesScene::tr("The parent was deleted. If it is recreated, numbering restarts at 0");
     return NamesScene::tr("Names, newest first. The next sequence number is %1").arg(names.next);
 }
@@ -36,7 +36,7 @@ RecipeCard cardOf(const GivenName& name, const QRectF& box) {
 
 }  // namespace
 
-RecipeScene namesSceneOf(const NamesPicture& names, QSizeF size, qreal scale) {
+RecipeScene namesSceneOf(const NamesState& names, QSizeF size, qreal scale) {
     if (names.names.empty())
         return FramedScene::empty(
             names.path,

@@ -187,17 +187,17 @@ bool RecipePage::isRunAt(const std::string& path) const {
     const ClientInfo& clients = m_context.run.clients;
     switch (m_shown->recipe) {
         case Recipe::Lock:
-            return path != ownPath(Recipe::Election) && lockPictureOf(path, index, clients).isLock;
+            return path != ownPath(Recipe::Election) && lockStateOf(path, index, clients).isLock;
         case Recipe::Election:
-            return path != ownPath(Recipe::Lock) && lockPictureOf(path, index, clients).isLock;
+            return path != ownPath(Recipe::Lock) && lockStateOf(path, index, clients).isLock;
         case Recipe::Registry:
-            return path != "/" && !registryPictureOf(path, index, clients).services.empty();
+            return path != "/" && !registryStateOf(path, index, clients).services.empty();
         case Recipe::Config:
-            return !configPictureOf(path, index, clients).readers.empty();
+            return !configStateOf(path, index, clients).readers.empty();
         case Recipe::Names:
             break;
     }
-    return !namesPictureOf(path, index, clients).names.empty();
+    return !namesStateOf(path, index, clients).names.empty();
 }
 
 std::string RecipePage::pathAmong(const std::vector<std::string>& paths) const {
@@ -294,16 +294,16 @@ RecipeCanvas::Maker RecipePage::sceneAt(const std::string& path) {
     const Recipe recipe = m_shown->recipe;
     switch (recipe) {
         case Recipe::Registry:
-            return std::bind_front(registrySceneOf, registryPictureOf(path, index, clients));
+            return std::bind_front(registrySceneOf, registryStateOf(path, index, clients));
         case Recipe::Config:
-            return std::bind_front(configSceneOf, configPictureOf(path, index, clients));
+            return std::bind_front(configSceneOf, configStateOf(path, index, clients));
         case Recipe::Names:
-            return std::bind_front(namesSceneOf, namesPictureOf(path, index, clients));
+            return std::bind_front(namesSceneOf, namesStateOf(path, index, clients));
         case Recipe::Lock:
         case Recipe::Election:
             break;
     }
-    const LockPicture lock = lockPictureOf(path, index, clients);
+    const LockState lock = lockStateOf(path, index, clients);
     m_wake->showLock(lock, recipe);
     return [lock, recipe, &index](QSizeF size, qreal scale) { return lockSceneOf(lock, recipe, index, size, scale); };
 }

@@ -8,10 +8,10 @@
 #include <optional>
 #include <vector>
 
-#include "app/model/recipes/config_picture.h"
-#include "app/model/recipes/lock_picture.h"
-#include "app/model/recipes/names_picture.h"
-#include "app/model/recipes/registry_picture.h"
+#include "app/model/recipes/config_state.h"
+#include "app/model/recipes/lock_state.h"
+#include "app/model/recipes/names_state.h"
+#include "app/model/recipes/registry_state.h"
 #include "app/ui/style/icons.h"
 
 namespace qs::app {
@@ -97,10 +97,10 @@ struct RecipeScene {
 
 // `size`: room for the picture; `scale`: factor by which type is larger than its sizes (typeScale()).
 /// `recipe`: Lock or Election.
-RecipeScene lockSceneOf(const LockPicture& lock, command::Recipe recipe, const TraceIndex& index, QSizeF size,
+RecipeScene lockSceneOf(const LockState& lock, command::Recipe recipe, const TraceIndex& index, QSizeF size,
                         qreal scale);
-RecipeScene registrySceneOf(const RegistryPicture& registry, QSizeF size, qreal scale);
-RecipeScene configSceneOf(const ConfigPicture& config, QSizeF size, qreal scale);
-RecipeScene namesSceneOf(const NamesPicture& names, QSizeF size, qreal scale);
+RecipeScene registrySceneOf(const RegistryState& registry, QSizeF size, qreal scale);
+RecipeScene configSceneOf(const ConfigState& config, QSizeF size, qreal scale);
+RecipeScene namesSceneOf(const NamesState& names, QSizeF size, qreal scale);
 
 }  // namespace qs::app

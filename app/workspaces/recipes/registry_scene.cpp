@@ -55,7 +55,7 @@ RecipeCard cardOf(const RegistryConsumer& consumer, const QRectF& box) {
 
 }  // namespace
 
-RecipeScene registrySceneOf(const RegistryPicture& registry, QSizeF size, qreal scale) {
+RecipeScene registrySceneOf(const RegistryState& registry, QSizeF size, qreal scale) {
     const std::vector<ListedService>& services = registry.services;
     const std::vector<RegistryConsumer>& consumers = registry.consumers;
     if (services.empty() && consumers.empty())

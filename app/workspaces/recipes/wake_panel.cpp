@@ -179,7 +179,7 @@ void WakePanel::runMany() {
     m_context.sink.submit(wanted);
 }
 
-void WakePanel::showLock(const LockPicture& lock, command::Recipe recipe) {
+void WakePanel::showLock(const LockState& lock, command::Recipe recipe) {
     if (std::exchange(m_recipe, recipe) != recipe) {
         m_bars->setNumber(0, 0);
         m_bars->setNumber(1, 0);
@@ -211,7 +211,7 @@ void WakePanel::showLock(const LockPicture& lock, command::Recipe recipe) {
 
 /// Notes how many clients the last release woke. What was counted before the answer changed does not belong to the new
 /// one.
-void WakePanel::count(const LockPicture& lock, bool herd) {
+void WakePanel::count(const LockState& lock, bool herd) {
     if (std::exchange(m_isHerd, herd) != herd) m_before = lock.told;
     if (lock.told != m_before) m_before = 0;
     if (lock.told > 0 && m_before == 0) m_bars->setNumber(herd ? 1 : 0, lock.told);

@@ -4,7 +4,7 @@
 
 #include <QWidget>
 
-#include "app/model/recipes/lock_picture.h"
+#include "app/model/recipes/lock_state.h"
 #include "app/model/run/context.h"
 
 class QToolButton;
@@ -25,7 +25,7 @@ public:
     explicit WakePanel(const Context& context, QWidget* parent = nullptr);
 
     /// `recipe`: Lock or Election.
-    void showLock(const LockPicture& lock, command::Recipe recipe);
+    void showLock(const LockState& lock, command::Recipe recipe);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -37,7 +37,7 @@ private:
     /// How the program's own clients run the recipe; null: none do.
     const trace::RecipeChanged* group() const { return m_context.run.index.shown().recipes().group(m_recipe); }
     command::RunRecipe change() const;
-    void count(const LockPicture& lock, bool herd);
+    void count(const LockState& lock, bool herd);
     void speak();
     void dress();
 

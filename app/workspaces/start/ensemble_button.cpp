@@ -12,7 +12,7 @@ namespace qs::app {
 EnsembleButton::EnsembleButton(const QString& label, int voters, QWidget* parent)
     : PageButton(label, parent), m_voters(voters) {}
 
-void EnsembleButton::paintPicture(QPainter& painter, const QRectF& place) const {
+void EnsembleButton::paintIllustration(QPainter& painter, const QRectF& place) const {
     constexpr qreal Least = 32;  // in less room the nodes run together
     const qreal most = scaled(132);
     const qreal iconSide = scaled(36);

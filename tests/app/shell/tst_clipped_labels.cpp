@@ -18,7 +18,7 @@
 #include "app/ui/style/type.h"
 #include "app/views/history/events/event_list.h"
 #include "app/workspaces/compare/compare_page.h"
-#include "app/workspaces/compare/compared_picture.h"
+#include "app/workspaces/compare/compare_topology_view.h"
 #include "app/workspaces/compare/meter_table.h"
 #include "engine/base/phrases.h"
 #include "tests/support/batches.h"
@@ -123,7 +123,7 @@ private slots:
         QFETCH(QSize, size);
         const auto scene = at4s(language, u"first_light"_s, size);
         scene->window().frame().open(u"compare"_s);
-        auto* page = static_cast<ComparePage*>(scene->window().frame().currentPicture());
+        auto* page = static_cast<ComparePage*>(scene->window().frame().currentView());
         page->comparison().setSpeed(20);
         QStringList wrong;
         const auto look = [&](const char* button, VirtualTime span) {
@@ -153,7 +153,7 @@ private slots:
         window.setWindowState(Qt::WindowNoState);
         window.resize(1280, 720);
         window.frame().open(u"compare"_s);
-        auto* page = static_cast<ComparePage*>(window.frame().currentPicture());
+        auto* page = static_cast<ComparePage*>(window.frame().currentView());
         page->comparison().setSpeed(20);
         QVERIFY(QTest::qWaitFor([&] { return page->shown() != nullptr; }, 60'000));
         for (const auto& [key, sides] : {std::pair(Qt::Key_S, 0), {Qt::Key_C, 2}, {Qt::Key_H, 0}, {Qt::Key_M, 3}}) {
@@ -178,8 +178,8 @@ private slots:
                         QFontMetrics(typeFont(Type::Text, true)).size(0, side.narrowTitle).width() > TitleRoom)
                         wrong << side.narrowTitle;
             QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
-            for (const ComparedPicture* picture : page->findChildren<ComparedPicture*>())
-                QVERIFY2(picture->places().nodeRadius >= 28, qPrintable(QString::number(picture->places().nodeRadius)));
+            for (const CompareTopologyView* view : page->findChildren<CompareTopologyView*>())
+                QVERIFY2(view->places().nodeRadius >= 28, qPrintable(QString::number(view->places().nodeRadius)));
         }
         window.presenter().setOn(false);
     }

@@ -401,20 +401,20 @@ private slots:
                  qPrintable(u"%1x%2"_s.arg(least.width()).arg(least.height())));
         m_window->resize(1280, 720);
         QTRY_COMPARE(m_window->size(), QSize(1280, 720));
-        const auto* picture = m_window->findChild<QWidget*>(u"picture"_s);
+        const auto* topology = m_window->findChild<QWidget*>(u"picture"_s);
         const auto* timeline = m_window->findChild<TimelineView*>();
         const auto* band = m_window->findChild<TimeBand*>();
-        QTRY_VERIFY2(picture->height() >= 450, qPrintable(QString::number(picture->height())));
+        QTRY_VERIFY2(topology->height() >= 450, qPrintable(QString::number(topology->height())));
         QVERIFY(!timeline->isVisible());
         const int bandHeight = band->height();
         QTest::mouseDClick(m_window->findChild<TimeBand*>(), Qt::LeftButton, {}, {20, 20});
         QTRY_VERIFY(timeline->isVisible());
         QTRY_VERIFY(timeline->viewport()->height() >= LaneLayout::RulerHeight + 4 * LaneLayout::LeastPitch);
-        QVERIFY(picture->height() >= 200);
+        QVERIFY(topology->height() >= 200);
         QCOMPARE(band->height(), bandHeight);
         trigger(u"Ctrl+T"_s);
         QTRY_VERIFY(!timeline->isVisible());
-        QTRY_VERIFY(picture->height() >= 450);
+        QTRY_VERIFY(topology->height() >= 450);
     }
 
     void theFirstWindowIsNotLargerThanItsScreen() {
@@ -494,10 +494,10 @@ private slots:
         m_window->resize(1280, 720);
         QApplication::processEvents();
         QVERIFY(panels.openPanels().isEmpty());
-        const int picture = m_window->findChild<QWidget*>(u"picture"_s)->width();
+        const int topologyWidth = m_window->findChild<QWidget*>(u"picture"_s)->width();
         click(u"logs"_s);
         QCOMPARE(panels.openPanels(), QStringList{u"logs"_s});
-        QVERIFY(m_window->findChild<QWidget*>(u"picture"_s)->width() < picture);
+        QVERIFY(m_window->findChild<QWidget*>(u"picture"_s)->width() < topologyWidth);
         click(u"inbox"_s);
         QCOMPARE(panels.openPanels(), QStringList{u"inbox"_s});
         click(u"logs"_s, Qt::ShiftModifier);
@@ -509,7 +509,7 @@ private slots:
         QCOMPARE(m_window->focusWidget()->objectName(), u"picture"_s);
         click(u"inbox"_s);
         QVERIFY(panels.openPanels().isEmpty());
-        QCOMPARE(m_window->findChild<QWidget*>(u"picture"_s)->width(), picture);
+        QCOMPARE(m_window->findChild<QWidget*>(u"picture"_s)->width(), topologyWidth);
     }
 
     /// Debug borrows the panel for its picture.
@@ -578,7 +578,7 @@ private slots:
 
     /// The picture changes its size only while it is shown, and not while text is typed.
     void onlyWhatHasTheKeyboardIsZoomed() {
-        const auto picture = [this] { return m_window->frame().picture(u"explore"_s)->grab().toImage(); };
+        const auto screenshot = [this] { return m_window->frame().view(u"explore"_s)->grab().toImage(); };
         m_live->setLooks({m_theme->theme(), true});
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
@@ -586,19 +586,19 @@ private slots:
         m_window->findChild<QWidget*>(u"eventFilter"_s)->setFocus();
         m_run->state.setCursor(Cursor{VirtualTime::ofMs(300), 0});  // a moment of the past stands still
         QImage before;
-        const auto stands = [&] { return picture() == std::exchange(before, picture()); };
+        const auto stands = [&] { return screenshot() == std::exchange(before, screenshot()); };
         QTRY_VERIFY(stands());
         trigger(u"Ctrl++"_s);
-        QVERIFY(picture() == before);
+        QVERIFY(screenshot() == before);
         m_window->frame().open(u"start"_s);
         trigger(u"Ctrl++"_s);
         m_window->frame().open(u"explore"_s);
         openPanel(u"events"_s);
         m_window->findChild<QWidget*>(u"eventFilter"_s)->setFocus();  // a picture with the keyboard has a ring more
-        QTRY_VERIFY(picture() == before);
+        QTRY_VERIFY(screenshot() == before);
         m_window->findChild<QWidget*>(u"picture"_s)->setFocus();
         trigger(u"Ctrl++"_s);
-        QVERIFY(picture() != before);
+        QVERIFY(screenshot() != before);
     }
 
     /// A click chooses an event; a double click or Enter goes to its moment.

@@ -42,7 +42,7 @@ private slots:
         QCOMPARE(screen.winId(), onScreen);
         QCOMPARE(screen.geometry(), QRect(30, 40, 1100, 690));
         QCOMPARE(session->window().size(), QSize(1100, 690));
-        QCOMPARE(session->window().frame().currentPicture(), screen.focusWidget());
+        QCOMPARE(session->window().frame().currentView(), screen.focusWidget());
         int windows = 0;
         for (const QWidget* each : QApplication::topLevelWidgets())
             windows += each->isVisible() ? 1 : 0;

@@ -126,7 +126,7 @@ private slots:
         QVERIFY(scene.ok());
         MainWindow& window = (*scene)->window();
         QVERIFY(QTest::qWaitForWindowActive(&window));
-        QWidget* page = window.frame().currentPicture();
+        QWidget* page = window.frame().currentView();
         page->setFocus();
         QWidget* const first = QApplication::focusWidget();
         QList<bool> isInLesson;

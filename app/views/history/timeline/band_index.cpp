@@ -4,7 +4,7 @@
 #include <cmath>
 #include <utility>
 
-#include "app/model/state/picture.h"
+#include "app/model/state/cluster_state.h"
 #include "engine/trace/command/command.h"
 
 namespace qs::app {

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <array>
 
-#include "app/model/recipes/lock_picture.h"
+#include "app/model/recipes/lock_state.h"
 #include "app/model/store/text.h"
 
 namespace qs::app {

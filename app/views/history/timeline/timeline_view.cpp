@@ -114,15 +114,15 @@ const QPixmap& TimelineView::strip(int number) {
     if (known != m_strips.constEnd()) return *known;
     if (m_strips.size() >= MaxStrips) m_strips.clear();
     const qreal ratio = devicePixelRatioF();
-    QPixmap picture(QSize(StripWidth, static_cast<int>(std::ceil(m_layout.height))) * ratio);
-    picture.setDevicePixelRatio(ratio);
-    picture.fill(Qt::transparent);
-    QPainter p(&picture);
+    QPixmap pixmap(QSize(StripWidth, static_cast<int>(std::ceil(m_layout.height))) * ratio);
+    pixmap.setDevicePixelRatio(ratio);
+    pixmap.fill(Qt::transparent);
+    QPainter p(&pixmap);
     const double left = static_cast<double>(number) * StripWidth;
     p.translate(-left, 0);
     painter().paint(p, left, left + StripWidth);
     p.end();
-    return *m_strips.insert(number, picture);
+    return *m_strips.insert(number, pixmap);
 }
 
 // --- Axis ----------------------------------------------------------------------------------------------------------

@@ -15,7 +15,7 @@ BallotTable::BallotTable(const TraceIndex& index, QObject* parent)
 }
 
 std::vector<BallotTable::Column> BallotTable::columnsNow() const {
-    const PaxosPicture& paxos = m_index.shown().paxos();
+    const PaxosState& paxos = m_index.shown().paxos();
     std::vector<Column> out;
     for (const auto& [ballot, votes] : paxos.ballots())
         out.push_back({ballot, votes, votes.value.index != 0 && paxos.rules().isQuorum(votes.accepted)});

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/model/state/picture.h"
+#include "app/model/state/cluster_state.h"
 #include "app/model/store/text.h"
 #include "app/model/store/txn_text.h"
 

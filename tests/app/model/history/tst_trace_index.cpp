@@ -11,9 +11,9 @@
 #include "app/model/state/role_timers.h"
 #include "app/model/text/status_sentence.h"
 #include "tests/support/batches.h"
-#include "tests/support/picture_summary.h"
 #include "tests/support/sliced_work.h"
 #include "tests/support/small_ensemble.h"
+#include "tests/support/state_summary.h"
 
 namespace tst_trace_index {
 

@@ -48,11 +48,11 @@ private slots:
         QAction* entry = menu.addAction(QStringLiteral("Undo"));
         entry->setEnabled(false);
         menu.resize(menu.sizeHint());
-        const QImage picture = menu.grab(menu.actionGeometry(entry).adjusted(4, 4, -4, -4)).toImage();
+        const QImage image = menu.grab(menu.actionGeometry(entry).adjusted(4, 4, -4, -4)).toImage();
         int lightest = 0;
-        for (int y = 0; y < picture.height(); ++y)
-            for (int x = 0; x < picture.width(); ++x)
-                lightest = std::max(lightest, qGray(picture.pixel(x, y)));
+        for (int y = 0; y < image.height(); ++y)
+            for (int x = 0; x < image.width(); ++x)
+                lightest = std::max(lightest, qGray(image.pixel(x, y)));
         QVERIFY(lightest > qGray(theme.raised.rgb()));  // there is text
         QVERIFY2(lightest <= qGray(theme.down.rgb()) + 4, qPrintable(QString::number(lightest)));
     }
@@ -65,13 +65,13 @@ private slots:
         QAction* entry = menu.addAction(lineIcon(Icon::Fault), QString());
         menu.setActiveAction(entry);
         menu.resize(menu.sizeHint());
-        const QImage picture = menu.grab(menu.actionGeometry(entry)).toImage();
+        const QImage image = menu.grab(menu.actionGeometry(entry)).toImage();
         int light = 0;
         int dark = 0;
-        for (int y = 0; y < picture.height(); ++y) {
-            for (int x = 0; x < picture.width(); ++x) {
-                light += contrast(picture.pixelColor(x, y), theme.onAccent) < 1.5;
-                dark += contrast(picture.pixelColor(x, y), theme.text) < 1.5;
+        for (int y = 0; y < image.height(); ++y) {
+            for (int x = 0; x < image.width(); ++x) {
+                light += contrast(image.pixelColor(x, y), theme.onAccent) < 1.5;
+                dark += contrast(image.pixelColor(x, y), theme.text) < 1.5;
             }
         }
         QVERIFY(light > 5);
@@ -85,12 +85,12 @@ private slots:
         QMenu menu;
         menu.setActiveAction(menu.addAction(QStringLiteral("Undo")));
         menu.resize(menu.sizeHint());
-        const QImage picture = menu.grab().toImage();
-        const int right = picture.width() - 1;
-        const int middle = picture.height() / 2;
+        const QImage image = menu.grab().toImage();
+        const int right = image.width() - 1;
+        const int middle = image.height() / 2;
         for (const QPoint at : {QPoint(0, middle), QPoint(right, middle), QPoint(right / 2, 0), QPoint(1, 1),
-                                QPoint(right - 1, 1), QPoint(1, picture.height() - 2)})
-            QVERIFY2(picture.pixelColor(at) != theme.surface && picture.pixelColor(at) != theme.accent,
+                                QPoint(right - 1, 1), QPoint(1, image.height() - 2)})
+            QVERIFY2(image.pixelColor(at) != theme.surface && image.pixelColor(at) != theme.accent,
                      qPrintable(QStringLiteral("%1,%2").arg(at.x()).arg(at.y())));
     }
 

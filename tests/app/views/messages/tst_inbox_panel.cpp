@@ -71,7 +71,7 @@ class TstInboxPanel : public QObject {
     Q_OBJECT
 
 private slots:
-    void a_message_that_is_selected_in_the_picture_is_chosen() {
+    void followsMessageSelectedInTopologyView() {
         Bench b;
         b.order("hold all->all");
         b.pass(3000);

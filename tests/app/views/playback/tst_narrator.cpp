@@ -33,20 +33,20 @@ void waitForRefresh() {
     QCoreApplication::processEvents();  // qWait() may end with a sleep during which the timer expired.
 }
 
-const ProposalView* proposalOf(trace::TxnRef txn, const Picture& picture) {
-    for (const ProposalView& p : picture.zab().proposals()) {
+const ProposalView* proposalOf(trace::TxnRef txn, const ClusterState& state) {
+    for (const ProposalView& p : state.zab().proposals()) {
         if (p.txn == txn) return &p;
     }
     return nullptr;
 }
 
-bool all(NodeSet nodes, const Picture& picture, const std::function<bool(const NodeView&)>& holds) {
+bool all(NodeSet nodes, const ClusterState& state, const std::function<bool(const NodeView&)>& holds) {
     const std::vector<NodeId> ids = nodes.nodes();
-    return std::all_of(ids.begin(), ids.end(), [&](NodeId id) { return holds(picture.node(id)); });
+    return std::all_of(ids.begin(), ids.end(), [&](NodeId id) { return holds(state.node(id)); });
 }
 
 /// Whether caption `c` is true of `p`, the picture right after the caption's record.
-bool holds(const Caption& c, const Picture& p, const Membership& membership) {
+bool holds(const Caption& c, const ClusterState& p, const Membership& membership) {
     const NodeView* node = c.node ? &p.node(c.node) : nullptr;
     const auto cut = [&](const Link& link) { return p.cuts().contains(link); };
     switch (c.kind) {

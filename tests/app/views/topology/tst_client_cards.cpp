@@ -48,7 +48,7 @@ class TstClientCards : public QObject {
 
 private slots:
     /// A client without news has a card as long as its link has a fault.
-    void a_fault_is_in_the_picture() {
+    void showsCardForFaultyLink() {
         PlacedClient quiet{NodeId{4}, "ada", ConnectionId{2}};
         QVERIFY(cardsOf({quiet}).empty());
         quiet.link = ClientLink::Cut;

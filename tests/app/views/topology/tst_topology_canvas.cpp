@@ -209,7 +209,7 @@ private slots:
         menu->close();
     }
 
-    void whatIsPaintedInPartsIsThePictureOfTheWhole_data() {
+    void partialRepaintMatchesFullRepaint_data() {
         QTest::addColumn<double>("zoom");
         QTest::addColumn<int>("width");
         QTest::newRow("plain") << 0.0 << 900;
@@ -217,7 +217,7 @@ private slots:
         QTest::newRow("near") << 4.5 << 900;
         QTest::newRow("crowded") << 0.0 << 340;
     }
-    void whatIsPaintedInPartsIsThePictureOfTheWhole() {
+    void partialRepaintMatchesFullRepaint() {
         QFETCH(double, zoom);
         QFETCH(int, width);
         SimulatorFixture bench(5, 1);
@@ -226,7 +226,7 @@ private slots:
             canvas.setTheme(darkTheme());
             canvas.zoomBy(zoom, {width / 2.0, 300});
         };
-        const auto pictureOf = [&](TopologyCanvas& canvas) {
+        const auto imageOf = [&](TopologyCanvas& canvas) {
             QImage out(canvas.size(), QImage::Format_ARGB32_Premultiplied);
             canvas.render(&out);
             return out;
@@ -237,7 +237,7 @@ private slots:
             TopologyCanvas fresh(bench.index, bench.view, bench);
             prepare(fresh);
             fresh.setMoment(bench.index.now());
-            return alike(pictureOf(canvas), pictureOf(fresh));
+            return alike(imageOf(canvas), imageOf(fresh));
         };
         for (const char* order : {"client ada at all", "client ada: create -s /a", "kill 2", "freeze 1", "restart 2",
                                   "thaw 1", "hold 3->4", "kill leader", "heal all", "restart all"}) {
@@ -425,7 +425,7 @@ private slots:
         QCOMPARE(f.canvas.grab().toImage(), running);
     }
 
-    void thePictureIsCopiedAsTextAndAsAnImage() {
+    void copiesViewAsTextAndImage() {
         Fixture f;
         f.send(1, 2, trace::MessageKind::Proposal, 10, 20);
         f.send(1, 3, trace::MessageKind::Ping, 10, 20);

@@ -329,7 +329,7 @@ private slots:
         QCOMPARE(b.button("faultBreak").toolTip(), u"conn 901 close"_s);
     }
 
-    void the_picture_marks_the_chosen_client() {
+    void overviewRepaintsOnClientSelection() {
         struct Paints : QObject {
             int count = 0;
             bool eventFilter(QObject*, QEvent* event) override {

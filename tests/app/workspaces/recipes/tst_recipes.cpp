@@ -200,7 +200,7 @@ private slots:
     }
 
     /// The lock of clients that tell nothing of what they take for true, as those of other programs do.
-    void another_program_that_lost_the_lock_stays_in_the_picture() {
+    void externalClientStaysVisibleAfterLosingLock() {
         Bench b;
         b.order("client zoe at 1");
         b.order("client zoe: create /jobs");
@@ -258,7 +258,7 @@ private slots:
         QCOMPARE(button->text(), u"Config management"_s);
     }
 
-    void the_herd_is_chosen_beside_the_picture() {
+    void herdPanelSwitchesWakeMode() {
         Bench b;
         b.order("recipe lock /lock");
         b.after(2000);

@@ -164,13 +164,13 @@ private slots:
         Chinese chinese;
         QCoreApplication::installTranslator(&chinese);
         show({{{u"a"_s, u"b"_s, u"/s"_s, {}, 2}}, {{u"friday"_s, u"run"_s, u"/a"_s}}});
-        constexpr int TextAndPicture = 44 + 48;
+        constexpr int MinButtonHeight = 44 + 48;
         const auto* button = m_page->findChild<PageButton*>(u"startEnsemble3"_s);
         QStringList low;
         for (int height = 620; height <= 900; height += 4) {
             m_page->resize(1280, height);
             QCoreApplication::processEvents();
-            if (button->height() < TextAndPicture) low << u"%1: %2"_s.arg(height).arg(button->height());
+            if (button->height() < MinButtonHeight) low << u"%1: %2"_s.arg(height).arg(button->height());
         }
         QVERIFY2(low.isEmpty(), qPrintable(low.join(u", "_s)));
     }

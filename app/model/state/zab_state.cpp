@@ -1,8 +1,8 @@
-#include "app/model/state/zab_picture.h"
+#include "app/model/state/zab_state.h"
 
 #include <algorithm>
 
-#include "app/model/state/picture.h"
+#include "app/model/state/cluster_state.h"
 #include "engine/base/overload.h"
 
 namespace qs::app {
@@ -11,7 +11,7 @@ namespace {
 
 constexpr VirtualTime KeepCommitted = VirtualTime::ofMs(1500);
 
-/// An event that ZabPicture leaves to others.
+/// An event that ZabState leaves to others.
 template <class E>
 concept Foreign = !trace::Of<E, trace::LogEvents> && !trace::Of<E, trace::ZabEvents>;
 
@@ -45,18 +45,18 @@ NodeId leaderOf(const std::map<NodeId, NodeView>& nodes) {
 
 // --- Proposals -----------------------------------------------------------------------------------------------------
 
-ProposalView* ZabPicture::proposal(trace::TxnRef txn) {
+ProposalView* ZabState::proposal(trace::TxnRef txn) {
     const auto it = std::find_if(m_proposals.rbegin(), m_proposals.rend(), [&](const auto& p) { return p.txn == txn; });
     return it == m_proposals.rend() ? nullptr : &*it;
 }
 
-ProposalView* ZabPicture::proposal(Zxid zxid, NodeId leader) {
+ProposalView* ZabState::proposal(Zxid zxid, NodeId leader) {
     const auto it = std::find_if(m_proposals.rbegin(), m_proposals.rend(),
                                  [&](const auto& p) { return p.zxid == zxid && p.leader == leader; });
     return it == m_proposals.rend() ? nullptr : &*it;
 }
 
-void ZabPicture::advance(VirtualTime now) {
+void ZabState::advance(VirtualTime now) {
     if (m_proposals.empty()) return;
     const trace::TxnRef newest = m_proposals.back().txn;
     std::erase_if(m_proposals, [&](const ProposalView& p) {
@@ -64,21 +64,21 @@ void ZabPicture::advance(VirtualTime now) {
     });
 }
 
-void ZabPicture::endReign(NodeId leader) {
+void ZabState::endReign(NodeId leader) {
     m_undecided.erase(leader);
     std::erase_if(m_proposals, [&](const ProposalView& p) { return p.leader == leader && !p.committed; });
     for (ProposalView& p : m_proposals)
         p.isOver = p.isOver || p.leader == leader;
 }
 
-void ZabPicture::hearAck(NodeId leader, NodeId from, Zxid zxid) {
+void ZabState::hearAck(NodeId leader, NodeId from, Zxid zxid) {
     for (ProposalView& p : m_proposals) {
         if (p.leader != leader) continue;
         if (p.zxid == zxid || (zxid.counter() == 0 && p.durable.contains(from))) p.acked.insert(from);
     }
 }
 
-void ZabPicture::changeRole(NodeView& node, const trace::RoleChanged& e) {
+void ZabState::changeRole(NodeView& node, const trace::RoleChanged& e) {
     ZabNodeView& zab = node.zab;
     if (zab.role == trace::Role::Leading && (e.role != trace::Role::Leading || e.epoch != zab.epoch)) endReign(node.id);
     if (e.role == trace::Role::Looking && zab.role != trace::Role::Looking) zab.heard.clear();
@@ -89,17 +89,17 @@ void ZabPicture::changeRole(NodeView& node, const trace::RoleChanged& e) {
     node.logged = e.lastZxid;
 }
 
-void ZabPicture::loseDisk(NodeId node) {
+void ZabState::loseDisk(NodeId node) {
     for (ProposalView& p : m_proposals)
         p.durable.erase(node);
 }
 
-int ZabPicture::undecidedOf(NodeId leader) const {
+int ZabState::undecidedOf(NodeId leader) const {
     const auto it = m_undecided.find(leader);
     return it == m_undecided.end() ? 0 : it->second;
 }
 
-void ZabPicture::onProposed(const trace::Proposed& e, const trace::Record& r, const trace::Tables& tables) {
+void ZabState::onProposed(const trace::Proposed& e, const trace::Record& r, const trace::Tables& tables) {
     if (opensSession(e.txn, tables)) return;
     ProposalView p;
     p.zxid = e.zxid;
@@ -112,7 +112,7 @@ void ZabPicture::onProposed(const trace::Proposed& e, const trace::Record& r, co
     ++m_undecided[r.node];
 }
 
-void ZabPicture::onPersisted(NodeView& node, const trace::Persisted& e, const trace::Tables& tables) {
+void ZabState::onPersisted(NodeView& node, const trace::Persisted& e, const trace::Tables& tables) {
     switch (e.what) {
         case trace::DurableKind::Txn:
             // A starting process may find a transaction on its disk that no TxnLogged record announced.
@@ -132,7 +132,7 @@ void ZabPicture::onPersisted(NodeView& node, const trace::Persisted& e, const tr
     }
 }
 
-void ZabPicture::onCommitted(const trace::Committed& e, VirtualTime at) {
+void ZabState::onCommitted(const trace::Committed& e, VirtualTime at) {
     ProposalView* p = proposal(e.txn);
     if (!p) return;
     if (!p->committed) --m_undecided[p->leader];
@@ -142,7 +142,7 @@ void ZabPicture::onCommitted(const trace::Committed& e, VirtualTime at) {
 
 // --- The fold ------------------------------------------------------------------------------------------------------
 
-void ZabPicture::apply(const trace::Record& r, NodeView& node, const trace::Tables& tables, TreeHistories& histories) {
+void ZabState::apply(const trace::Record& r, NodeView& node, const trace::Tables& tables, TreeHistories& histories) {
     std::visit(overload{
                    [](const Foreign auto&) {},
                    [&](const trace::TxnLogged& e) {

@@ -1,4 +1,4 @@
-#include "app/model/state/paxos_picture.h"
+#include "app/model/state/paxos_state.h"
 
 #include <algorithm>
 #include <limits>
@@ -7,20 +7,20 @@
 
 namespace qs::app {
 
-PaxosPicture::PaxosPicture(const PaxosRules& rules) : m_rules(rules) {
+PaxosState::PaxosState(const PaxosRules& rules) : m_rules(rules) {
     for (const NodeId node : rules.all().nodes())
         m_nodes[node] = {};
 }
 
-void PaxosPicture::meet(trace::TextRef value) {
+void PaxosState::meet(trace::TextRef value) {
     if (std::ranges::find(m_values, value) == m_values.end()) m_values.push_back(value);
 }
 
-int PaxosPicture::numberOf(trace::TextRef value) const {
+int PaxosState::numberOf(trace::TextRef value) const {
     return static_cast<int>(std::ranges::find(m_values, value) - m_values.begin());
 }
 
-void PaxosPicture::apply(const trace::Record& r) {
+void PaxosState::apply(const trace::Record& r) {
     const auto found = m_nodes.find(r.node);
     if (found == m_nodes.end()) return;
     PaxosNodeView& node = found->second;
@@ -76,7 +76,7 @@ void PaxosPicture::apply(const trace::Record& r) {
 }
 
 /// An acceptor refuses lower ballots as soon as it handles a message, and answers when its disk has the promise.
-void PaxosPicture::hear(NodeId id, NodeId sender, const trace::MessageSent& message) {
+void PaxosState::hear(NodeId id, NodeId sender, const trace::MessageSent& message) {
     const auto found = m_nodes.find(id);
     if (found == m_nodes.end()) return;
     const Ballot ballot = message.ballot()->ballot;
@@ -88,7 +88,7 @@ void PaxosPicture::hear(NodeId id, NodeId sender, const trace::MessageSent& mess
 }
 
 /// A starting acceptor has read its disk, which may hold less than the trace has told of.
-void PaxosPicture::readVotes(PaxosNodeView& node, NodeId id, const trace::VotesRead& e) {
+void PaxosState::readVotes(PaxosNodeView& node, NodeId id, const trace::VotesRead& e) {
     const bool hasLost = e.promised < node.promised || (!e.isFaulty && e.accepted < node.acceptedIn);
     m_hasLostVotes = m_hasLostVotes || hasLost;
     m_lacksBallots = m_lacksBallots || (hasLost && m_hasForgotten);
@@ -101,7 +101,7 @@ void PaxosPicture::readVotes(PaxosNodeView& node, NodeId id, const trace::VotesR
         it->second.accepted.erase(id);
 }
 
-void PaxosPicture::beginProcess(NodeId node) {
+void PaxosState::beginProcess(NodeId node) {
     const auto found = m_nodes.find(node);
     if (found == m_nodes.end()) return;
     found->second.wants = {};
@@ -110,7 +110,7 @@ void PaxosPicture::beginProcess(NodeId node) {
     found->second.isBusy = false;
 }
 
-void PaxosPicture::endProcess(NodeId node) {
+void PaxosState::endProcess(NodeId node) {
     const auto found = m_nodes.find(node);
     if (found == m_nodes.end()) return;
     found->second.learned = {};
@@ -118,14 +118,14 @@ void PaxosPicture::endProcess(NodeId node) {
     found->second.writes = {};
 }
 
-void PaxosPicture::loseDisk(NodeId node) {
+void PaxosState::loseDisk(NodeId node) {
     const auto found = m_nodes.find(node);
     if (found == m_nodes.end()) return;
     found->second.hasLostDisk = true;
     readVotes(found->second, node, {});
 }
 
-NodeSet PaxosPicture::knowing(trace::TextRef value) const {
+NodeSet PaxosState::knowing(trace::TextRef value) const {
     NodeSet out;
     for (const auto& [id, node] : m_nodes)
         if (node.learned == value || node.inferred == value) out.insert(id);
@@ -134,7 +134,7 @@ NodeSet PaxosPicture::knowing(trace::TextRef value) const {
 
 // --- Ballots -------------------------------------------------------------------------------------------------------
 
-Ballot PaxosPicture::leastPromise() const {
+Ballot PaxosState::leastPromise() const {
     Ballot least{std::numeric_limits<std::uint64_t>::max()};
     for (const NodeId acceptor : m_rules.acceptors.nodes())
         least = std::min(least, m_nodes.at(acceptor).promised);
@@ -142,7 +142,7 @@ Ballot PaxosPicture::leastPromise() const {
 }
 
 /// A ballot below all promises that nobody has accepted in can neither choose a value nor be reported to a later one.
-void PaxosPicture::forgetOne() {
+void PaxosState::forgetOne() {
     if (m_ballots.size() <= MostBallots) return;
     const Ballot least = leastPromise();
     const auto isOver = [least](const auto& each) { return each.first < least && each.second.accepted.empty(); };
@@ -158,14 +158,14 @@ void PaxosPicture::forgetOne() {
     if (gone != m_ballots.end()) m_ballots.erase(gone);
 }
 
-bool PaxosPicture::isReportedByQuorum(NodeId proposer, Ballot ballot) const {
+bool PaxosState::isReportedByQuorum(NodeId proposer, Ballot ballot) const {
     NodeSet reporters;
     for (const auto& [acceptor, reported] : m_nodes.at(proposer).reports)
         if (ballot && reported == ballot) reporters.insert(acceptor);
     return m_rules.isQuorum(reporters);
 }
 
-bool PaxosPicture::canChoose(Ballot ballot) const {
+bool PaxosState::canChoose(Ballot ballot) const {
     const auto found = m_ballots.find(ballot);
     NodeSet voters = found == m_ballots.end() ? NodeSet() : found->second.accepted;
     for (const NodeId acceptor : m_rules.acceptors.nodes())
@@ -173,7 +173,7 @@ bool PaxosPicture::canChoose(Ballot ballot) const {
     return m_rules.isQuorum(voters);
 }
 
-int PaxosPicture::missingTo(NodeSet nodes) const {
+int PaxosState::missingTo(NodeSet nodes) const {
     int missing = 0;
     for (const NodeId acceptor : m_rules.acceptors.without(nodes).nodes()) {
         if (m_rules.isQuorum(nodes)) break;
@@ -183,7 +183,7 @@ int PaxosPicture::missingTo(NodeSet nodes) const {
     return missing;
 }
 
-PaxosOutlook PaxosPicture::outlook(const trace::Tables& tables) const {
+PaxosOutlook PaxosState::outlook(const trace::Tables& tables) const {
     if (m_lacksBallots) return {};
     std::map<NodeId, paxos::AcceptorPast> acceptors;
     std::map<Ballot, paxos::Value> proposed;

@@ -28,12 +28,12 @@ struct RegistryConsumer {
     bool isFrozen = false;
 };
 
-struct RegistryPicture {
+struct RegistryState {
     std::string path;
     std::vector<ListedService> services;  ///< by their names
     std::vector<RegistryConsumer> consumers;
 };
 
-RegistryPicture registryPictureOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
+RegistryState registryStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
 
 }  // namespace qs::app

@@ -3,13 +3,13 @@
 
 #include <QString>
 
-#include "app/model/state/picture.h"
+#include "app/model/state/cluster_state.h"
 
 namespace qs::test {
 
-inline QString summaryOf(const app::Picture& picture) {
-    QString out = QString::number(picture.now().us);
-    for (const auto& [id, node] : picture.nodes()) {
+inline QString summaryOf(const app::ClusterState& state) {
+    QString out = QString::number(state.now().us);
+    for (const auto& [id, node] : state.nodes()) {
         out += QStringLiteral("|%1 %2%3%4 %5 %6 %7 %8 %9")
                    .arg(id.value)
                    .arg(node.alive)
@@ -26,22 +26,22 @@ inline QString summaryOf(const app::Picture& picture) {
         for (const auto& [kind, timer] : node.timers)
             out += QStringLiteral(" t%1").arg(timer.due.us);
     }
-    for (const auto& [seq, flight] : picture.flights())
-        out += QStringLiteral("|f%1 %2 %3").arg(seq).arg(flight.held).arg(flight.fraction(picture.now()));
-    for (const app::ProposalView& p : picture.zab().proposals())
+    for (const auto& [seq, flight] : state.flights())
+        out += QStringLiteral("|f%1 %2 %3").arg(seq).arg(flight.held).arg(flight.fraction(state.now()));
+    for (const app::ProposalView& p : state.zab().proposals())
         out += QStringLiteral("|p%1 %2 %3").arg(p.zxid.value).arg(p.acked.bits()).arg(p.committed);
-    for (const auto& [id, client] : picture.clients())
+    for (const auto& [id, client] : state.clients())
         out += QStringLiteral("|s%1 %2 %3").arg(id.value).arg(client.node.value).arg(client.session.value);
     const auto link = [](const auto& ends) {
         return QStringLiteral("%1%2").arg(ends.first.value).arg(ends.second.value);
     };
-    for (const auto& cut : picture.cuts())
+    for (const auto& cut : state.cuts())
         out += u'c' + link(cut);
-    for (const auto& [ends, delay] : picture.delays())
+    for (const auto& [ends, delay] : state.delays())
         out += u'd' + link(ends) + QString::number(delay.by.us);
-    for (const auto& [ends, until] : picture.clogs())
+    for (const auto& [ends, until] : state.clogs())
         out += u'g' + link(ends) + QString::number(until.us);
-    for (const trace::HoldChanged& hold : picture.holds())
+    for (const trace::HoldChanged& hold : state.holds())
         out += u'h' + link(std::pair(hold.from, hold.to)) + QString::number(hold.path.index);
     return out;
 }

@@ -1,4 +1,4 @@
-#include "app/model/recipes/registry_picture.h"
+#include "app/model/recipes/registry_state.h"
 
 #include <algorithm>
 #include <iterator>
@@ -44,8 +44,8 @@ ListedService serviceOf(std::string_view name, const tree::Znode& znode, const N
 
 }  // namespace
 
-RegistryPicture registryPictureOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
-    RegistryPicture out;
+RegistryState registryStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
+    RegistryState out;
     out.path = path;
     const NodeView* node = newestNode(index);
     if (!node) return out;

@@ -1,4 +1,4 @@
-#include "app/model/state/picture.h"
+#include "app/model/state/cluster_state.h"
 
 #include <algorithm>
 
@@ -17,7 +17,7 @@ double FlightView::fraction(VirtualTime now) const {
     return startFraction + (1.0 - startFraction) * std::clamp(done, 0.0, 1.0);
 }
 
-Picture::Picture(const trace::Setting& setting, const trace::Tables& tables, TreeHistories& histories)
+ClusterState::ClusterState(const trace::Setting& setting, const trace::Tables& tables, TreeHistories& histories)
     : m_tables(&tables),
       m_histories(&histories),
       m_paxos(setting.paxos),
@@ -31,21 +31,21 @@ Picture::Picture(const trace::Setting& setting, const trace::Tables& tables, Tre
     }
 }
 
-void Picture::advance(VirtualTime moment) {
+void ClusterState::advance(VirtualTime moment) {
     m_now = std::max(m_now, moment);
     m_zab.advance(m_now);
 }
 
 // --- Nodes ---------------------------------------------------------------------------------------------------------
 
-NodeSet Picture::runningVoters() const {
+NodeSet ClusterState::runningVoters() const {
     NodeSet out;
     for (const auto& [id, node] : m_nodes)
         if (node.voter && node.alive && !node.frozen) out.insert(id);
     return out;
 }
 
-void Picture::endProcess(NodeView& node) {
+void ClusterState::endProcess(NodeView& node) {
     m_paxos.endProcess(node.id);
     m_zab.endReign(node.id);
     NodeView dead;
@@ -62,13 +62,13 @@ void Picture::endProcess(NodeView& node) {
     node = std::move(dead);
 }
 
-void Picture::loseDisk(NodeView& node) {
+void ClusterState::loseDisk(NodeView& node) {
     m_paxos.loseDisk(node.id);
     m_zab.loseDisk(node.id);
     node.log = {};
 }
 
-void Picture::hear(NodeView& node, const trace::MessageReceived& e) {
+void ClusterState::hear(NodeView& node, const trace::MessageReceived& e) {
     const auto it = m_flights.find(e.sent);
     if (it == m_flights.end()) return;
     if (const trace::SentVote* vote = it->second.message.vote())
@@ -79,14 +79,14 @@ void Picture::hear(NodeView& node, const trace::MessageReceived& e) {
 
 // --- Messages ------------------------------------------------------------------------------------------------------
 
-void Picture::hold(std::uint64_t sent, VirtualTime at) {
+void ClusterState::hold(std::uint64_t sent, VirtualTime at) {
     const auto it = m_flights.find(sent);
     if (it == m_flights.end()) return;
     it->second.startFraction = it->second.fraction(at);
     it->second.held = true;
 }
 
-void Picture::release(const trace::MessageReleased& e, VirtualTime at) {
+void ClusterState::release(const trace::MessageReleased& e, VirtualTime at) {
     const auto it = m_flights.find(e.sent);
     if (it == m_flights.end()) return;
     FlightView& f = it->second;
@@ -96,7 +96,7 @@ void Picture::release(const trace::MessageReleased& e, VirtualTime at) {
     f.endAt = e.expectedAt;
 }
 
-void Picture::onHold(const trace::HoldChanged& e, bool isStaged) {
+void ClusterState::onHold(const trace::HoldChanged& e, bool isStaged) {
     if (e.on) {
         m_holds.push_back({e, isStaged});
         return;
@@ -116,7 +116,7 @@ using IgnoredEvents =
                   trace::AnswerArrived, trace::RequestGivenUp, trace::Noted, trace::DiskFailed, trace::Authenticated,
                   trace::WatchRestored, trace::MessageRepeated>;
 
-void Picture::apply(const trace::Record& r) {
+void ClusterState::apply(const trace::Record& r) {
     const trace::Tables& tables = *m_tables;
     m_now = r.at;
     m_seq = r.seq;

@@ -18,7 +18,7 @@ struct GivenName {
     bool isGone = false;   ///< the znode was deleted
 };
 
-struct NamesPicture {
+struct NamesState {
     static constexpr std::size_t MostNames = 200;
 
     std::string path;
@@ -27,6 +27,6 @@ struct NamesPicture {
     bool isThere = false;          ///< the parent exists
 };
 
-NamesPicture namesPictureOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
+NamesState namesStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
 
 }  // namespace qs::app

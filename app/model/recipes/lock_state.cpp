@@ -1,4 +1,4 @@
-#include "app/model/recipes/lock_picture.h"
+#include "app/model/recipes/lock_state.h"
 
 #include <QCoreApplication>
 #include <algorithm>
@@ -64,10 +64,10 @@ int toldOf(const std::string& path, const TraceIndex& index, const ClientIndex& 
 }
 
 /// Finds the place that the client at `place` watches, and notes whether the end of the first place wakes it.
-void findWatch(LockPicture& picture, std::size_t place, const std::map<std::string_view, std::size_t>& places,
+void findWatch(LockState& state, std::size_t place, const std::map<std::string_view, std::size_t>& places,
                const TraceIndex& index, const ClientIndex& ledger) {
     const VirtualTime now = index.now();
-    LockPlace& own = picture.queue[place];
+    LockPlace& own = state.queue[place];
     const ConnectionSpan* span = ledger.connectionOf(own.session, now);
     if (!span) return;
     const auto newest = std::min(MostWatches, std::ssize(span->watches));
@@ -76,16 +76,16 @@ void findWatch(LockPicture& picture, std::size_t place, const std::map<std::stri
         const auto tables = watch->at(now);
         if (!tables) continue;
         const std::string& path = index.tables().text(watch->path);
-        if (path == picture.path) ofParent = ofParent || *tables != tree::WatcherType::DataWatches;
-        if (tree::parentPath(path) != picture.path) continue;
+        if (path == state.path) ofParent = ofParent || *tables != tree::WatcherType::DataWatches;
+        if (tree::parentPath(path) != state.path) continue;
         const auto watched = places.find(tree::baseName(path));
         // One session can have several places, with a watch for each.
         if (watched == places.end() || watched->second >= place) continue;
         own.watches = std::max(own.watches.value_or(0), watched->second);
     }
     if (!ofParent && own.watches != std::size_t{0}) return;
-    ++picture.woken;
-    picture.isHerd = picture.woken > 1 && (picture.isHerd || !own.reads);
+    ++state.woken;
+    state.isHerd = state.woken > 1 && (state.isHerd || !own.reads);
 }
 
 QString secondsText(VirtualTime at) {
@@ -161,8 +161,8 @@ QString describeLoss(const LostPlace& lost) {
         .arg(story, secondsText(lost.worksUntil - lost.nextFrom), lost.next);
 }
 
-LockPicture lockPictureOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
-    LockPicture out;
+LockState lockStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
+    LockState out;
     out.path = path;
     const NodeView* node = newestNode(index);
     if (!node) return out;
@@ -177,7 +177,7 @@ LockPicture lockPictureOf(const std::string& path, const TraceIndex& index, cons
     };
     std::map<recipe::Contender::Family, Before> families;
     for (const Found& each : contenders) {
-        if (out.queue.size() == LockPicture::MostPlaces) break;
+        if (out.queue.size() == LockState::MostPlaces) break;
         const QString who = nameForCard(each.znode->owner, clients.requests);
         LockPlace place{each.name, each.znode->owner, each.znode->czxid, who, lockDataText(each.znode->data, who)};
         place.reads = each.kind == recipe::Contender::Kind::Reader;

@@ -11,10 +11,10 @@ class QMenu;
 
 namespace qs::app {
 
-class ComparedPicture : public QWidget {
+class CompareTopologyView : public QWidget {
     Q_OBJECT
 public:
-    explicit ComparedPicture(const Membership& membership, QWidget* parent = nullptr);
+    explicit CompareTopologyView(const Membership& membership, QWidget* parent = nullptr);
 
     /// `glides`: nodes move to new places in view.
     void showSystem(const ComparedSystem& system, bool glides);

@@ -48,13 +48,13 @@ struct ProposalView {
     NodeSet confirmed() const { return acked.intersect(durable); }
 };
 
-class ZabPicture {
+class ZabState {
 public:
     /// Takes in the next record if it is an event of the replicated log or of ZAB. `node`: the node of the record.
     void apply(const trace::Record& r, NodeView& node, const trace::Tables& tables, TreeHistories& histories);
     /// The leader receives an ack of `from`. That of NEWLEADER, with the counter 0, speaks for the whole log.
     void hearAck(NodeId leader, NodeId from, Zxid zxid);
-    /// Removes what Picture::advance() says.
+    /// Removes what ClusterState::advance() says.
     void advance(VirtualTime now);
     /// The node leads no longer, so that nobody works on its uncommitted proposals.
     void endReign(NodeId leader);

@@ -21,12 +21,12 @@ struct ConfigValue {
 
 struct ConfigReader {
     QString who;
-    /// Index in ConfigPicture::values of the value that the client takes for true; none: an older one.
+    /// Index in ConfigState::values of the value that the client takes for true; none: an older one.
     std::optional<std::size_t> value;
     bool isFrozen = false;
 };
 
-struct ConfigPicture {
+struct ConfigState {
     static constexpr std::size_t MostValues = 8;
 
     std::string path;
@@ -35,6 +35,6 @@ struct ConfigPicture {
 };
 
 /// Empty: the znode does not exist.
-ConfigPicture configPictureOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
+ConfigState configStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
 
 }  // namespace qs::app

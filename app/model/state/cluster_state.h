@@ -7,9 +7,9 @@
 #include <set>
 #include <vector>
 
-#include "app/model/state/paxos_picture.h"
+#include "app/model/state/paxos_state.h"
 #include "app/model/state/recipe_ledger.h"
-#include "app/model/state/zab_picture.h"
+#include "app/model/state/zab_state.h"
 #include "app/model/store/projection.h"
 #include "app/model/store/tree_histories.h"
 #include "engine/trace/record/disk_faults.h"
@@ -77,10 +77,10 @@ struct ClientView {
 /// Whether the transaction opens a session. Nobody asks for that by itself, so it is no write to be told of.
 bool opensSession(trace::TxnRef txn, const trace::Tables& tables);
 
-class Picture final : public Projection {
+class ClusterState final : public Projection {
 public:
     /// `tables` and `histories` are used by apply() only. Copies of the picture share them.
-    Picture(const trace::Setting& setting, const trace::Tables& tables, TreeHistories& histories);
+    ClusterState(const trace::Setting& setting, const trace::Tables& tables, TreeHistories& histories);
 
     void apply(const trace::Record& r) override;
     /// Moves on to `moment` without further records. Removes committed proposals after 1.5 s, and the newest of all
@@ -108,9 +108,9 @@ public:
     /// Rules of an AP store, such as how many nodes take part in a request.
     const StoreRules& store() const { return m_store; }
     /// State of a Paxos ensemble; without nodes for other protocols.
-    const PaxosPicture& paxos() const { return m_paxos; }
+    const PaxosState& paxos() const { return m_paxos; }
     /// Proposals of a ZAB ensemble; none for other protocols.
-    const ZabPicture& zab() const { return m_zab; }
+    const ZabState& zab() const { return m_zab; }
     /// The clients of this program that run recipes.
     const RecipeLedger& recipes() const { return m_recipes; }
     /// Returns the voters that are neither dead nor frozen.
@@ -141,8 +141,8 @@ private:
     std::map<std::string, trace::ClientLinkChanged> m_clientFaults;
     std::map<std::uint64_t, FlightView> m_flights;
     std::map<ConnectionId, ClientView> m_clients;
-    PaxosPicture m_paxos;
-    ZabPicture m_zab;
+    PaxosState m_paxos;
+    ZabState m_zab;
     RecipeLedger m_recipes;
     bool m_isLeaderless;
     StoreRules m_store;

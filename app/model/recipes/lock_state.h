@@ -41,7 +41,7 @@ struct LostPlace {
     bool isLock = false;        ///< its znode had a name that only locks give
 };
 
-struct LockPicture {
+struct LockState {
     /// Number of places in the picture. A longer queue is cut off.
     static constexpr std::size_t MostPlaces = 200;
 
@@ -62,7 +62,7 @@ struct LockPicture {
 };
 
 /// The queue below `path` at the moment that the index shows. Empty: no ephemeral sequential znode is there.
-LockPicture lockPictureOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
+LockState lockStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
 
 /// The holders that lost the lock at `path` in the last ten minutes before the moment shown, the newest first. Only
 /// clients of other programs count, and only the last few. An empty `path` stands for all locks.

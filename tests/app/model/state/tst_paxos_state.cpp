@@ -7,7 +7,7 @@
 #include "app/model/text/paxos_text.h"
 #include "engine/simulation/scenario/runner.h"
 
-namespace tst_paxos_picture {
+namespace tst_paxos_state {
 
 using namespace qs;
 using namespace qs::app;
@@ -70,7 +70,7 @@ constexpr const char* TwoValuesAreAccepted =
 
 }  // namespace
 
-class TstPaxosPicture : public QObject {
+class TstPaxosState : public QObject {
     Q_OBJECT
 private slots:
     void theHeadlineIsTrueAtEachRecord() {
@@ -305,10 +305,10 @@ private slots:
     /// Ballots that can no longer matter are forgotten, and what can still win stays known.
     void manyBallotsTakeNoSpace() {
         const PaxosRules rules = PaxosRules::apart(2, 3, 1);
-        PaxosPicture picture(rules);
+        PaxosState state(rules);
         trace::Interner tables;
         std::uint64_t seq = 0;
-        const auto add = [&](NodeId node, const trace::Event& event) { picture.apply({++seq, {}, 0, node, event}); };
+        const auto add = [&](NodeId node, const trace::Event& event) { state.apply({++seq, {}, 0, node, event}); };
         for (std::uint32_t round = 1; round <= 200; ++round) {
             const NodeId proposer{static_cast<std::uint8_t>(1 + round % 2)};
             const Ballot ballot = Ballot::of(round, proposer);
@@ -316,13 +316,13 @@ private slots:
             for (const NodeId acceptor : rules.acceptors.nodes())
                 add(acceptor, trace::BallotPromised{ballot});
         }
-        QCOMPARE(picture.ballots().size(), PaxosPicture::MostBallots);
-        QVERIFY(picture.outlook(tables).isKnown && picture.outlook(tables).any);
+        QCOMPARE(state.ballots().size(), PaxosState::MostBallots);
+        QVERIFY(state.outlook(tables).isKnown && state.outlook(tables).any);
     }
 };
 
-QTEST_APPLESS_MAIN(TstPaxosPicture)
+QTEST_APPLESS_MAIN(TstPaxosState)
 
-}  // namespace tst_paxos_picture
+}  // namespace tst_paxos_state
 
-#include "tst_paxos_picture.moc"
+#include "tst_paxos_state.moc"

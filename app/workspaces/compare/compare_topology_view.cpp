@@ -1,4 +1,4 @@
-#include "app/workspaces/compare/compared_picture.h"
+#include "app/workspaces/compare/compare_topology_view.h"
 
 #include <QContextMenuEvent>
 #include <QFocusEvent>
@@ -32,7 +32,7 @@ constexpr VirtualTime Farther = VirtualTime::ofMs(100);  ///< delay of a link th
 
 }  // namespace
 
-ComparedPicture::ComparedPicture(const Membership& membership, QWidget* parent)
+CompareTopologyView::CompareTopologyView(const Membership& membership, QWidget* parent)
     : QWidget(parent), m_membership(membership) {
     setObjectName(QStringLiteral("comparedPicture"));
     setFocusPolicy(Qt::TabFocus);
@@ -44,7 +44,7 @@ ComparedPicture::ComparedPicture(const Membership& membership, QWidget* parent)
     connect(&m_glide, &QVariantAnimation::valueChanged, this, qOverload<>(&QWidget::update));
 }
 
-void ComparedPicture::showSystem(const ComparedSystem& system, bool glides) {
+void CompareTopologyView::showSystem(const ComparedSystem& system, bool glides) {
     m_acts = system.acts;
     if (system.scene == m_scene && system.status == m_status && system.values == m_values && system.key == m_key)
         return;
@@ -62,7 +62,7 @@ void ComparedPicture::showSystem(const ComparedSystem& system, bool glides) {
     renewTip(*this);
 }
 
-QString ComparedPicture::accessibleText() const {
+QString CompareTopologyView::accessibleText() const {
     QStringList out;
     for (const IslandItem& island : m_scene.islands)
         out << island.title;
@@ -70,7 +70,7 @@ QString ComparedPicture::accessibleText() const {
 }
 
 /// Without a cut, a sentence stands above the nodes, and the value below them.
-void ComparedPicture::place(bool glides) {
+void CompareTopologyView::place(bool glides) {
     m_glide.stop();
     m_from = m_layout;
     std::vector<NodeSet> sides;
@@ -86,18 +86,18 @@ void ComparedPicture::place(bool glides) {
     if (glides) m_glide.start();
 }
 
-Layout ComparedPicture::layoutNow() const {
+Layout CompareTopologyView::layoutNow() const {
     if (m_glide.state() != QAbstractAnimation::Running) return m_layout;
     return between(m_from, m_layout, m_glide.currentValue().toReal());
 }
 
-QPointF ComparedPicture::valueAt(std::size_t side) const {
+QPointF CompareTopologyView::valueAt(std::size_t side) const {
     const QRectF island = m_layout.islands[side].box;
     const QRectF room = island.isNull() ? QRectF(rect()) : island;
     return {room.center().x(), room.bottom() - scaled(ValueMargin) - scaled(ValueHeight) / 2.0};
 }
 
-bool ComparedPicture::event(QEvent* event) {
+bool CompareTopologyView::event(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QWidget::event(event);
     const auto* help = static_cast<QHelpEvent*>(event);
     QString tip;
@@ -112,7 +112,7 @@ bool ComparedPicture::event(QEvent* event) {
     return true;
 }
 
-QString ComparedPicture::valueText(std::size_t side) const {
+QString CompareTopologyView::valueText(std::size_t side) const {
     const std::optional<QStringList>& values = m_values[side];
     if (values && !values->isEmpty()) return tr("key %1 = %2").arg(m_key).arg(values->join(u" | "_s));
     const bool isRefused = !m_scene.islands.empty() && m_scene.islands[side].state == IslandState::Refuses;
@@ -120,7 +120,7 @@ QString ComparedPicture::valueText(std::size_t side) const {
 }
 
 /// Equal values have the same mark, so that one sees at once whether the sides agree.
-void ComparedPicture::paintValue(QPainter& p, std::size_t side, const Theme& theme) const {
+void CompareTopologyView::paintValue(QPainter& p, std::size_t side, const Theme& theme) const {
     if (!m_values[side]) return;
     const qreal high = scaled(ValueHeight);
     const QPointF middle = valueAt(side);
@@ -143,7 +143,7 @@ void ComparedPicture::paintValue(QPainter& p, std::size_t side, const Theme& the
     line.paintAround(p, middle);
 }
 
-void ComparedPicture::paintEvent(QPaintEvent*) {
+void CompareTopologyView::paintEvent(QPaintEvent*) {
     if (m_scene.nodes.empty()) return;
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
@@ -166,19 +166,19 @@ void ComparedPicture::paintEvent(QPaintEvent*) {
     p.drawText(QRect(0, 0, width(), scaled(StatusHeight)), Qt::AlignCenter, m_status);
 }
 
-void ComparedPicture::offer(QMenu& menu, const FaultAct& act) {
+void CompareTopologyView::offer(QMenu& menu, const FaultAct& act) {
     const QString command = commandText(act.command);
     QAction* action = menu.addAction(lineIcon(act.icon), act.text, this, [this, command] { emit faultAsked(command); });
     action->setToolTip(command);
     action->setEnabled(act.isPossible);
 }
 
-void ComparedPicture::fillMenu(QMenu& menu, NodeId node) {
+void CompareTopologyView::fillMenu(QMenu& menu, NodeId node) {
     for (const FaultAct& act : m_acts.at(node))
         offer(menu, act);
 }
 
-void ComparedPicture::fillMenu(QMenu& menu, DirectedLink link) {
+void CompareTopologyView::fillMenu(QMenu& menu, DirectedLink link) {
     const command::Selection one = command::only(link.first);
     const command::Selection other = command::only(link.second);
     const DirectedLink ends = std::minmax(link.first, link.second);
@@ -193,7 +193,7 @@ void ComparedPicture::fillMenu(QMenu& menu, DirectedLink link) {
 }
 
 /// The menu of what is under the mouse. By keyboard, each node has a menu of its own.
-void ComparedPicture::contextMenuEvent(QContextMenuEvent* event) {
+void CompareTopologyView::contextMenuEvent(QContextMenuEvent* event) {
     const bool byKey = event->reason() == QContextMenuEvent::Keyboard;
     const auto node = nodeAt(m_layout, event->pos());
     const auto link = linkAt(m_layout, event->pos());
@@ -214,20 +214,20 @@ void ComparedPicture::contextMenuEvent(QContextMenuEvent* event) {
     menu->popup(byKey ? mapToGlobal(rect().center()) : event->globalPos());
 }
 
-void ComparedPicture::focusInEvent(QFocusEvent* event) {
+void CompareTopologyView::focusInEvent(QFocusEvent* event) {
     m_hasRing = event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason;
     QWidget::focusInEvent(event);
 }
 
-void ComparedPicture::resizeEvent(QResizeEvent*) {
+void CompareTopologyView::resizeEvent(QResizeEvent*) {
     if (!m_scene.nodes.empty()) place(false);
 }
 
-void ComparedPicture::changeEvent(QEvent* event) {
+void CompareTopologyView::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
     if (event->type() == QEvent::FontChange && !m_scene.nodes.empty()) place(false);
 }
 
 }  // namespace qs::app
 
-#include "moc_compared_picture.cpp"
+#include "moc_compare_topology_view.cpp"

@@ -1,4 +1,4 @@
-#include "app/model/recipes/names_picture.h"
+#include "app/model/recipes/names_state.h"
 
 #include <map>
 
@@ -9,8 +9,8 @@
 
 namespace qs::app {
 
-NamesPicture namesPictureOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
-    NamesPicture out;
+NamesState namesStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
+    NamesState out;
     out.path = path;
     const NodeView* node = newestNode(index);
     if (!node) return out;
@@ -31,7 +31,7 @@ NamesPicture namesPictureOf(const std::string& path, const TraceIndex& index, co
         const bool isGone = !now || now->czxid != txn.zxid;
         out.names.push_back(
             {numbered->number, spelt(name), nameForCard(txn.session, clients.requests), !isNew, isGone});
-        return out.names.size() < NamesPicture::MostNames;
+        return out.names.size() < NamesState::MostNames;
     });
     return out;
 }

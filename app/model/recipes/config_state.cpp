@@ -1,4 +1,4 @@
-#include "app/model/recipes/config_picture.h"
+#include "app/model/recipes/config_state.h"
 
 #include <algorithm>
 
@@ -23,7 +23,7 @@ std::vector<ConfigValue> valuesOf(const std::string& path, const NodeView& node,
         if (set && set->path == path) add(txn, set->version, set->data);
         const bool isFirst = create && create->path == path;
         if (isFirst) add(txn, 0, create->data);
-        return !isFirst && out.size() < ConfigPicture::MostValues;
+        return !isFirst && out.size() < ConfigState::MostValues;
     });
     std::ranges::reverse(out);
     return out;
@@ -39,8 +39,8 @@ std::optional<std::size_t> valueAt(trace::TxnRef seen, const std::vector<ConfigV
 
 }  // namespace
 
-ConfigPicture configPictureOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
-    ConfigPicture out;
+ConfigState configStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
+    ConfigState out;
     out.path = path;
     const NodeView* node = newestNode(index);
     if (!node || !node->tree.find(path)) return out;

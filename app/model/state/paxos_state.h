@@ -54,18 +54,18 @@ struct ForcedProposal {
 
 /// The values that can still be chosen.
 struct PaxosOutlook {
-    bool isKnown = false;                     ///< false: the run has had more ballots than PaxosPicture keeps
+    bool isKnown = false;                     ///< false: the run has had more ballots than PaxosState keeps
     bool any = false;                         ///< every value can be, also one that nobody has proposed yet
     std::vector<trace::TextRef> values = {};  ///< in the order in which they appeared; empty if `any`
 };
 
-class PaxosPicture {
+class PaxosState {
 public:
     /// Number of ballots that are kept. Those that can no longer matter are forgotten first.
     static constexpr std::size_t MostBallots = 32;
 
     /// `rules`: without nodes for other protocols.
-    explicit PaxosPicture(const PaxosRules& rules);
+    explicit PaxosState(const PaxosRules& rules);
 
     /// Takes in the next record if it is an event of Paxos.
     void apply(const trace::Record& r);

@@ -2,12 +2,12 @@
 // for the names that kazoo, Curator and others give.
 #include <QTest>
 
-#include "app/model/recipes/lock_picture.h"
+#include "app/model/recipes/lock_state.h"
 #include "app/model/recipes/recipe_paths.h"
 #include "engine/base/phrases.h"
 #include "tests/support/small_ensemble.h"
 
-namespace tst_lock_picture {
+namespace tst_lock_state {
 
 using namespace qs;
 using namespace qs::app;
@@ -75,11 +75,11 @@ struct Bench {
                         trace::ClientCall{connection, session, 1, opcode, ensemble.text(path)});
     }
     QString story() { return describeLoss(look().lost.at(0)); }
-    LockPicture look() {
+    LockState look() {
         ensemble.flush();
-        return lockPictureOf("/lock", ensemble.index, clients);
+        return lockStateOf("/lock", ensemble.index, clients);
     }
-    static QStringList holders(const LockPicture& lock) {
+    static QStringList holders(const LockState& lock) {
         QStringList out;
         for (const LockPlace& place : lock.queue)
             if (place.holds) out << place.who;
@@ -89,7 +89,7 @@ struct Bench {
 
 }  // namespace
 
-class TstLockPicture : public QObject {
+class TstLockState : public QObject {
     Q_OBJECT
 
 private slots:
@@ -101,7 +101,7 @@ private slots:
         b.join("b", "7bd__lock__0000000001", "bob");
         b.watch("b", "/lock/ffe__lock__0000000000");
         b.watch("c", "/lock/7bd__lock__0000000001");
-        const LockPicture lock = b.look();
+        const LockState lock = b.look();
         QVERIFY(lock.isLock);
         QCOMPARE(Bench::holders(lock), QStringList{u"ada"_s});
         QCOMPARE(lock.queue[1].who, u"bob"_s);
@@ -133,7 +133,7 @@ private slots:
         b.join("b", "_c_2-__READ__0000000001", "bob");
         b.join("c", "_c_3-__WRIT__0000000002", "cem");
         b.join("d", "_c_4-__READ__0000000003", "dan");
-        const LockPicture lock = b.look();
+        const LockState lock = b.look();
         QCOMPARE(Bench::holders(lock), (QStringList{u"ada"_s, u"bob"_s}));
         QVERIFY(lock.queue[0].reads && !lock.queue[2].reads);
     }
@@ -146,7 +146,7 @@ private slots:
             b.join(client, std::string(client) + "__rlock__000000000" + std::to_string(client[0] - 'a'));
             b.watch(client, "/lock/a__lock__0000000000");
         }
-        const LockPicture lock = b.look();
+        const LockState lock = b.look();
         QCOMPARE(lock.woken, 2);
         QVERIFY(!lock.isHerd);
     }
@@ -158,7 +158,7 @@ private slots:
         b.join("a", "7bd__lock__0000000000", "ada");
         b.join("b", "_c_1-lock-0000000001", "bob");
         b.join("c", "0aa__lock__0000000002", "cem");
-        const LockPicture lock = b.look();
+        const LockState lock = b.look();
         QVERIFY(lock.isSplit);
         QCOMPARE(Bench::holders(lock), (QStringList{u"ada"_s, u"bob"_s}));
         QStringList tenures;
@@ -174,7 +174,7 @@ private slots:
         b.join("a", "2__lock__0000000002");
         b.watch("a", "/lock/0__lock__0000000000");
         b.watch("a", "/lock/1__lock__0000000001");
-        const LockPicture lock = b.look();
+        const LockState lock = b.look();
         QCOMPARE(lock.queue[1].watches, std::optional<std::size_t>(0));
         QCOMPARE(lock.queue[2].watches, std::optional<std::size_t>(1));
         QCOMPARE(lock.woken, 1);
@@ -202,7 +202,7 @@ private slots:
         b.joinAsProgram("ada", 1);
         b.ensemble.create("/lock/x__lock__0000000002", std::string("\0\1", 2), tree::ZnodeKind::Ephemeral,
                           b.program("c"));
-        const LockPicture lock = b.look();
+        const LockState lock = b.look();
         QCOMPARE(lock.queue[0].who, u"java"_s);
         QCOMPARE(lock.queue[0].data, u"data \"10.0.0.7\""_s);
         QVERIFY(lock.queue[1].data.isEmpty() && lock.queue[2].data.isEmpty());
@@ -212,9 +212,9 @@ private slots:
         Bench b;
         for (int i = 0; i < 250; ++i)
             b.join("a", "x__lock__" + QString::number(i).rightJustified(10, u'0').toStdString());
-        const LockPicture lock = b.look();
+        const LockState lock = b.look();
         QCOMPARE(lock.length, std::size_t{250});
-        QCOMPARE(lock.queue.size(), LockPicture::MostPlaces);
+        QCOMPARE(lock.queue.size(), LockState::MostPlaces);
     }
 
     /// A client that waited has lost no lock, though its session is over, too.
@@ -225,7 +225,7 @@ private slots:
         b.expire(b.ensemble.sessionOf("b"));
         QVERIFY(b.look().lost.empty());
         b.expire(b.ensemble.sessionOf("a"));
-        const LockPicture lock = b.look();
+        const LockState lock = b.look();
         QCOMPARE(lock.queue.size(), std::size_t{1});
         QCOMPARE(lock.lost.at(0).who, u"a"_s);
         QVERIFY(lock.lost.at(0).token < lock.queue.front().token);
@@ -297,7 +297,7 @@ private slots:
         b.expire(next);
         b.refuse();  // only b can have asked
         b.refuse();  // its other attempt
-        const LockPicture lock = b.look();
+        const LockState lock = b.look();
         QVERIFY(lock.lost.at(0).news.kind == ExpiryNews::Kind::Told);
         QVERIFY(b.clients.expiries.refusedBy(b.ensemble.index.records().size()) == next);
         QVERIFY(describeLoss(lock.lost.at(1)).contains(u"probably exited"_s));
@@ -314,7 +314,7 @@ private slots:
         b.expire(holder);
         b.ensemble.pass(500);
         b.expire(waiter);
-        const LockPicture lock = b.look();
+        const LockState lock = b.look();
         QCOMPARE(lock.lost.size(), std::size_t{1});
         QCOMPARE(lock.lost[0].who, u"a"_s);
         QVERIFY(lock.lost[0].next.isEmpty());
@@ -346,7 +346,7 @@ private slots:
             b.expire(session);
         }
         const auto news = [&b] {
-            const LockPicture lock = b.look();
+            const LockState lock = b.look();
             return std::pair(lock.lost.at(1).news.kind, lock.lost.at(0).news.kind);
         };
         QVERIFY(b.look().isLock && b.look().queue.empty());
@@ -397,8 +397,8 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(TstLockPicture)
+QTEST_GUILESS_MAIN(TstLockState)
 
-}  // namespace tst_lock_picture
+}  // namespace tst_lock_state
 
-#include "tst_lock_picture.moc"
+#include "tst_lock_state.moc"
