@@ -99,8 +99,8 @@ void HeadlessRun::playWith(const World& world) {
     connect(&m_ensemble.backend(), &Backend::scenarioEnded, this, end);
     if (capabilitiesOf(world).playsScenarios) return;
     m_serverPlay = std::make_unique<ServerPlay>(*m_play, settingOf(world), m_desk, end);
-    connect(&m_ensemble.backend(), &Backend::clientAnswered, this,
-            [this](const client::NamedAnswer& answer) { m_serverPlay->take(answer); });
+    connect(&m_ensemble.backend(), &Backend::clientResponseReceived, this,
+            [this](const client::NamedResponse& response) { m_serverPlay->take(response); });
 }
 
 void HeadlessRun::endPlay(const scenario::Report& report) {
@@ -165,31 +165,31 @@ void HeadlessRun::handle(const QByteArray& text) {
     if (text.isNull()) {
         finish(0);
     } else if (text == "quit") {
-        answer(true, QStringLiteral("quit"));
+        respond(true, QStringLiteral("quit"));
         finish(0);
     } else if (text == "end") {
-        answer(true, QStringLiteral("end"));
+        respond(true, QStringLiteral("end"));
         m_ensemble.call(&DaemonControl::end);
         finish(0);
     } else if (text == "help") {
-        answer(true, QString::fromUtf8(Help));
+        respond(true, QString::fromUtf8(Help));
     } else if (text == "status") {
         m_busy = true;
         m_desk.reportStatus(answered());
     } else if (text.size() > LineInput::MaxLine) {
-        answer(false, QStringLiteral("command too long (limit: %1 bytes)").arg(LineInput::MaxLine));
+        respond(false, QStringLiteral("command too long (limit: %1 bytes)").arg(LineInput::MaxLine));
     } else if (const auto command = command::parse(text.toStdString()); command.ok()) {
         m_busy = true;
         m_desk.execute(command.value(), trace::CommandSource::User, answered());
     } else {
-        answer(false, QString::fromStdString(command.error().message()));
+        respond(false, QString::fromStdString(command.error().message()));
     }
 }
 
-EnsembleDesk::Answered HeadlessRun::answered() {
+EnsembleDesk::ResponseCallback HeadlessRun::answered() {
     return [this](bool ok, const Text& text) {
         m_busy = false;
-        answer(ok, QString::fromStdString(text.english));
+        respond(ok, QString::fromStdString(text.english));
         proceed();
     };
 }
@@ -229,7 +229,7 @@ void HeadlessRun::onBatch(const trace::BatchPtr& batch) {
     }
 }
 
-void HeadlessRun::answer(bool ok, const QString& text) {
+void HeadlessRun::respond(bool ok, const QString& text) {
     m_refused = m_refused || !ok;
     QString line = (ok ? QStringLiteral("ok ") : QStringLiteral("error ")) + text;
     line.replace(QLatin1Char('\n'), QLatin1Char(' '));

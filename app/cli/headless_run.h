@@ -48,11 +48,11 @@ private:
     /// Handles waiting lines until one has to wait for the ensemble. Nothing is answered before the ensemble serves.
     void proceed();
     void handle(const QByteArray& text);
-    EnsembleDesk::Answered answered();
+    EnsembleDesk::ResponseCallback answered();
     void onEndpoints(const QList<Endpoint>& endpoints);
     void serve();
     void onBatch(const trace::BatchPtr& batch);
-    void answer(bool ok, const QString& text);
+    void respond(bool ok, const QString& text);
     void print(const QString& line);
     void failStream(const char* what, int error);
     void finish(int status);

@@ -125,14 +125,14 @@ void ServerPlay::take(const trace::Batch& batch) {
     proceed();
 }
 
-void ServerPlay::take(const client::NamedAnswer& answer) {
-    m_judge.take({answer});
+void ServerPlay::take(const client::NamedResponse& response) {
+    m_judge.take({response});
     proceed();
 }
 
 /// Whether the steps may look: the trace has told of their last command, and of its effects.
 bool ServerPlay::isReady() const {
-    return m_begun && !m_waitsForAnswer && !m_executed && m_now >= m_effectsUpTo;
+    return m_begun && !m_awaitingResponse && !m_executed && m_now >= m_effectsUpTo;
 }
 
 /// Shows the steps what has happened, one record after the other.
@@ -212,12 +212,12 @@ ServerPlay::Progress ServerPlay::execute(const scenario::Do& step) {
         fail(step.text + ": " + command.error().message());
         return Progress::Waiting;
     }
-    m_waitsForAnswer = true;
+    m_awaitingResponse = true;
     m_executed = command::recordText(*command);
-    m_desk.execute(*command, m_source, [this, given = *command, text = step.text](bool ok, const Text& answer) {
+    m_desk.execute(*command, m_source, [this, given = *command, text = step.text](bool ok, const Text& response) {
         if (m_over) return;
-        m_waitsForAnswer = false;
-        if (!ok) return fail(scenario::withoutPassword(text) + ": " + answer.english);
+        m_awaitingResponse = false;
+        if (!ok) return fail(scenario::withoutPassword(text) + ": " + response.english);
         ++m_timesDone;
         if (const auto* request = std::get_if<command::ClientRequest>(&given)) m_judge.asked(request->client);
         proceed();

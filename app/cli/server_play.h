@@ -28,7 +28,7 @@ public:
     /// To be called for every batch of the run.
     void take(const trace::Batch& batch);
     /// An answer to a client of this program.
-    void take(const client::NamedAnswer& answer);
+    void take(const client::NamedResponse& response);
 
 private:
     class Servers;
@@ -65,7 +65,7 @@ private:
     bool m_started = false;   ///< the current step was tried at least once
     int m_timesDone = 0;      ///< number of times that the command of the current step was carried out
     trace::CommandSource m_source = trace::CommandSource::Scenario;
-    bool m_waitsForAnswer = false;
+    bool m_awaitingResponse = false;
     std::optional<std::string> m_executed;  ///< command that was given, and of which the trace has not told yet
     VirtualTime m_effectsUpTo;              ///< time by which servers have told of the effects of the last command
     bool m_begun = false;

@@ -100,12 +100,12 @@ void EnsembleActions::addCommandsTo(QMenu& menu) {
 }
 
 void EnsembleActions::confirmStopServers() {
-    const auto answer = QMessageBox::question(
+    const auto response = QMessageBox::question(
         &m_window, tr("Stop cluster"),
         tr("The servers in %1 will stop and their clients will be disconnected. The data will be kept.")
             .arg(m_info.folder),
         QMessageBox::Ok | QMessageBox::Cancel, QMessageBox::Cancel);
-    if (answer == QMessageBox::Ok) emit stopServersRequested();
+    if (response == QMessageBox::Ok) emit stopServersRequested();
 }
 
 void EnsembleActions::addKeysTo(PresenterMode& presenter) {

@@ -192,16 +192,16 @@ void LiveSession::connectUp() {
                 MainWindow::tr("An external client is waiting because the simulation is slowed down. Click the speed "
                                "button for real time."));
     });
-    connect(&backend, &Backend::commandAnswered, this, [this](const QString& command, bool ok, const Text& text) {
+    connect(&backend, &Backend::commandFinished, this, [this](const QString& command, bool ok, const Text& text) {
         const QString message = inWindowLanguage(text);
-        m_live.answer(command, ok, message);
+        m_live.reportResult(command, ok, message);
         if (ok) m_run.noteCommand(command.toStdString());
         if (!ok) emit m_live.noticed(MainWindow::tr("Failed: %1").arg(message));
     });
     connect(&backend, &Backend::logged, this, [this](const Text& line) {
         const QString message = inWindowLanguage(line);
         m_live.tell(message);
-        if (line.phrase != Phrase::ClientAnswer)  // the trace tells of those answers, too
+        if (line.phrase != Phrase::ClientResponse)  // the trace tells of those answers, too
             emit m_live.noticed(message);
     });
     connect(&backend, &Backend::takenOver, this,

@@ -67,7 +67,7 @@ QWidget* WindowPanels::makeZnodes() {
     auto* panel = dressed(new ZnodePanel(m_index, m_state, m_context.run.clients, m_context.sink), m_live);
     connect(panel, &ZnodePanel::said, &m_live, &LiveStatus::noticed);
     connect(&m_live, &LiveStatus::refreshAsked, panel, &ZnodePanel::refreshNow);
-    connect(&m_live, &LiveStatus::answered, panel, &ZnodePanel::takeVerdict);
+    connect(&m_live, &LiveStatus::commandFinished, panel, &ZnodePanel::takeVerdict);
     const auto followPace = [this, panel] {
         panel->setPaused(m_live.pace().paused && m_live.capabilities().timeControl);
     };

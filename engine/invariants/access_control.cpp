@@ -38,10 +38,10 @@ public:
         forEachFresh(r, [&](const CommittedTree::Step& step) { judgeWrite(r, *tables.txn(step.txn)); });
         if (const auto* call = trace::as<trace::ClientCall>(r)) {
             called(*call, tables.text(call->path));
-        } else if (const auto* answer = trace::as<trace::ClientReturn>(r)) {
-            const auto read = m_reads.find({answer->connection, answer->xid});
+        } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
+            const auto read = m_reads.find({response->connection, response->xid});
             if (read == m_reads.end()) return;
-            if (!m_readOnly.contains(r.node)) judgeRead(r, *answer, read->second);
+            if (!m_readOnly.contains(r.node)) judgeRead(r, *response, read->second);
             m_reads.erase(read);
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
             m_reads.erase(m_reads.lower_bound({gone->connection, INT32_MIN}),
@@ -133,26 +133,26 @@ private:
 
     // --- Reads -----------------------------------------------------------------------------------------------------
 
-    void judgeRead(const trace::Record& r, const trace::ClientReturn& answer, const std::string& path) {
-        const bool refused = answer.error == ErrorCode::NoAuth;
-        if (answer.error != ErrorCode::Ok && !refused) return;
-        const CommittedTree::Node* node = m_tree->find(path, answer.zxid);
+    void judgeRead(const trace::Record& r, const trace::ClientReturn& response, const std::string& path) {
+        const bool refused = response.error == ErrorCode::NoAuth;
+        if (response.error != ErrorCode::Ok && !refused) return;
+        const CommittedTree::Node* node = m_tree->find(path, response.zxid);
         if (!node) return;
-        const Proved& who = m_identities.of(answer.connection);
+        const Proved& who = m_identities.of(response.connection);
         const tree::AclList& acl = node->znode.acl;
         const std::optional<bool> administers =
-            answer.opcode == opcode::GetAcl ? permits(acl, Perm::Admin, who) : std::optional(false);
+            response.opcode == opcode::GetAcl ? permits(acl, Perm::Admin, who) : std::optional(false);
         const std::optional<bool> reads = permits(acl, Perm::Read, who);
         if (!administers || !reads) return;
         const bool admin = *administers;
         evaluated(isGuarded(acl));
         if ((admin || *reads) == refused) {
-            const std::string what = trace::opcodeName(answer.opcode);
-            violated(r, refused ? say<Phrase::ReadRefused>(what, path, answer.session)
-                                : say<Phrase::ReadNotPermitted>(what, path, answer.session));
-        } else if (!refused && answer.opcode == opcode::GetAcl && answer.content != aclContent(*node, admin)) {
-            violated(r, admin ? say<Phrase::AclWrong>(path, answer.session)
-                              : say<Phrase::AclWithHashes>(path, answer.session));
+            const std::string what = trace::opcodeName(response.opcode);
+            violated(r, refused ? say<Phrase::ReadRefused>(what, path, response.session)
+                                : say<Phrase::ReadNotPermitted>(what, path, response.session));
+        } else if (!refused && response.opcode == opcode::GetAcl && response.content != aclContent(*node, admin)) {
+            violated(r, admin ? say<Phrase::AclWrong>(path, response.session)
+                              : say<Phrase::AclWithHashes>(path, response.session));
         }
     }
 

@@ -95,9 +95,9 @@ void addStoreChecks(const trace::Setting& setting, Checks& out) {
     out.push_back(newestWins());
     out.push_back(serversAgreeLater(setting));
     out.push_back(deletedStaysDeleted());
-    out.push_back(answeredIsOnDisk());
+    out.push_back(durableWrites());
     out.push_back(readsTheNewest());
-    if (setting.store.isAlone()) out.push_back(everyServerAnswers(setting));
+    if (setting.store.isAlone()) out.push_back(availability(setting));
     out.push_back(enoughTakePart(setting));
     out.push_back(unreadStays(setting));
 }
@@ -113,7 +113,7 @@ void addServiceChecks(const SharedTree& tree, Checks& out) {
     out.push_back(sessionLifetime());
     out.push_back(ephemeralsEndWithSession(tree));
     out.push_back(watchesFireOnce());
-    out.push_back(eventsBeforeAnswers());
+    out.push_back(eventsBeforeResponses());
     out.push_back(eventsInOrder());
     out.push_back(noEventWithoutCause());
     out.push_back(noEventLost(tree));

@@ -29,11 +29,11 @@ public:
         m_tree->advance(r, tables);
         m_readOnly.fold(r);
         if (const auto* call = trace::as<trace::ClientCall>(r)) {
-            if (opcode::writes(call->opcode)) m_calls[{call->connection, call->xid}] = {m_answered, m_proposed};
-        } else if (const auto* answer = trace::as<trace::ClientReturn>(r)) {
-            const auto it = m_calls.find({answer->connection, answer->xid});
-            if (it == m_calls.end() || !opcode::writes(answer->opcode)) return;
-            if (!m_readOnly.contains(r.node)) judge(r, *answer, it->second, tables);
+            if (opcode::writes(call->opcode)) m_calls[{call->connection, call->xid}] = {m_completed, m_proposed};
+        } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
+            const auto it = m_calls.find({response->connection, response->xid});
+            if (it == m_calls.end() || !opcode::writes(response->opcode)) return;
+            if (!m_readOnly.contains(r.node)) judge(r, *response, it->second, tables);
             m_calls.erase(it);
         } else if (const auto* proposed = trace::as<trace::Proposed>(r)) {
             m_proposed = std::max(m_proposed, proposed->zxid);
@@ -45,55 +45,56 @@ public:
 
 private:
     struct Call {
-        Zxid answered;  ///< highest zxid of the writes that were answered before the call
-        Zxid proposed;  ///< highest zxid proposed before the call
+        Zxid completed;  ///< highest zxid of the writes that were answered before the call
+        Zxid proposed;   ///< highest zxid proposed before the call
     };
 
-    void judge(const trace::Record& r, const trace::ClientReturn& answer, const Call& before,
+    void judge(const trace::Record& r, const trace::ClientReturn& response, const Call& before,
                const trace::Tables& tables) {
-        evaluated(before.answered > Zxid{});
-        const std::string what = trace::opcodeName(answer.opcode);
-        if (answer.zxid <= before.answered) {
-            violated(r, say<Phrase::WriteBeforeAnswered>(what, answer.session, answer.zxid, before.answered));
+        evaluated(before.completed > Zxid{});
+        const std::string what = trace::opcodeName(response.opcode);
+        if (response.zxid <= before.completed) {
+            violated(r,
+                     say<Phrase::WriteOrderedBeforeCompleted>(what, response.session, response.zxid, before.completed));
         }
         // A later leader may have proposed already what a server that follows an earlier one does not know.
-        if (answer.zxid <= before.proposed && answer.zxid.epoch() == before.proposed.epoch())
-            violated(r, say<Phrase::WriteBeforeCalled>(what, answer.session, answer.zxid));
-        m_answered = std::max(m_answered, answer.zxid);
-        const CommittedTree::Step* step = m_tree->step(answer.zxid);
+        if (response.zxid <= before.proposed && response.zxid.epoch() == before.proposed.epoch())
+            violated(r, say<Phrase::WriteBeforeCalled>(what, response.session, response.zxid));
+        m_completed = std::max(m_completed, response.zxid);
+        const CommittedTree::Step* step = m_tree->step(response.zxid);
         if (!step || step->record > r.seq) {
-            violated(r, say<Phrase::WriteNotCommitted>(what, answer.session, answer.zxid));
+            violated(r, say<Phrase::WriteNotCommitted>(what, response.session, response.zxid));
             return;
         }
         const tree::Txn& txn = *tables.txn(step->txn);
-        if (txn.session != answer.session || txn.cxid != answer.xid) {
-            violated(r, say<Phrase::WriteOfAnother>(what, answer.session, answer.zxid));
-        } else if (!matches(answer, txn, *step)) {
-            violated(r,
-                     say<Phrase::WriteResultWrong>(what, answer.session, answer.error, answer.zxid, txnName(txn.body)));
+        if (txn.session != response.session || txn.cxid != response.xid) {
+            violated(r, say<Phrase::WriteOfAnother>(what, response.session, response.zxid));
+        } else if (!matches(response, txn, *step)) {
+            violated(r, say<Phrase::WriteResultWrong>(what, response.session, response.error, response.zxid,
+                                                      txnName(txn.body)));
         }
     }
 
-    bool matches(const trace::ClientReturn& answer, const tree::Txn& txn, const CommittedTree::Step& step) const {
-        if (const auto* refused = std::get_if<tree::ErrorTxn>(&txn.body)) return answer.error == refused->code;
-        if (answer.error != tree::ErrorCode::Ok) return false;
+    bool matches(const trace::ClientReturn& response, const tree::Txn& txn, const CommittedTree::Step& step) const {
+        if (const auto* refused = std::get_if<tree::ErrorTxn>(&txn.body)) return response.error == refused->code;
+        if (response.error != tree::ErrorCode::Ok) return false;
         const std::string_view path = tree::pathOf(txn.body);
         if (isSystem(path)) return true;
-        if (answer.opcode == opcode::Multi) return answer.content == step.results;
+        if (response.opcode == opcode::Multi) return response.content == step.results;
         tree::ContentHash expected;
-        if (opcode::creates(answer.opcode)) expected.text(path);
-        const bool hasStat = answer.opcode == opcode::SetData || answer.opcode == opcode::SetAcl ||
-                             (opcode::creates(answer.opcode) && answer.opcode != opcode::Create);
+        if (opcode::creates(response.opcode)) expected.text(path);
+        const bool hasStat = response.opcode == opcode::SetData || response.opcode == opcode::SetAcl ||
+                             (opcode::creates(response.opcode) && response.opcode != opcode::Create);
         if (hasStat) {
             const CommittedTree::Node* node = m_tree->find(path, txn.zxid);
             if (!node) return false;
             expected.stat(tree::statOf(node->znode));
         }
-        return answer.content == expected.value();
+        return response.content == expected.value();
     }
 
     std::map<std::pair<ConnectionId, std::int32_t>, Call> m_calls;  ///< calls without an answer
-    Zxid m_answered;                                                ///< highest zxid of all answered writes
+    Zxid m_completed;                                               ///< highest zxid of all answered writes
     Zxid m_proposed;                                                ///< highest zxid proposed by any leader
     ReadOnlyServers m_readOnly;
 };

@@ -76,8 +76,8 @@ private:
         } else if (const auto* call = trace::as<trace::ClientCall>(r)) {
             m_nodes[r.node].asked[call->connection].push_back(r.at);
             return false;
-        } else if (const auto* answer = trace::as<trace::ClientReturn>(r)) {
-            answered(m_nodes[r.node].asked, answer->connection);
+        } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
+            onResponse(m_nodes[r.node].asked, response->connection);
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
             onGone(r, m_nodes[r.node].asked, gone->connection);
         } else {
@@ -120,7 +120,7 @@ private:
                takes(4, 1) < m_limits.syncTimeout();
     }
 
-    static void answered(std::map<ConnectionId, std::deque<VirtualTime>>& asked, ConnectionId connection) {
+    static void onResponse(std::map<ConnectionId, std::deque<VirtualTime>>& asked, ConnectionId connection) {
         const auto it = asked.find(connection);
         if (it == asked.end()) return;
         it->second.pop_front();
@@ -208,7 +208,7 @@ private:
             if (m_gaveUp.contains(n)) return violated(r, say<Phrase::LetsClientWait>(core(), since, n));
             for (const auto& [connection, asked] : node.asked) {
                 if (asked.front() <= m_first)
-                    return violated(r, say<Phrase::HasNotAnswered>(core(), since, n, asked.front()));
+                    return violated(r, say<Phrase::RequestStillPending>(core(), since, n, asked.front()));
             }
         }
     }

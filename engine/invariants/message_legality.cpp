@@ -130,7 +130,7 @@ private:
         Handled,
         Refused,
         NotSent,  ///< no correct sender sends the packet, so its arrival is a violation even if it is refused
-        Answered,
+        Replied,
         Either,  ///< the message is not judged
     };
     struct Sent {
@@ -146,7 +146,7 @@ private:
         MessageKind kind{};
         Outcome expected = Outcome::Handled;
         std::optional<Refusal> refusal;
-        bool answered = false;
+        bool replied = false;
     };
 
     void onSent(const trace::Record& r, const trace::MessageSent& e) {
@@ -154,7 +154,7 @@ private:
         m_sent.emplace(r.seq, Sent{e.connection, e.zxid(), vote.senderRole, vote.voteFor});
         Node& node = m_nodes[r.node.value];
         if (e.channel == trace::Channel::Election) {
-            node.answered = node.answered || (r.cause == node.handling && e.to == node.from);
+            node.replied = node.replied || (r.cause == node.handling && e.to == node.from);
             return;
         }
         ConnectionEnd& end = m_ends[{e.connection, r.node}];
@@ -170,14 +170,14 @@ private:
         node.from = e.from;
         node.kind = e.kind;
         node.refusal.reset();
-        node.answered = false;
+        node.replied = false;
         node.expected = e.channel == trace::Channel::Election ? outcomeOfVote(node, e.from, sent->second)
                                                               : outcomeOf(r.node, e, sent->second);
         m_sent.erase(sent);
     }
 
     Outcome outcomeOfVote(const Node& node, NodeId from, const Sent& vote) const {
-        if (node.role != Role::Looking) return vote.role == Role::Looking ? Outcome::Answered : Outcome::Refused;
+        if (node.role != Role::Looking) return vote.role == Role::Looking ? Outcome::Replied : Outcome::Refused;
         const auto& voters = m_membership.voters;
         const bool isVote =
             voters.contains(from) && vote.voteFor && voters.contains(vote.voteFor) && vote.role != Role::Observing;
@@ -234,8 +234,8 @@ private:
                 violated(r, node.refusal ? say<Phrase::GetsOutOfTurn>(r.node, node.kind, node.from)
                                          : say<Phrase::TakesOutOfTurn>(r.node, node.kind, node.from));
                 break;
-            case Outcome::Answered:
-                if (!node.answered) violated(r, say<Phrase::LeavesUnanswered>(r.node, node.kind, node.from));
+            case Outcome::Replied:
+                if (!node.replied) violated(r, say<Phrase::LeavesUnanswered>(r.node, node.kind, node.from));
                 break;
             case Outcome::Either:
                 break;

@@ -37,8 +37,8 @@ public:
             settle(set->connection, set->path, Outcome::Set);
         } else if (const auto* fired = trace::as<trace::WatchFired>(r)) {
             settle(fired->connection, fired->path, Outcome::Fired);
-        } else if (const auto* answer = trace::as<trace::ClientReturn>(r)) {
-            if (opcode::setsWatches(answer->opcode) && !m_readOnly.contains(r.node)) judge(r, *answer, tables);
+        } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
+            if (opcode::setsWatches(response->opcode) && !m_readOnly.contains(r.node)) judge(r, *response, tables);
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
             m_replays.erase(gone->connection);
         }
@@ -58,26 +58,27 @@ private:
         if (last.watch.path == path && !last.outcome) last.outcome = outcome;
     }
 
-    void judge(const trace::Record& r, const trace::ClientReturn& answer, const trace::Tables& tables) {
-        const auto it = m_replays.find(answer.connection);
+    void judge(const trace::Record& r, const trace::ClientReturn& response, const trace::Tables& tables) {
+        const auto it = m_replays.find(response.connection);
         if (it == m_replays.end()) return;
         for (const Named& named : it->second)
-            judgeOne(r, answer, named, tables.text(named.watch.path));
+            judgeOne(r, response, named, tables.text(named.watch.path));
         m_replays.erase(it);
     }
 
-    void judgeOne(const trace::Record& r, const trace::ClientReturn& answer, const Named& named,
+    void judgeOne(const trace::Record& r, const trace::ClientReturn& response, const Named& named,
                   const std::string& path) {
         if (isSystem(path)) return;
-        const CommittedTree::Node* node = m_tree->find(path, answer.zxid);
+        const CommittedTree::Node* node = m_tree->find(path, response.zxid);
         const bool owed = isOwed(named.watch, node);
         evaluated(owed);
         if (!named.outcome) {
             const bool mayHear =
-                !node || permits(node->znode.acl, tree::Perm::Read, m_identities.of(answer.connection)).value_or(false);
-            if (mayHear) violated(r, say<Phrase::WatchForgotten>(answer.session, named.watch.zxid, path));
+                !node ||
+                permits(node->znode.acl, tree::Perm::Read, m_identities.of(response.connection)).value_or(false);
+            if (mayHear) violated(r, say<Phrase::WatchForgotten>(response.session, named.watch.zxid, path));
         } else if (*named.outcome == Outcome::Set && owed) {
-            violated(r, say<Phrase::ChangeNotTold>(answer.session, named.watch.zxid, path));
+            violated(r, say<Phrase::ChangeNotTold>(response.session, named.watch.zxid, path));
         }
     }
 

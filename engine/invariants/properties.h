@@ -57,7 +57,7 @@ std::unique_ptr<Check> ephemeralsEndWithSession(SharedTree tree = ownTree());
 /// about znodes that ever had another ACL than the open one.
 std::unique_ptr<Check> watchesFireOnce();
 /// S-11: a connection gets the event of a change before any reply that may reflect the change.
-std::unique_ptr<Check> eventsBeforeAnswers();
+std::unique_ptr<Check> eventsBeforeResponses();
 /// S-12: a connection gets events in the order of their zxids.
 std::unique_ptr<Check> eventsInOrder();
 /// S-13: every event has its cause in a change that the connection watched.
@@ -134,11 +134,11 @@ std::unique_ptr<Check> serversAgreeLater(const trace::Setting& setting);
 /// a deleted znode comes back only by a later write.
 std::unique_ptr<Check> deletedStaysDeleted();
 /// a write that was answered ok is on disk, and a restart finds what was there.
-std::unique_ptr<Check> answeredIsOnDisk();
+std::unique_ptr<Check> durableWrites();
 /// a read shows the newest version on the disk of its server.
 std::unique_ptr<Check> readsTheNewest();
 /// a running server answers each request in bounded time, whomever it reaches. Requires: StoreRules::isAlone().
-std::unique_ptr<Check> everyServerAnswers(const trace::Setting& setting);
+std::unique_ptr<Check> availability(const trace::Setting& setting);
 /// as many servers take part in a read, and in a write, as the rules of the store say.
 std::unique_ptr<Check> enoughTakePart(const trace::Setting& setting);
 /// where siblings are kept, they stay until a client that has read them replaces them.

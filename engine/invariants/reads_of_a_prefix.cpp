@@ -29,8 +29,8 @@ public:
         if (const auto* call = trace::as<trace::ClientCall>(r)) {
             if (reads(call->opcode)) m_connections[call->connection].asked[call->xid] = tables.text(call->path);
             if (call->opcode == opcode::Sync) m_connections[call->connection].syncs[call->xid] = m_committed;
-        } else if (const auto* answer = trace::as<trace::ClientReturn>(r)) {
-            if (!m_readOnly.contains(r.node)) judge(r, *answer);
+        } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
+            if (!m_readOnly.contains(r.node)) judge(r, *response);
         } else if (const auto* committed = trace::as<trace::Committed>(r)) {
             m_committed = std::max(m_committed, committed->zxid);
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
@@ -50,22 +50,22 @@ private:
                code == opcode::GetChildren2;
     }
 
-    void judge(const trace::Record& r, const trace::ClientReturn& answer) {
-        const bool noZxid = answer.zxid == Zxid{} || answer.zxid == Zxid{UINT64_MAX};
+    void judge(const trace::Record& r, const trace::ClientReturn& response) {
+        const bool noZxid = response.zxid == Zxid{} || response.zxid == Zxid{UINT64_MAX};
         if (noZxid) return;
-        Connection& c = m_connections[answer.connection];
-        const auto asked = c.asked.find(answer.xid);
-        if (asked != c.asked.end() && reads(answer.opcode)) {
+        Connection& c = m_connections[response.connection];
+        const auto asked = c.asked.find(response.xid);
+        if (asked != c.asked.end() && reads(response.opcode)) {
             const std::string path = std::move(asked->second);
             c.asked.erase(asked);
             // A server may refuse an invalid path before it reads any znode.
-            const bool refused = tree::pathProblem(path) && answer.error != tree::ErrorCode::Ok;
-            const bool readsZnode = answer.error != tree::ErrorCode::NoAuth && !refused;
-            if (readsZnode && !isSystem(path)) judgeRead(r, answer, path, c.last);
+            const bool refused = tree::pathProblem(path) && response.error != tree::ErrorCode::Ok;
+            const bool readsZnode = response.error != tree::ErrorCode::NoAuth && !refused;
+            if (readsZnode && !isSystem(path)) judgeRead(r, response, path, c.last);
         }
-        if (const auto sync = c.syncs.extract(answer.xid); sync && answer.error == tree::ErrorCode::Ok)
-            judgeSync(r, answer.zxid, sync.mapped());
-        c.last = std::max(c.last, answer.zxid);
+        if (const auto sync = c.syncs.extract(response.xid); sync && response.error == tree::ErrorCode::Ok)
+            judgeSync(r, response.zxid, sync.mapped());
+        c.last = std::max(c.last, response.zxid);
     }
 
     /// A server that follows a deposed leader cannot know what a later one has committed.
@@ -76,21 +76,21 @@ private:
         violated(r, say<Phrase::SyncTooEarly>(reached, committed));
     }
 
-    void judgeRead(const trace::Record& r, const trace::ClientReturn& answer, const std::string& path, Zxid last) {
-        const CommittedTree::Node* node = m_tree->find(path, answer.zxid);
+    void judgeRead(const trace::Record& r, const trace::ClientReturn& response, const std::string& path, Zxid last) {
+        const CommittedTree::Node* node = m_tree->find(path, response.zxid);
         evaluated(node != nullptr);
-        const std::string what = trace::opcodeName(answer.opcode);
-        if (answer.zxid < last) {
-            violated(r, say<Phrase::ReadGoesBack>(what, path, answer.zxid, last));
-        } else if (!committedBy(r, answer.zxid)) {
-            violated(r, say<Phrase::ReadNotCommitted>(what, path, answer.zxid));
+        const std::string what = trace::opcodeName(response.opcode);
+        if (response.zxid < last) {
+            violated(r, say<Phrase::ReadGoesBack>(what, path, response.zxid, last));
+        } else if (!committedBy(r, response.zxid)) {
+            violated(r, say<Phrase::ReadNotCommitted>(what, path, response.zxid));
         } else if (!node) {
-            if (answer.error != tree::ErrorCode::NoNode)
-                violated(r, say<Phrase::ReadOfNoZnode>(what, path, answer.error, answer.zxid));
-        } else if (answer.error != tree::ErrorCode::Ok) {
-            violated(r, say<Phrase::ReadMissesZnode>(what, path, answer.error, answer.zxid));
-        } else if (answer.content != contentOf(answer.opcode, *node)) {
-            violated(r, say<Phrase::ReadWrong>(what, path, answer.zxid));
+            if (response.error != tree::ErrorCode::NoNode)
+                violated(r, say<Phrase::ReadOfNoZnode>(what, path, response.error, response.zxid));
+        } else if (response.error != tree::ErrorCode::Ok) {
+            violated(r, say<Phrase::ReadMissesZnode>(what, path, response.error, response.zxid));
+        } else if (response.content != contentOf(response.opcode, *node)) {
+            violated(r, say<Phrase::ReadWrong>(what, path, response.zxid));
         }
     }
 

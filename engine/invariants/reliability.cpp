@@ -29,15 +29,15 @@ public:
         forEachFresh(r, [&](const CommittedTree::Step& step) { committed(r, step, *tables.txn(step.txn)); });
         if (const auto* call = trace::as<trace::ClientCall>(r)) {
             if (opcode::writes(call->opcode) && !m_readOnly.contains(r.node)) called({call->session, call->xid});
-        } else if (const auto* answer = trace::as<trace::ClientReturn>(r)) {
-            if (opcode::writes(answer->opcode) && !m_readOnly.contains(r.node)) answered(r, *answer);
+        } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
+            if (opcode::writes(response->opcode) && !m_readOnly.contains(r.node)) onResponse(r, *response);
         } else if (const auto* e = trace::as<trace::EpochEstablished>(r)) {
             // An older epoch may be established late, by acks that were in flight for long; it need not contain m_kept.
             // That of m_kept itself was established before: after the loss of a disk its number can come again.
             const bool later = m_kept && e->epoch >= m_keptZxid.epoch();
             evaluated(later);
             if (later && !isPrefix(m_kept, e->txn, tables)) {
-                violated(r, say<Phrase::EpochWithoutAnswered>(e->epoch, tables.zxid(m_kept)));
+                violated(r, say<Phrase::EpochMissingAckedWrite>(e->epoch, tables.zxid(m_kept)));
             }
         }
     }
@@ -70,22 +70,22 @@ private:
         if (request.refused && request.effect && !request.ambiguous) refusedYetDone(r, it->first, txn.zxid);
     }
 
-    void answered(const trace::Record& r, const trace::ClientReturn& answer) {
-        const Key key{answer.session, answer.xid};
+    void onResponse(const trace::Record& r, const trace::ClientReturn& response) {
+        const Key key{response.session, response.xid};
         const auto it = m_requests.find(key);
         if (it == m_requests.end()) return;
         Request& request = it->second;
         request.open = false;
         if (request.ambiguous) return;
         evaluated(true);
-        if (answer.error != tree::ErrorCode::Ok) {
+        if (response.error != tree::ErrorCode::Ok) {
             request.refused = true;
-            if (request.effect) refusedYetDone(r, key, answer.zxid);
+            if (request.effect) refusedYetDone(r, key, response.zxid);
         } else if (!request.txn) {
-            violated(r, say<Phrase::AnsweredNotCommitted>(key.second, key.first));
+            violated(r, say<Phrase::AckedWriteNotCommitted>(key.second, key.first));
         } else {
-            if (answer.zxid > m_keptZxid) m_kept = request.txn;
-            m_keptZxid = std::max(m_keptZxid, answer.zxid);
+            if (response.zxid > m_keptZxid) m_kept = request.txn;
+            m_keptZxid = std::max(m_keptZxid, response.zxid);
             m_requests.erase(it);
         }
     }

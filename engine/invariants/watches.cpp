@@ -25,8 +25,8 @@ WatchLedger::Judgement WatchLedger::fold(const trace::Record& r, const trace::Ta
     } else if (const auto* fired = trace::as<trace::WatchFired>(r)) {
         path = tables.text(fired->path);
         return judgeEvent(*fired, path);
-    } else if (const auto* answer = trace::as<trace::ClientReturn>(r)) {
-        return judgeAnswer(*answer, path);
+    } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
+        return classifyResponse(*response, path);
     }
     return Judgement::Nothing;
 }
@@ -45,7 +45,7 @@ WatchLedger::Judgement WatchLedger::judgeEvent(const trace::WatchFired& e, const
     return c.spent.contains(path) ? Judgement::Again : Judgement::NoCause;
 }
 
-WatchLedger::Judgement WatchLedger::judgeAnswer(const trace::ClientReturn& e, std::string& path) {
+WatchLedger::Judgement WatchLedger::classifyResponse(const trace::ClientReturn& e, std::string& path) {
     const auto it = m_connections.find(e.connection);
     if (it == m_connections.end()) return Judgement::Nothing;
     Connection& c = it->second;
@@ -55,7 +55,7 @@ WatchLedger::Judgement WatchLedger::judgeAnswer(const trace::ClientReturn& e, st
         return Judgement::TooSoon;
     }
     const bool watched = !c.data.empty() || !c.child.empty() || !c.spent.empty();
-    return watched ? Judgement::Answer : Judgement::Nothing;
+    return watched ? Judgement::Response : Judgement::Nothing;
 }
 
 void WatchLedger::arm(const trace::WatchSet& e, NodeId node, const std::string& path) {
@@ -205,16 +205,16 @@ public:
     }
 };
 
-class EventsBeforeAnswers : public WatchCheck {
+class EventsBeforeResponses : public WatchCheck {
 public:
-    EventsBeforeAnswers()
+    EventsBeforeResponses()
         : WatchCheck("S-11", "Events before responses",
                      "A client receives the watch event for a change before any response that reflects the change.") {}
 
     void judge(const trace::Record& r, Judgement j, const std::string& path) override {
-        if (j == Judgement::Answer || j == Judgement::TooSoon) evaluated(true);
+        if (j == Judgement::Response || j == Judgement::TooSoon) evaluated(true);
         if (j == Judgement::TooSoon) {
-            violated(r, say<Phrase::AnswerBeforeEvent>(r.node, path));
+            violated(r, say<Phrase::ResponseBeforeEvent>(r.node, path));
         }
     }
 };
@@ -253,8 +253,8 @@ public:
 std::unique_ptr<Check> watchesFireOnce() {
     return makeCheck<WatchesFireOnce>();
 }
-std::unique_ptr<Check> eventsBeforeAnswers() {
-    return makeCheck<EventsBeforeAnswers>();
+std::unique_ptr<Check> eventsBeforeResponses() {
+    return makeCheck<EventsBeforeResponses>();
 }
 std::unique_ptr<Check> eventsInOrder() {
     return makeCheck<EventsInOrder>();

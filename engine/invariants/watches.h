@@ -22,7 +22,7 @@ public:
         Replay,    ///< an event that is not judged: a setWatches is under way, or the path is in m_guarded
         Again,     ///< a further event of a one-shot watch that has fired already
         NoCause,   ///< an event without a cause: no watched znode changed
-        Answer,    ///< a reply while no event is due
+        Response,  ///< a reply while no event is due
         TooSoon,   ///< a reply while an event is due, which must come first
     };
     static trace::Kinds kinds() {
@@ -54,7 +54,7 @@ private:
     void arm(const trace::WatchSet& e, NodeId node, const std::string& path);
     void disarm(const trace::WatchRemoved& e, const std::string& path);
     Judgement judgeEvent(const trace::WatchFired& e, const std::string& path);
-    Judgement judgeAnswer(const trace::ClientReturn& e, std::string& path);
+    Judgement classifyResponse(const trace::ClientReturn& e, std::string& path);
     void applied(NodeId node, const tree::Txn& txn);
     void change(NodeId node, Zxid zxid, tree::WatchEventType type, const std::string& path);
     static bool use(Connection& c, Table& table, const std::string& path);

@@ -16,7 +16,7 @@ void create(sim::Simulator& simulator, int from, int to) {
         if (!simulator.execute(command, trace::CommandSource::Campaign).ok()) qFatal("command rejected");
         simulator.runUntil(simulator.now() + VirtualTime::ofMs(100));
         simulator.takeBatch();
-        simulator.takeClientAnswers();
+        simulator.takeClientResponses();
     }
 }
 

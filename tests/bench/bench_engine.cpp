@@ -117,7 +117,7 @@ private:
         m_records += batch.records.size();
         m_committed += static_cast<std::uint64_t>(std::ranges::count_if(
             batch.records, [](const trace::Record& r) { return trace::as<trace::Committed>(r) != nullptr; }));
-        m_simulator.takeClientAnswers();
+        m_simulator.takeClientResponses();
     }
 
     Rng m_rng;

@@ -29,7 +29,7 @@ double timeOf(Work work) {
 
 void readAllMeters(const System& system, VirtualTime deadline) {
     const History& history = system.history();
-    QVERIFY(availabilityOf(history, deadline, {}, system.simulator().now()).together.answered > 20'000);
+    QVERIFY(availabilityOf(history, deadline, {}, system.simulator().now()).together.succeeded > 20'000);
     QVERIFY(consistencyOf(history, system.lineage()) != Consistency::Linearizable);
     QVERIFY(oldReadsIn(history).count > 0);
     QVERIFY(atRisk(history, system.lineage(), system.cuts().back().sides).empty());

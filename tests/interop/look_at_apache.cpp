@@ -60,7 +60,7 @@ private slots:
     }
 
     /// The script answers a value of /config with the same one in /echo, and with a znode of that name.
-    void textIsSavedOnceAllowedAndWatchesBringTheAnswer() {
+    void savesOnlyWhenAllowedAndFollowsWatches() {
         choose("/config");
         QTest::keyClicks(text(), u"early"_s);
         QVERIFY(!editor().canSave());

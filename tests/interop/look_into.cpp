@@ -32,9 +32,9 @@ int main(int argc, char** argv) {
     });
     client::Request request;
     request.path = arguments.value(2).toStdString();
-    client.ask(request, &client, [&](const client::Answer& answer) {
-        const QString problem = problemOf(answer);
-        out << (problem.isEmpty() ? QString::fromStdString(answer.data) : problem) << '\n';
+    client.ask(request, &client, [&](const client::Response& response) {
+        const QString problem = problemOf(response);
+        out << (problem.isEmpty() ? QString::fromStdString(response.data) : problem) << '\n';
         QCoreApplication::exit(problem.isEmpty() ? 0 : 1);
     });
     return QCoreApplication::exec();

@@ -20,8 +20,8 @@ struct RecipeBench {
         return simulator.execute(*command, trace::CommandSource::User);
     }
     void order(const std::string& line) {
-        const auto answer = tryTo(line);
-        if (!answer) qFatal("%s: %s", line.c_str(), answer.error().message().c_str());
+        const auto response = tryTo(line);
+        if (!response) qFatal("%s: %s", line.c_str(), response.error().message().c_str());
     }
     void pass(int ms) { simulator.runUntil(simulator.now() + VirtualTime::ofMs(ms)); }
 

@@ -15,7 +15,7 @@ struct RunBench : RunFixture {
 
     using RunFixture::RunFixture;
     /// The last request of the only client that stays at the node.
-    RequestAnswer lastAt(NodeId node) const {
+    RequestOutcome lastAt(NodeId node) const {
         for (const PlacedClient& client : clientsAt(run.index.live(), run.clients.requests))
             if (client.node == node && client.last) return *client.last;
         return {};

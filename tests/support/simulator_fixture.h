@@ -20,8 +20,8 @@ public:
 
     void submit(const command::Command& command) override {
         lines.append(QString::fromStdString(command::format(command)));
-        const auto answer = simulator.execute(command, trace::CommandSource::User);
-        if (!answer) refusals.append(QString::fromStdString(answer.error().message()));
+        const auto response = simulator.execute(command, trace::CommandSource::User);
+        if (!response) refusals.append(QString::fromStdString(response.error().message()));
         observe();
     }
     void order(const char* text) {

@@ -18,7 +18,7 @@ public:
 
     app::TraceIndex index{trace::Setting{Membership::ofSize(3, 0)}};
     QStringList commands;  ///< text of every submitted command
-    bool answers = true;   ///< false: the leader neither carries out nor answers requests
+    bool responds = true;  ///< false: the leader neither carries out nor answers requests
     bool followed = true;  ///< false: the follower applies nothing more
     std::function<void(const trace::Batch&)> observer = [](const trace::Batch&) {};
 
@@ -135,7 +135,7 @@ private:
         Client& client = connect(r.client);
         const std::int32_t xid = ++client.xid;
         record(Leader, trace::ClientCall{client.connection, client.session, xid, opcode(r.verb), text(r.path)});
-        if (!answers) return;
+        if (!responds) return;
         const tree::ErrorCode error = carryOut(r, client, xid);
         const bool multi = r.verb == command::ClientVerb::Multi;
         record(Leader, trace::ClientReturn{client.connection, client.session, xid, opcode(r.verb),

@@ -34,7 +34,7 @@ public:
 
     virtual void start() = 0;
     virtual void stop() = 0;
-    /// Emits exactly one commandAnswered() for each command, in the order of the commands.
+    /// Emits exactly one commandFinished() for each command, in the order of the commands.
     virtual void execute(const command::Command& command, trace::CommandSource source) = 0;
     /// Emits one statusReported(), in order with the responses to commands.
     virtual void reportStatus() = 0;
@@ -58,10 +58,10 @@ public:
 signals:
     /// The next part of the trace, usually at most one per frame (16 ms). One consumer calls acknowledge() for each.
     void batchReady(qs::trace::BatchPtr batch);
-    void commandAnswered(const QString& command, bool ok, const qs::Text& text);
+    void commandFinished(const QString& command, bool ok, const qs::Text& text);
     void statusReported(const QString& text);
     /// A built-in client has received a response. Only emitted without Capabilities::playsScenarios.
-    void clientAnswered(const qs::client::NamedAnswer& answer);
+    void clientResponseReceived(const qs::client::NamedResponse& response);
     /// Only emitted with Capabilities::playsScenarios.
     void scenarioEnded(const qs::scenario::Report& report);
     void endpointsChanged(const QList<qs::app::Endpoint>& endpoints);

@@ -15,15 +15,15 @@ public:
     /// Requires: `ensemble` outlives this object, and gets all its commands and status requests from this object.
     explicit EnsembleDesk(BackendHandle& ensemble);
 
-    using Answered = std::function<void(bool ok, const Text& text)>;
-    void execute(const command::Command& command, trace::CommandSource source, Answered answered);
-    void reportStatus(Answered answered);
+    using ResponseCallback = std::function<void(bool ok, const Text& text)>;
+    void execute(const command::Command& command, trace::CommandSource source, ResponseCallback callback);
+    void reportStatus(ResponseCallback callback);
 
 private:
-    void answer(bool ok, const Text& text);
+    void dispatchResponse(bool ok, const Text& text);
 
     BackendHandle& m_ensemble;
-    QQueue<Answered> m_asked;  ///< callers without an answer yet, in the order of their questions
+    QQueue<ResponseCallback> m_asked;  ///< callers without an answer yet, in the order of their questions
 };
 
 }  // namespace qs::app

@@ -124,7 +124,7 @@ void KeptEnsemble::onRefused() {
     const QString prefix = u"quorumscope: "_s;
     const QString last = lines.isEmpty() ? QString() : lines.last();
     giveUp(last.startsWith(prefix) ? Text(last.mid(prefix.size()).toStdString())
-                                   : qs::say<Phrase::KeeperDoesNotAnswer>());
+                                   : qs::say<Phrase::DaemonUnreachable>());
 }
 
 void KeptEnsemble::onDisconnected() {
@@ -140,30 +140,30 @@ void KeptEnsemble::giveUp(const Text& why) {
     sendUpTrace();
     m_stage = Stage::Ended;
     m_again->stop();
-    answerAll();
+    failPendingRequests();
     emit endpointsChanged({});
     emit failed(why);
 }
 
-void KeptEnsemble::answerNext(bool ok, const Text& text) {
+void KeptEnsemble::completeNextRequest(bool ok, const Text& text) {
     const QString command = m_asked.isEmpty() ? QString() : m_asked.dequeue().shown;
     if (command.isEmpty()) {
         emit statusReported(QString::fromStdString(text.english));
     } else {
-        emit commandAnswered(command, ok, text);
+        emit commandFinished(command, ok, text);
     }
 }
 
-void KeptEnsemble::answerAll() {
+void KeptEnsemble::failPendingRequests() {
     while (!m_asked.isEmpty())
-        answerNext(false, qs::say<Phrase::EnsembleDoesNotRun>());
+        completeNextRequest(false, qs::say<Phrase::EnsembleDoesNotRun>());
 }
 
 void KeptEnsemble::stop() {
     if (m_stage == Stage::Ending) m_socket->waitForDisconnected(ServersEndMs);
     m_stage = Stage::Ended;
     m_again.reset();
-    answerAll();
+    failPendingRequests();
     if (!m_socket) return;
     m_socket->disconnect(this);
     m_socket->flush();
@@ -189,7 +189,7 @@ void KeptEnsemble::reportStatus() {
 /// connection, too, and would lose it.
 void KeptEnsemble::ask(const Asked& asked) {
     m_asked.enqueue(asked);
-    if (m_stage == Stage::Ended) return answerAll();
+    if (m_stage == Stage::Ended) return failPendingRequests();
     if (m_stage == Stage::Greeted || m_stage == Stage::Ending)
         m_socket->write(daemon_protocol::encode(daemon_protocol::Ask{asked.command}));
 }
@@ -232,7 +232,7 @@ bool KeptEnsemble::take(const daemon_protocol::Message& message) {
                 return true;
             },
             [this](const daemon_protocol::Trace& m) { return takeTrace(m); },
-            [this](const daemon_protocol::Answer& m) { return answerNext(m.ok, m.text), true; },
+            [this](const daemon_protocol::Response& m) { return completeNextRequest(m.ok, m.text), true; },
             [this](const daemon_protocol::Endpoints& m) { return emit endpointsChanged(m.endpoints), true; },
             [this](const daemon_protocol::Leader& m) { return emit leaderChanged(m.leader), true; },
             [this](const daemon_protocol::Rate& m) { return emit rateMeasured(m.records, 1.0), true; },

@@ -42,8 +42,8 @@ private:
     void onDisconnected();
     void read();
     bool readOnce();
-    void answerNext(bool ok, const Text& text);
-    void answerAll();
+    void completeNextRequest(bool ok, const Text& text);
+    void failPendingRequests();
     bool take(const daemon_protocol::Message& message);
     bool takeTrace(const daemon_protocol::Trace& message);
     void sendUpTrace();

@@ -135,19 +135,19 @@ void KeptServer::hear(QLocalSocket* socket) {
 
 void KeptServer::obey(QLocalSocket* socket, const daemon_protocol::Message& message) {
     const QPointer<QLocalSocket> asker(socket);
-    const EnsembleDesk::Answered answered = [asker](bool ok, const Text& text) {
-        if (asker) asker->write(daemon_protocol::encode(daemon_protocol::Answer{ok, text}));
+    const EnsembleDesk::ResponseCallback respond = [asker](bool ok, const Text& text) {
+        if (asker) asker->write(daemon_protocol::encode(daemon_protocol::Response{ok, text}));
     };
     if (std::holds_alternative<daemon_protocol::End>(message)) return emit endAsked();
     const auto* ask = std::get_if<daemon_protocol::Ask>(&message);
     if (!ask) return socket->abort();
-    if (ask->command.isEmpty()) return m_desk.reportStatus(answered);
+    if (ask->command.isEmpty()) return m_desk.reportStatus(respond);
     const auto command = command::parse(ask->command.toStdString());
     if (!command) {  // reportStatus() keeps this answer behind those to earlier questions
         const Text why = command.error().message();
-        return m_desk.reportStatus([answered, why](bool, const Text&) { answered(false, why); });
+        return m_desk.reportStatus([respond, why](bool, const Text&) { respond(false, why); });
     }
-    m_desk.execute(command.value(), trace::CommandSource::User, answered);
+    m_desk.execute(command.value(), trace::CommandSource::User, respond);
 }
 
 void KeptServer::feed(const trace::Batch& batch) {

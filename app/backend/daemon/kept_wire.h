@@ -30,10 +30,10 @@ struct Trace {
     bool operator==(const Trace&) const = default;
 };
 /// The answer to an Ask. Answers come in the order of the questions.
-struct Answer {
+struct Response {
     bool ok = false;
     Text text;
-    bool operator==(const Answer&) const = default;
+    bool operator==(const Response&) const = default;
 };
 struct Endpoints {
     QList<Endpoint> endpoints;
@@ -77,7 +77,7 @@ struct End {
     bool operator==(const End&) const = default;
 };
 
-using Message = std::variant<Hello, Trace, Answer, Endpoints, Leader, Rate, Usage, Line, Unseen, Over, Ask, End>;
+using Message = std::variant<Hello, Trace, Response, Endpoints, Leader, Rate, Usage, Line, Unseen, Over, Ask, End>;
 
 QByteArray encode(Message message);
 

@@ -76,8 +76,8 @@ void LocalClients::follow(const std::string& client, const client::Effects& effe
     const client::Client& machine = m_clients.at(client).socket->machine();
     recipe::Crew::Effects ofRecipe;
     for (const client::Effect& effect : effects) {
-        if (const auto* answer = std::get_if<client::Answer>(&effect))
-            emit answered(client::named(client, *answer), machine.session());
+        if (const auto* response = std::get_if<client::Response>(&effect))
+            emit responseReceived(client::named(client, *response), machine.session());
         m_crew.step(client, effect, ofRecipe);
     }
     if (machine.closed()) m_crew.end(client, ofRecipe);
@@ -88,9 +88,9 @@ void LocalClients::follow(const std::string& client, const client::Effects& effe
 
 Text LocalClients::run(const command::RunRecipe& command, const std::function<bool(const std::string&)>& isTaken) {
     recipe::Crew::Effects effects;
-    Text answer = m_crew.run(command, isTaken, effects);
+    Text response = m_crew.run(command, isTaken, effects);
     carryOut(effects);
-    return answer;
+    return response;
 }
 
 void LocalClients::act(const std::string& name, command::ClientAct::What action) {

@@ -44,7 +44,7 @@ public:
 signals:
     /// `client` is about to connect to `server` from the local port `fromPort`.
     void dialling(const std::string& client, qs::NodeId server, quint16 fromPort);
-    void answered(const qs::client::NamedAnswer& answer, qs::SessionId session);
+    void responseReceived(const qs::client::NamedResponse& response, qs::SessionId session);
     /// `client` is about to take a step of its recipe.
     void stepping(const std::string& client);
     /// Something that belongs into the trace has happened to a client.

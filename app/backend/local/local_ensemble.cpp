@@ -181,13 +181,15 @@ void LocalEnsemble::startClients() {
     connect(clients, &LocalClients::noted, this, [this](const recipe::Crew::Note& note) {
         m_trace.collector().note(monotonicNow(), note.event, {note.text, note.more}, m_trace.cause());
     });
-    connect(clients, &LocalClients::answered, this, [this](const client::NamedAnswer& answer, SessionId session) {
-        if (answer.zxid != Zxid{}) m_trace.write({}, {trace::AnswerArrived{session, answer.error, answer.zxid}});
-        if (m_clients->recipes().has(answer.client)) return;
-        if (answer.withdrawn || answer.connectionLoss) m_target->recordGivenUp(answer);
-        emit logged(client::line(answer));
-        emit clientAnswered(answer);
-    });
+    connect(clients, &LocalClients::responseReceived, this,
+            [this](const client::NamedResponse& response, SessionId session) {
+                if (response.zxid != Zxid{})
+                    m_trace.write({}, {trace::ResponseReceived{session, response.error, response.zxid}});
+                if (m_clients->recipes().has(response.client)) return;
+                if (response.withdrawn || response.connectionLoss) m_target->recordGivenUp(response);
+                emit logged(client::line(response));
+                emit clientResponseReceived(response);
+            });
 }
 
 void LocalEnsemble::onBatch(trace::BatchPtr batch) {
@@ -199,7 +201,7 @@ void LocalEnsemble::execute(const command::Command& command, trace::CommandSourc
     const Result<Text> result =
         m_target ? m_target->execute(command, source) : Error{{}, qs::say<Phrase::EnsembleDoesNotRun>()};
     const auto respond = [this, text = QString::fromStdString(command::recordText(command))](const Result<Text>& r) {
-        emit commandAnswered(text, r.ok(), r.ok() ? r.value() : r.error().text);
+        emit commandFinished(text, r.ok(), r.ok() ? r.value() : r.error().text);
     };
     m_responses.say([respond, result] { respond(result); },
                     [respond](NodeId late) {

@@ -71,7 +71,7 @@ private:
     void onBatch(trace::BatchPtr batch);
 
     const LocalEnsembleOptions m_options;
-    AnswersInTurn m_responses;
+    ResponseQueue m_responses;
     TraceSource m_trace;
     ServerSupervisor m_servers;
     std::optional<LocalClients> m_clients;     ///< Set while the cluster is running.

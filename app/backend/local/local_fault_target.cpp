@@ -113,12 +113,12 @@ void LocalFaultTarget::submit(const command::ClientRequest& request) {
     m_clients.ask(request);
 }
 
-void LocalFaultTarget::recordGivenUp(const client::NamedAnswer& answer) {
+void LocalFaultTarget::recordGivenUp(const client::NamedResponse& response) {
     NodeSet running;
     for (const NodeId id : m_servers.membership().all().nodes())
         if (node(id).alive && !node(id).frozen) running.insert(id);
-    const trace::GivenUp outcome = client::outcomeOf(answer, m_servers.membership(), running, m_cuts);
-    m_trace.write(answer.server, {trace::RequestGivenUp{{}, answer.request, outcome}, nullptr, answer.client});
+    const trace::GivenUp outcome = client::outcomeOf(response, m_servers.membership(), running, m_cuts);
+    m_trace.write(response.server, {trace::RequestGivenUp{{}, response.request, outcome}, nullptr, response.client});
 }
 
 void LocalFaultTarget::resetClient(const command::ResetClient& reset) {

@@ -19,7 +19,7 @@ public:
     /// Names each external client that has opened a session, and applies the faults of clients to their new sessions.
     void trackClients(const trace::Batch& batch);
     /// Records why a request of a built-in client ended without a response.
-    void recordGivenUp(const client::NamedAnswer& answer);
+    void recordGivenUp(const client::NamedResponse& response);
 
 private:
     using Link = executor::Link;

@@ -55,7 +55,7 @@ QStringList configsBelow(const QString& folder) {
 }
 
 /// True: a server that listens for clients at `host` can be reached at 127.0.0.1.
-bool answersOnLoopback(const std::string& host) {
+bool listensOnLoopback(const std::string& host) {
     const QString name = QString::fromStdString(host);
     if (name == u"localhost") return true;
     const QHostAddress address(name);
@@ -100,7 +100,7 @@ Result<Read> read(const QString& path) {
         if (line->second.client) client = line->second.client;
     }
     if (!client) return fileError(path, u"clientPort is not set"_s);
-    if (!answersOnLoopback(client->host)) {
+    if (!listensOnLoopback(client->host)) {
         return fileError(path, u"the server listens only on %1 and is not reachable at 127.0.0.1"_s.arg(
                                    QString::fromStdString(client->host)));
     }

@@ -6,7 +6,7 @@
 
 namespace qs::app {
 
-ServerSupervisor::ServerSupervisor(Membership membership, TraceSource& traceSource, AnswersInTurn& responses,
+ServerSupervisor::ServerSupervisor(Membership membership, TraceSource& traceSource, ResponseQueue& responses,
                                    QObject* parent)
     : QObject(parent), m_membership(std::move(membership)), m_trace(traceSource), m_responses(responses) {
     connect(&m_usageTimer, &QTimer::timeout, this, &ServerSupervisor::measureUsage);

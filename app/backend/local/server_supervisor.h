@@ -6,9 +6,9 @@
 #include <memory>
 #include <optional>
 
-#include "app/backend/local/answers_in_turn.h"
 #include "app/backend/local/held_ports.h"
 #include "app/backend/local/process_meter.h"
+#include "app/backend/local/response_queue.h"
 #include "app/backend/local/server_files.h"
 #include "app/backend/local/server_process.h"
 #include "app/backend/local/trace_source.h"
@@ -20,7 +20,7 @@ class ServerSupervisor : public QObject {
     Q_OBJECT
 public:
     /// `responses` is notified of every control command and its completion.
-    ServerSupervisor(Membership membership, TraceSource& traceSource, AnswersInTurn& responses, QObject* parent);
+    ServerSupervisor(Membership membership, TraceSource& traceSource, ResponseQueue& responses, QObject* parent);
 
     /// Creates the servers without starting them. `files` is set if Quorumscope manages the servers' directory.
     void create(const QString& program, ServerEntries entries, std::optional<ServerFiles> files = {});
@@ -71,7 +71,7 @@ private:
 
     const Membership m_membership;
     TraceSource& m_trace;
-    AnswersInTurn& m_responses;
+    ResponseQueue& m_responses;
     std::optional<ServerFiles> m_files;
     ServerEntries m_entries;
     NodeId m_leader;

@@ -75,7 +75,7 @@ void ClientSocket::carryOut(const client::Effects& effects) {
                        },
                        [&](const client::Close&) { finish(); },
                        [&](const client::SetTimer& e) { arm(e.due); },
-                       [](const client::Answer&) {},
+                       [](const client::Response&) {},
                        [](const client::WatchEvent&) {},
                        [](const client::SessionEstablished&) {},
                        [](const client::SessionExpired&) {},

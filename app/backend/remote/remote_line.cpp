@@ -115,9 +115,9 @@ client::Effects RemoteLine::sanitized(const client::Effects& effects) {
             --m_watches;
         }
         out.push_back(effect);
-        if (auto* answer = std::get_if<client::Answer>(&out.back())) {
-            m_watches += m_watchRequests.erase(answer->request);
-            sanitizeChildren(answer->children);
+        if (auto* response = std::get_if<client::Response>(&out.back())) {
+            m_watches += m_watchRequests.erase(response->request);
+            sanitizeChildren(response->children);
         }
     }
     return out;

@@ -5,9 +5,9 @@
 
 namespace qs::app {
 
-std::optional<ServerReport> parseReport(const QByteArray& answer) {
+std::optional<ServerReport> parseReport(const QByteArray& response) {
     QHash<QByteArray, QByteArray> lines;
-    for (const QByteArray& line : answer.split('\n')) {
+    for (const QByteArray& line : response.split('\n')) {
         const qsizetype colon = line.indexOf(": ");
         if (colon > 0) lines.insert(line.left(colon), line.mid(colon + 2).trimmed());
     }

@@ -23,7 +23,7 @@ struct ServerReport {
 };
 
 /// nullopt: the answer is not that of srvr, which is so if the server does not allow the word or does not serve.
-std::optional<ServerReport> parseReport(const QByteArray& answer);
+std::optional<ServerReport> parseReport(const QByteArray& response);
 
 /// The mean time to answer a request between two reports of a server, in ms. A server tells the mean since its start
 /// with four decimals. nullopt: it has started anew, or answered too few requests for that.

@@ -16,7 +16,7 @@ QString responseTooLarge(qint64 maxBytes) {
 }
 
 void askWord(const ServerPlace& place, const std::optional<Tls>& tls, const QByteArray& word, qint64 maxBytes,
-             QObject* context, const std::function<void(const QByteArray& answer, const QString& problem)>& done) {
+             QObject* context, const std::function<void(const QByteArray& response, const QString& problem)>& done) {
     QTcpSocket* socket = makeSocket(tls, context);
     socket->setReadBufferSize(maxBytes + 1);
     auto* patience = new QTimer(socket);
@@ -26,8 +26,8 @@ void askWord(const ServerPlace& place, const std::optional<Tls>& tls, const QByt
         patience->stop();
         socket->deleteLater();
         if (socket->bytesAvailable() > maxBytes) return done({}, responseTooLarge(maxBytes));
-        const QByteArray answer = socket->readAll();
-        done(answer, answer.isEmpty() ? problem : QString());
+        const QByteArray response = socket->readAll();
+        done(response, response.isEmpty() ? problem : QString());
     };
     const auto endByItself = [end, socket] { end(socket->errorString()); };
     QObject::connect(socket, &QTcpSocket::disconnected, context, endByItself);

@@ -20,10 +20,10 @@ QString responseTooLarge(qint64 maxBytes);
 /// of the system; empty: there is one. A server that does not allow the word answers with a sentence that says so.
 /// A response of more than `maxBytes` is discarded, and `problem` is responseTooLarge().
 void askWord(const ServerPlace& place, const std::optional<Tls>& tls, const QByteArray& word, qint64 maxBytes,
-             QObject* context, const std::function<void(const QByteArray& answer, const QString& problem)>& done);
+             QObject* context, const std::function<void(const QByteArray& response, const QString& problem)>& done);
 /// Whether the answer says that zoo.cfg does not allow the word.
-inline bool isForbidden(const QByteArray& answer) {
-    return answer.contains("not in the whitelist");
+inline bool isForbidden(const QByteArray& response) {
+    return response.contains("not in the whitelist");
 }
 
 }  // namespace qs::app

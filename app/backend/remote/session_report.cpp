@@ -29,7 +29,7 @@ void forEachPart(const QByteArray& text, char separator, Visit visit) {
 }
 
 /// The object of an answer to `command`. An admin server names the command in its answer.
-std::optional<QJsonObject> answerTo(QLatin1StringView command, const QByteArray& json) {
+std::optional<QJsonObject> parseAdminResponse(QLatin1StringView command, const QByteArray& json) {
     const QJsonObject out = QJsonDocument::fromJson(json).object();
     if (out["command"_L1].toString() != command || !out["error"_L1].isNull()) return std::nullopt;
     return out;
@@ -82,11 +82,11 @@ Owners parseOwners(const QByteArray& dump) {
 }
 
 std::optional<QList<ConnectedClient>> parseAdminConnections(const QByteArray& json) {
-    const auto answer = answerTo("connections"_L1, json);
-    if (!answer) return std::nullopt;
+    const auto response = parseAdminResponse("connections"_L1, json);
+    if (!response) return std::nullopt;
     QList<ConnectedClient> out;
     for (const auto list : {"connections"_L1, "secure_connections"_L1}) {
-        for (const QJsonValue each : (*answer)[list].toArray()) {
+        for (const QJsonValue each : (*response)[list].toArray()) {
             ConnectedClient client;
             client.session = SessionId{each["session_id"_L1].toInteger()};
             if (client.session == SessionId{}) continue;
@@ -103,10 +103,10 @@ std::optional<QList<ConnectedClient>> parseAdminConnections(const QByteArray& js
 }
 
 std::optional<Owners> parseAdminOwners(const QByteArray& json) {
-    const auto answer = answerTo("dump"_L1, json);
-    if (!answer) return std::nullopt;
+    const auto response = parseAdminResponse("dump"_L1, json);
+    if (!response) return std::nullopt;
     Owners out;
-    const QJsonObject owners = (*answer)["session_id_to_ephemeral_paths"_L1].toObject();
+    const QJsonObject owners = (*response)["session_id_to_ephemeral_paths"_L1].toObject();
     for (auto each = owners.begin(); each != owners.end(); ++each)
         for (const QJsonValue path : each->toArray())
             out[SessionId{each.key().toLongLong()}].append(path.toString());

@@ -117,7 +117,7 @@ void OutsideConnection::forgive(WallMs span) {
 
 void OutsideConnection::setFrozen(bool frozen) {
     m_frozen = frozen;
-    answerPings();
+    respondToPings();
 }
 
 void OutsideConnection::setOutputFull(bool full) {
@@ -139,7 +139,7 @@ std::string OutsideConnection::takeToClient() {
 bool OutsideConnection::mayPassOn() const {
     if (m_outputFull) return false;
     const auto withIt = static_cast<std::size_t>(m_unanswered) + 1;
-    return m_unanswered == 0 || (m_unanswered < MaxUnanswered && withIt * m_answerBytes <= AnswerBudget);
+    return m_unanswered == 0 || (m_unanswered < MaxUnanswered && withIt * m_responseBytes <= ResponseBudget);
 }
 
 void OutsideConnection::readFrames() {
@@ -189,7 +189,7 @@ void OutsideConnection::handleRequest(const std::string& payload) {
     std::string frame = withoutPassword(payload);
     if (frame == pingFrame()) {
         ++m_pingsOwed;
-        answerPings();
+        respondToPings();
         return;
     }
     ++m_unanswered;
@@ -211,7 +211,7 @@ void OutsideConnection::handleReply(const std::string& payload, WallMs now, Virt
     if (header->xid == codec::XidPing) return;  // the answer to a keep-alive ping, which the client did not send
     if (header->xid != codec::XidNotification) {
         if (m_unanswered > 0) --m_unanswered;
-        m_answerBytes = std::max(payload.size(), m_answerBytes - m_answerBytes / 8);
+        m_responseBytes = std::max(payload.size(), m_responseBytes - m_responseBytes / 8);
     }
     m_toClient += frameOf(payload);
 }
@@ -227,7 +227,7 @@ void OutsideConnection::establish(const std::string& payload, WallMs now, Virtua
     m_phase = Phase::Established;
 }
 
-void OutsideConnection::answerPings() {
+void OutsideConnection::respondToPings() {
     if (m_frozen || m_phase != Phase::Established || m_finished) return;
     for (; m_pingsOwed > 0; --m_pingsOwed)
         m_toClient += pingReply(m_lastZxid);

@@ -39,9 +39,9 @@ public:
     /// Highest number of bytes that the replies to all unanswered requests may have together, if each reply is as long
     /// as the recent ones. A request of a few bytes may ask for a megabyte, and the Lab handles all waiting requests of
     /// one client before it turns to the next.
-    static constexpr std::size_t AnswerBudget = 1u << 20;
+    static constexpr std::size_t ResponseBudget = 1u << 20;
     /// Assumed length of a reply before the first one has come.
-    static constexpr std::size_t FirstAnswerGuess = AnswerBudget / 16;
+    static constexpr std::size_t InitialResponseEstimate = ResponseBudget / 16;
 
     OutsideConnection(ConnectionId id, NodeId node, WallMs now)
         : m_id(id), m_node(node), m_opened(now), m_lastHeard(now) {}
@@ -104,7 +104,7 @@ private:
     void handleRequest(const std::string& payload);
     void handleReply(const std::string& payload, WallMs now, VirtualTime virtualNow);
     void establish(const std::string& payload, WallMs now, VirtualTime virtualNow);
-    void answerPings();
+    void respondToPings();
     void end(const Text& complaint, bool abortive);
 
     const ConnectionId m_id;
@@ -112,9 +112,9 @@ private:
     const WallMs m_opened;
     Phase m_phase = Phase::Greeting;
     WallMs m_lastHeard;
-    codec::FrameReader m_input;                     ///< bytes from the client that are not handled yet
-    codec::FrameReader m_output{codec::MaxAnswer};  ///< bytes from the replica that are not a whole frame yet
-    std::string m_toClient;                         ///< bytes for the socket
+    codec::FrameReader m_input;                    ///< bytes from the client that are not handled yet
+    codec::FrameReader m_output{codec::MaxReply};  ///< bytes from the replica that are not a whole frame yet
+    std::string m_toClient;                        ///< bytes for the socket
     std::vector<OutsideCommand> m_commands;
     std::size_t m_commandBytes = 0;  ///< number of bytes that m_commands sends
     bool m_openTaken = false;        ///< the Lab knows of this connection
@@ -129,9 +129,10 @@ private:
     Zxid m_lastZxid;      ///< largest zxid of the replies; the answers to the client's pings carry it
     int m_pingsOwed = 0;  ///< number of the client's pings without an answer yet
     WallMs m_waitsSince = 0;
-    int m_unanswered = 0;                          ///< number of requests passed on minus number of replies
-    std::size_t m_answerBytes = FirstAnswerGuess;  ///< length of the longest recent reply; decays with shorter ones
-    bool m_spoke = false;                          ///< the client sent a request since m_nextPing was set
+    int m_unanswered = 0;  ///< number of requests passed on minus number of replies
+    std::size_t m_responseBytes =
+        InitialResponseEstimate;  ///< length of the longest recent reply; decays with shorter ones
+    bool m_spoke = false;         ///< the client sent a request since m_nextPing was set
     VirtualTime m_nextPing = VirtualTime::never();
 };
 

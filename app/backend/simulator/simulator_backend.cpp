@@ -150,7 +150,7 @@ void SimulatorBackend::execute(const command::Command& command, trace::CommandSo
             result = m_run->execute(command, source, false);
         });
     }
-    emit commandAnswered(QString::fromStdString(command::recordText(command)), result.ok(),
+    emit commandFinished(QString::fromStdString(command::recordText(command)), result.ok(),
                          result.ok() ? result.value() : result.error().text);
 }
 

@@ -44,8 +44,8 @@ void SimulatorReporter::publish() {
 }
 
 void SimulatorReporter::reportChanges() {
-    for (const client::NamedAnswer& answer : m_run.takeAnswers())
-        emit m_backend.logged(client::line(answer));
+    for (const client::NamedResponse& response : m_run.takeResponses())
+        emit m_backend.logged(client::line(response));
     reportLesson();
     const NodeId leader = m_run.simulator().leader();
     if (std::exchange(m_leader, leader) != leader) emit m_backend.leaderChanged(leader);

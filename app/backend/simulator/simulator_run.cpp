@@ -74,8 +74,8 @@ CommandLog& SimulatorRun::log() {
 void SimulatorRun::follow() {
     if (!m_runner) return;
     takeCommands();
-    auto answers = m_runner->takeAnswers();
-    m_answers.insert(m_answers.end(), answers.begin(), answers.end());
+    auto responses = m_runner->takeResponses();
+    m_responses.insert(m_responses.end(), responses.begin(), responses.end());
     if (m_runner->finished()) letGo();
 }
 
@@ -174,19 +174,19 @@ Result<Text> SimulatorRun::execute(const command::Command& command, trace::Comma
     // The command is logged before it runs: if it breaks the engine, the report must end with it.
     m_log.add(scenario::placed(simulator(), command, source), keepAlive);
     const command::Command meant = m_runner ? scenario::withNumbers(command, simulator()) : command::Command();
-    auto answer = simulator().execute(command, source);
-    if (!answer) m_log.dropLast();
-    if (answer) noteRenaming(command, source);
-    if (!m_runner) return answer;
+    auto response = simulator().execute(command, source);
+    if (!response) m_log.dropLast();
+    if (response) noteRenaming(command, source);
+    if (!m_runner) return response;
     m_runner->collect();
-    if (!answer) return answer;
+    if (!response) return response;
     m_runner->noteDeed(meant);
-    if (source != trace::CommandSource::User) return answer;
+    if (source != trace::CommandSource::User) return response;
     m_hasGuest = true;
-    if (isOfClient(command) || m_isTaught) return answer;
+    if (isOfClient(command) || m_isTaught) return response;
     follow();
     if (m_runner) letGo();
-    return answer;
+    return response;
 }
 
 void SimulatorRun::logSaying(const std::string& sentence) {
@@ -218,11 +218,11 @@ trace::Batch SimulatorRun::takeBatch() {
     return out;
 }
 
-std::vector<client::NamedAnswer> SimulatorRun::takeAnswers() {
+std::vector<client::NamedResponse> SimulatorRun::takeResponses() {
     follow();
-    auto out = std::exchange(m_answers, {});
+    auto out = std::exchange(m_responses, {});
     if (!m_simulator) return out;
-    auto more = m_simulator->takeClientAnswers();
+    auto more = m_simulator->takeClientResponses();
     out.insert(out.end(), std::make_move_iterator(more.begin()), std::make_move_iterator(more.end()));
     return out;
 }

@@ -68,7 +68,7 @@ public:
 
     /// The trace since the last call, with the findings of the checks.
     trace::Batch takeBatch();
-    std::vector<client::NamedAnswer> takeAnswers();
+    std::vector<client::NamedResponse> takeResponses();
     /// The names that the user or the scenario has given to outside clients since the last call.
     std::vector<command::NameClient> takeRenamings();
 
@@ -91,7 +91,7 @@ private:
     CommandLog m_log;
     LessonPlace m_place;   ///< place of the lesson at its end
     trace::Batch m_batch;  ///< last batch of m_runner, not taken yet
-    std::vector<client::NamedAnswer> m_answers;
+    std::vector<client::NamedResponse> m_responses;
     std::vector<command::NameClient> m_renamings;
     std::optional<Error> m_failure;
     std::optional<scenario::Report> m_report;

@@ -22,8 +22,8 @@ void CallList::apply(const trace::Record& record) {
         m_open[{call->connection, call->xid}] = {m_calls.size(), record.node, call->session, 0, {}};
         add(record);
         m_calls.back().thereMs = msOf(faultOf(call->session, record).delay);
-    } else if (const auto* answer = trace::as<trace::ClientReturn>(record)) {
-        onReturn(record, *answer);
+    } else if (const auto* response = trace::as<trace::ClientReturn>(record)) {
+        onReturn(record, *response);
     } else if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) {
         onEnd(record, *gone);
     } else if (const auto command = connectionResetOf(record, m_index.tables())) {
@@ -58,12 +58,12 @@ void CallList::onEnd(const trace::Record& record, const trace::ClientDisconnecte
     if (const auto connection = m_breakingConnection.extract(gone.connection)) m_calls.back().end = connection.mapped();
 }
 
-void CallList::onReturn(const trace::Record& record, const trace::ClientReturn& answer) {
-    const auto open = m_open.find({answer.connection, answer.xid});
+void CallList::onReturn(const trace::Record& record, const trace::ClientReturn& response) {
+    const auto open = m_open.find({response.connection, response.xid});
     if (open == m_open.end()) return;
     Call& call = m_calls[open->second.call];
     call.seen = m_index.clientIndex().applied(record.node);
-    const ClientLinkFault fault = faultOf(answer.session, record);
+    const ClientLinkFault fault = faultOf(response.session, record);
     if (fault.cutFrom.contains(record.node)) {
         open->second.returned = seqOf(record);
         open->second.returnedAt = record.at;

@@ -47,7 +47,7 @@ private:
 
     void add(const trace::Record& record);
     void onEnd(const trace::Record& record, const trace::ClientDisconnected& gone);
-    void onReturn(const trace::Record& record, const trace::ClientReturn& answer);
+    void onReturn(const trace::Record& record, const trace::ClientReturn& response);
     void onFault(const trace::Record& record, const std::string& client);
     template <class Ends>
     void lose(const trace::Record& record, Ends ends);

@@ -46,7 +46,7 @@ ClientInfo::ClientInfo(TraceIndex& index)
 
 void ClientInfo::apply(const trace::Record& record) {
     requests.apply(record);
-    m_answers.insert(m_answers.end(), requests.answers().begin(), requests.answers().end());
+    m_responses.insert(m_responses.end(), requests.responses().begin(), requests.responses().end());
     expiries.apply(record);
     locks.apply(record);
     calls.apply(record);
@@ -54,8 +54,8 @@ void ClientInfo::apply(const trace::Record& record) {
 
 void ClientInfo::finishBatch() {
     expiries.advance(m_index.live().now());
-    for (const RequestAnswer& answer : std::exchange(m_answers, {}))
-        emit answered(answer);
+    for (const RequestOutcome& response : std::exchange(m_responses, {}))
+        emit responseReceived(response);
     const std::size_t first = std::exchange(m_reportedWatches, sessions.fired().size());
     if (m_reportedWatches > first) emit watchesFired(first);
 }

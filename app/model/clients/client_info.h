@@ -30,7 +30,7 @@ public:
 
 signals:
     /// A request of one of the program's own clients has its answer, or has lost it with its connection.
-    void answered(const qs::app::RequestAnswer& answer);
+    void responseReceived(const qs::app::RequestOutcome& response);
     /// Watches have fired: those in ClientIndex::fired() from index `first` on.
     void watchesFired(std::size_t first);
 
@@ -38,7 +38,7 @@ private:
     void apply(const trace::Record& record) override;
 
     const TraceIndex& m_index;
-    std::vector<RequestAnswer> m_answers;  ///< The answers that finishBatch() has yet to emit.
+    std::vector<RequestOutcome> m_responses;  ///< The answers that finishBatch() has yet to emit.
     std::size_t m_reportedWatches = 0;
 };
 

@@ -15,7 +15,7 @@ bool isThere(const OwnClient& client, VirtualTime t) {
 }
 
 /// The time at which the client lost its session, if it was answered nothing since.
-std::optional<VirtualTime> lostAt(const OwnClient& client, const std::optional<RequestAnswer>& last, VirtualTime now) {
+std::optional<VirtualTime> lostAt(const OwnClient& client, const std::optional<RequestOutcome>& last, VirtualTime now) {
     const auto later = std::ranges::upper_bound(client.lost, now, {}, &LostSession::at);
     if (later == client.lost.begin()) return {};
     const VirtualTime at = std::prev(later)->at;

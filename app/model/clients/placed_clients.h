@@ -22,9 +22,9 @@ struct PlacedClient {
     VirtualTime since = {};   ///< time at which the connection got its session
     bool stays = false;       ///< the client connects to this node alone
     bool outside = false;
-    bool isFrozen = false;                   ///< the process of the client stands still
-    ClientLink link = ClientLink::Good;      ///< the fault between the client and `node`
-    std::optional<RequestAnswer> last = {};  ///< the last request and its answer
+    bool isFrozen = false;                    ///< the process of the client stands still
+    ClientLink link = ClientLink::Good;       ///< the fault between the client and `node`
+    std::optional<RequestOutcome> last = {};  ///< the last request and its answer
     /// Time at which the client of this program lost its session. None: it has not, or was answered since.
     std::optional<VirtualTime> lostAt = {};
 };

@@ -10,7 +10,7 @@ namespace qs::app {
 namespace {
 
 /// The request with only as much of its data and parts as a briefCommand() can show. It is copied for each frame.
-RequestAnswer brief(RequestAnswer asked) {
+RequestOutcome brief(RequestOutcome asked) {
     constexpr std::size_t MostBytes = 4 * LongestCommand;  // a character has at most four
     constexpr std::size_t MostParts = LongestCommand / 4;  // the text of a part has more characters than that
     const auto cut = [](auto& all, std::size_t most) {
@@ -27,13 +27,13 @@ RequestAnswer brief(RequestAnswer asked) {
 
 }  // namespace
 
-void RequestHistory::begin(std::uint64_t number, RequestAnswer request) {
+void RequestHistory::begin(std::uint64_t number, RequestOutcome request) {
     std::deque<Entry>& entries = m_entries[request.client];
     entries.push_back({number, brief(std::move(request))});
     if (entries.size() > MostRequests) entries.pop_front();
 }
 
-void RequestHistory::update(std::uint64_t number, const RequestAnswer& request) {
+void RequestHistory::update(std::uint64_t number, const RequestOutcome& request) {
     const auto client = m_entries.find(request.client);
     if (client == m_entries.end()) return;
     std::deque<Entry>& entries = client->second;
@@ -50,16 +50,16 @@ void RequestHistory::rename(const std::string& client, const std::string& name) 
     m_entries.insert(std::move(entries));
 }
 
-std::optional<RequestAnswer> RequestHistory::last(const std::string& client, VirtualTime t) const {
+std::optional<RequestOutcome> RequestHistory::last(const std::string& client, VirtualTime t) const {
     const auto known = m_entries.find(client);
     if (known == m_entries.end()) return std::nullopt;
     const std::deque<Entry>& entries = known->second;
     const auto later =
         std::find_if(entries.rbegin(), entries.rend(), [t](const Entry& entry) { return entry.request.askedAt <= t; });
     if (later == entries.rend()) return std::nullopt;
-    const RequestAnswer& request = later->request;
+    const RequestOutcome& request = later->request;
     if (request.at <= t) return request;
-    RequestAnswer open;
+    RequestOutcome open;
     open.client = request.client;
     open.request = request.request;
     open.node = request.node;

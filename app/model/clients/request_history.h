@@ -12,7 +12,7 @@
 
 namespace qs::app {
 
-struct RequestAnswer {
+struct RequestOutcome {
     std::string client;
     command::ClientRequest request;  ///< of an outside client, verb and path alone are known
     bool known = true;               ///< false: the connection was lost, so whether the request took effect is unknown
@@ -33,17 +33,17 @@ public:
     static constexpr std::size_t MostOutside = 64;
 
     /// Notes a request without an answer. `number`: greater than that of every earlier request of the client.
-    void begin(std::uint64_t number, RequestAnswer request);
+    void begin(std::uint64_t number, RequestOutcome request);
     /// Notes the answer to the request, or the node that has received it.
-    void update(std::uint64_t number, const RequestAnswer& request);
+    void update(std::uint64_t number, const RequestOutcome& request);
     void rename(const std::string& client, const std::string& name);
     /// The client's last request up to `t`, as it stood then; none: it had made none, or it is no longer kept.
-    std::optional<RequestAnswer> last(const std::string& client, VirtualTime t) const;
+    std::optional<RequestOutcome> last(const std::string& client, VirtualTime t) const;
 
 private:
     struct Entry {
         std::uint64_t number = 0;
-        RequestAnswer request;
+        RequestOutcome request;
     };
     std::map<std::string, std::deque<Entry>> m_entries;  ///< by client, oldest first
 };

@@ -122,7 +122,7 @@ const Renaming* RequestLedger::renamingAt(std::uint64_t seq) const {
 
 void RequestLedger::apply(const trace::Record& record) {
     const trace::Tables& tables = *m_tables;
-    m_answers.clear();
+    m_responses.clear();
     for (const RequestKey& key : m_index->aborted())
         if (auto open = m_open.extract(key)) lose(open.mapped(), record.at);
     if (const auto* issued = trace::as<trace::CommandIssued>(record)) {
@@ -140,8 +140,8 @@ void RequestLedger::apply(const trace::Record& record) {
         m_guesses.erase(named->session);
     } else if (const auto* call = trace::as<trace::ClientCall>(record)) {
         onCall(record, *call, tables.text(call->path));
-    } else if (const auto* answer = trace::as<trace::ClientReturn>(record)) {
-        onReturn(record, *answer);
+    } else if (const auto* response = trace::as<trace::ClientReturn>(record)) {
+        onReturn(record, *response);
     } else if (const auto* gaveUp = trace::as<trace::RequestGivenUp>(record)) {
         onGivenUp(record, *gaveUp);
     } else if (const auto* committed = trace::as<trace::Committed>(record)) {
@@ -354,17 +354,17 @@ void RequestLedger::onOutsideCall(const trace::Record& record, const trace::Clie
     m_open[{call.connection, call.xid}] = std::move(asked);
 }
 
-void RequestLedger::onReturn(const trace::Record& record, const trace::ClientReturn& answer) {
+void RequestLedger::onReturn(const trace::Record& record, const trace::ClientReturn& response) {
     const trace::Tables& tables = *m_tables;
-    const auto open = m_open.find({answer.connection, answer.xid});
+    const auto open = m_open.find({response.connection, response.xid});
     if (open == m_open.end()) return;
     Asked asked = std::move(open->second);
     m_open.erase(open);
     const ClientVerb verb = asked.request.request.verb;
-    asked.request.error = answer.error;
-    asked.request.zxid = answer.zxid;
-    if (verb == ClientVerb::Multi && answer.error == tree::ErrorCode::Ok && !asked.outside) {
-        asked.request.error = errorOfMulti(answer.session, answer.xid, tables);
+    asked.request.error = response.error;
+    asked.request.zxid = response.zxid;
+    if (verb == ClientVerb::Multi && response.error == tree::ErrorCode::Ok && !asked.outside) {
+        asked.request.error = errorOfMulti(response.session, response.xid, tables);
     }
     const bool ok = asked.request.error == tree::ErrorCode::Ok;
     if (verb == ClientVerb::Get && ok && !asked.outside) {
@@ -403,7 +403,7 @@ void RequestLedger::onGivenUp(const trace::Record& record, const trace::RequestG
 void RequestLedger::finish(Asked asked, VirtualTime at) {
     asked.request.at = at;
     m_history.update(asked.number, asked.request);
-    if (!asked.outside) m_answers.push_back(std::move(asked.request));
+    if (!asked.outside) m_responses.push_back(std::move(asked.request));
 }
 
 }  // namespace qs::app

@@ -58,7 +58,7 @@ public:
     void apply(const trace::Record& record) override;
     /// Returns the requests of own clients that the last record completed. If a request lost its connection before the
     /// response, its `known` is false.
-    const std::vector<RequestAnswer>& answers() const { return m_answers; }
+    const std::vector<RequestOutcome>& responses() const { return m_responses; }
     /// Whether a command in the trace has started this client.
     bool hasStarted(const std::string& client) const { return m_clients.contains(client); }
     /// All clients that commands have started, by name.
@@ -83,7 +83,7 @@ public:
 private:
     struct Asked {
         std::uint64_t number = 0;
-        RequestAnswer request;
+        RequestOutcome request;
         trace::TextRef path = {};  ///< path of the call, with the client's chroot
         bool outside = false;
     };
@@ -102,7 +102,7 @@ private:
     void onCommand(const trace::Record& record, const std::string& text);
     void onCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path);
     void onOutsideCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path);
-    void onReturn(const trace::Record& record, const trace::ClientReturn& answer);
+    void onReturn(const trace::Record& record, const trace::ClientReturn& response);
     void onGivenUp(const trace::Record& record, const trace::RequestGivenUp& gaveUp);
     void lose(Asked& asked, VirtualTime at);
     void finish(Asked asked, VirtualTime at);
@@ -114,7 +114,7 @@ private:
 
     const ClientIndex* m_index = nullptr;
     const trace::Tables* m_tables = nullptr;
-    std::vector<RequestAnswer> m_answers;
+    std::vector<RequestOutcome> m_responses;
     std::map<ConnectionId, std::string> m_connectionNames;  ///< Names of external clients that have no session yet.
     std::vector<Renaming> m_renamings;                      ///< in order
     std::map<SessionId, std::string> m_names;               ///< names that a call has shown

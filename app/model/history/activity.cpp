@@ -51,9 +51,9 @@ void Activity::apply(const trace::Record& r) {
     applyToBands(r);
     applyToQueues(r);
     applyToLags(r);
-    const auto* answer = trace::as<trace::ClientReturn>(r);
-    if (!answer) return;
-    const auto request = m_clients.pending().find({answer->connection, answer->xid});
+    const auto* response = trace::as<trace::ClientReturn>(r);
+    if (!response) return;
+    const auto request = m_clients.pending().find({response->connection, response->xid});
     if (request != m_clients.pending().end() && request->second.isWrite)
         grown(r.at).writes.add((r.at - request->second.receivedAt).us);
 }

@@ -112,7 +112,7 @@ using UncaptionedEvents =
                   trace::ConnectionOpened, trace::ConnectionClosed, trace::TimerSet, trace::TimerFired,
                   trace::TxnLogged, trace::Persisted, trace::EpochProposed, trace::ProposalAcked, trace::Applied,
                   trace::TreeReset, trace::ServingStopped, trace::ClientCall, trace::UnsupportedOpcode, trace::WatchSet,
-                  trace::WatchRemoved, trace::AnswerArrived, trace::SessionNamed, trace::RecipeChanged, trace::Noted,
+                  trace::WatchRemoved, trace::ResponseReceived, trace::SessionNamed, trace::RecipeChanged, trace::Noted,
                   trace::DiskRead, trace::SnapshotBegun, trace::PacketRefused, trace::Authenticated,
                   trace::WatchRestored>;
 
@@ -170,7 +170,7 @@ public:
                 [&](const trace::ServingStarted&) { return serving(); },
                 [&](const trace::ClientConnected&) { return placed(); },
                 [&](const trace::ClientDisconnected& e) { return disconnected(e); },
-                [&](const trace::ClientReturn& e) { return answered(e); },
+                [&](const trace::ClientReturn& e) { return readServed(e); },
                 [&](const trace::RequestGivenUp&) { return givenUp(); },
                 [&](const trace::ValueOffered&) {
                     return m_before.paxos().node(m_r.node).isBusy ? paxosStep() : none();  // else a ballot begins
@@ -306,7 +306,7 @@ private:
     }
 
     /// A caption if the answer is that to a getData by a client of this program.
-    std::optional<Caption> answered(const trace::ClientReturn& e) const {
+    std::optional<Caption> readServed(const trace::ClientReturn& e) const {
         if (e.opcode != static_cast<std::int32_t>(codec::Opcode::GetData)) return none();
         if (m_before.recipes().clientOf(e.session)) return none();
         if (m_before.isLeaderless()) return none();  // the picture has no data of an AP store, and would say so
@@ -316,7 +316,7 @@ private:
         for (std::uint64_t seq = m_r.seq - 1; m_context.records.contains(seq) && seq + SearchBack > m_r.seq; --seq) {
             const auto* call = trace::as<trace::ClientCall>(m_context.records.at(seq));
             if (!call || call->connection != e.connection || call->xid != e.xid) continue;
-            std::optional<Caption> out = plain(CaptionKind::Answered);
+            std::optional<Caption> out = plain(CaptionKind::ReadServed);
             out->text = call->path;
             const auto* znode = m_before.node(m_r.node).tree.find(m_context.records.tables().text(call->path));
             if (znode) out->data = znode->data;
@@ -332,7 +332,7 @@ private:
     }
 
     std::optional<Caption> disconnected(const trace::ClientDisconnected& e) const {
-        std::optional<Caption> out = plain(CaptionKind::AnswersLost);
+        std::optional<Caption> out = plain(CaptionKind::ResponsesLost);
         out->unanswered = m_context.clients.pendingWritesOf(e.connection);
         if (out->unanswered > 0) return out;
         const trace::CommandIssued* deed = this->deed();

@@ -26,10 +26,10 @@ enum class CaptionKind : std::uint8_t {
     SessionClosed,  ///< a leader committed the end of a session and of its ephemeral znodes
     SessionExpired,
     SessionMoved,  ///< `node` serves a session that `about` served before, or that has lost answers
-    Answered,      ///< `node` answered a read by a client of this program
+    ReadServed,    ///< `node` answered a read by a client of this program
     GivenUp,       ///< a client of this program gave up a request to `node`
     WatchFired,
-    AnswersLost,  ///< client connections to `node` end before their writes are answered
+    ResponsesLost,  ///< client connections to `node` end before their writes are answered
     Killed,
     Restarted,
     Frozen,

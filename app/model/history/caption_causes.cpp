@@ -226,13 +226,13 @@ std::vector<std::uint64_t> messagesOf(const Caption& caption, const RecordStore&
     if (!begun && !promised && !abandoned && !(proposed && proposed->reporter)) return {};
     std::vector<std::uint64_t> out;
     // The answers to a ballot were sent before the event that they led to, all else at it or after it.
-    const bool isAnswered = proposed || abandoned;
-    std::uint64_t seq = isAnswered ? event.seq : upTo;
-    for (int steps = 0; records.contains(seq) && steps < LongestChain && (isAnswered || seq >= caption.first);
+    const bool followsResponse = proposed || abandoned;
+    std::uint64_t seq = followsResponse ? event.seq : upTo;
+    for (int steps = 0; records.contains(seq) && steps < LongestChain && (followsResponse || seq >= caption.first);
          ++steps, --seq) {
         if (!isOfThem(records.at(seq))) continue;
         out.push_back(seq);
-        if (isAnswered) break;
+        if (followsResponse) break;
     }
     return out;
 }

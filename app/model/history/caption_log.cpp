@@ -25,7 +25,7 @@ VirtualTime closeness(CaptionKind kind) {
         case CaptionKind::Joined:
         case CaptionKind::WatchFired:
         case CaptionKind::SessionMoved:
-        case CaptionKind::AnswersLost:
+        case CaptionKind::ResponsesLost:
         case CaptionKind::MessageLost:
         case CaptionKind::MessageRepeated:
         case CaptionKind::PaxosStep:
@@ -82,7 +82,7 @@ bool sameStory(const Caption& a, const Caption& b, const trace::Tables& tables) 
             return a.expired == b.expired && a.about == b.about && a.silence == b.silence;
         case CaptionKind::Stranded:
             return a.node == b.node && !a.own && !b.own;
-        case CaptionKind::AnswersLost:
+        case CaptionKind::ResponsesLost:
             return a.node == b.node;
         case CaptionKind::MessageLost:
         case CaptionKind::MessageRepeated:

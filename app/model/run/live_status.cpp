@@ -67,9 +67,9 @@ void LiveStatus::tell(const QString& line) {
     emit told();
 }
 
-void LiveStatus::answer(const QString& command, bool ok, const QString& text) {
+void LiveStatus::reportResult(const QString& command, bool ok, const QString& text) {
     tell((ok ? tr("%1    - %2") : tr("%1    - failed: %2")).arg(briefCommand(command), text));
-    emit answered(command, ok, text);
+    emit commandFinished(command, ok, text);
 }
 
 }  // namespace qs::app

@@ -79,7 +79,7 @@ public:
     /// Adds a line that is no answer to a command, such as a text of the scenario or trouble with a port.
     void tell(const QString& line);
     /// Adds a command with its answer. `ok`: the command was carried out.
-    void answer(const QString& command, bool ok, const QString& text);
+    void reportResult(const QString& command, bool ok, const QString& text);
 
 signals:
     void timeChanged();  ///< pace, speed, capabilities, recording, outsideWaits()
@@ -103,7 +103,7 @@ signals:
     /// The user says a sentence to the audience, which becomes part of the run.
     void sayAsked(const QString& sentence);
     void told();
-    void answered(const QString& command, bool ok, const QString& text);
+    void commandFinished(const QString& command, bool ok, const QString& text);
     /// A sentence for the user that is about no event of the run. A view may emit it, too.
     void noticed(const QString& sentence);
     /// Views that refresh a few times a second must do so at once.

@@ -101,8 +101,8 @@ void ClientIndex::onRequest(const trace::Record& record) {
         const bool closes = call->opcode == static_cast<std::int32_t>(codec::Opcode::CloseSession);
         m_pending[{call->connection, call->xid}] = {record.node, record.at,
                                                     codec::isWriteOpcode(call->opcode) && !closes};
-    } else if (const auto* answer = trace::as<trace::ClientReturn>(record)) {
-        m_pending.erase({answer->connection, answer->xid});
+    } else if (const auto* response = trace::as<trace::ClientReturn>(record)) {
+        m_pending.erase({response->connection, response->xid});
     } else if (gone || trace::as<trace::NodeKilled>(record)) {
         for (const auto& [key, request] : m_pending)
             if (gone ? key.first == gone->connection : request.node == record.node) m_aborted.push_back(key);

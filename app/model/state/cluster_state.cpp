@@ -113,7 +113,7 @@ void ClusterState::onHold(const trace::HoldChanged& e, bool isStaged) {
 using IgnoredEvents =
     trace::Family<trace::ConnectionOpened, trace::ConnectionClosed, trace::ClientCall, trace::ClientReturn,
                   trace::UnsupportedOpcode, trace::WatchSet, trace::WatchFired, trace::WatchRemoved,
-                  trace::AnswerArrived, trace::RequestGivenUp, trace::Noted, trace::DiskFailed, trace::Authenticated,
+                  trace::ResponseReceived, trace::RequestGivenUp, trace::Noted, trace::DiskFailed, trace::Authenticated,
                   trace::WatchRestored, trace::MessageRepeated>;
 
 void ClusterState::apply(const trace::Record& r) {

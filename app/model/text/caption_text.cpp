@@ -59,14 +59,14 @@ public:
             case CaptionKind::ClientReset:
                 return {tr("%1 was disconnected from node %2", "a client").arg(client(*m_c.clients.begin()), node()),
                         tr("Its session is still valid, and it reconnects automatically."), outlives()};
-            case CaptionKind::Answered:
-                return answered();
+            case CaptionKind::ReadServed:
+                return readServed();
             case CaptionKind::GivenUp:
                 return givenUp();
             case CaptionKind::WatchFired:
                 return watchFired();
-            case CaptionKind::AnswersLost:
-                return answersLost();
+            case CaptionKind::ResponsesLost:
+                return responsesLost();
             case CaptionKind::RecipeStep:
                 return recipeCaptionText(m_c, m_index, m_requests);
             case CaptionKind::Killed:
@@ -284,7 +284,7 @@ private:
 
     static QString safe() { return tr("Every future leader will have it unless these disks lose data."); }
 
-    CaptionText answered() const {
+    CaptionText readServed() const {
         const auto& e = m_c.event<trace::ClientReturn>();
         const QString path = TxnText::shortened(m_tables.text(m_c.text));
         const QString why = tr("Reads are served locally by one node, so they can be stale.");
@@ -315,7 +315,7 @@ private:
                 tr("The outcome is unknown. Read the znode to find out.")};
     }
 
-    CaptionText answersLost() const {
+    CaptionText responsesLost() const {
         return {tr("Connection loss"), tr("%n write(s) may or may not have been applied.", nullptr, m_c.unanswered),
                 tr("Node %1 closed the connection before responding. Read the znode to find out.").arg(node())};
     }

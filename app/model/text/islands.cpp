@@ -14,7 +14,7 @@ struct PartitionText {
     Q_DECLARE_TR_FUNCTIONS(PartitionText)
 };
 
-bool answers(const NodeView& node) {
+bool isRunning(const NodeView& node) {
     return node.alive && !node.frozen;
 }
 
@@ -47,7 +47,7 @@ std::vector<NodeSet> sidesOf(const ClusterState& state, const Membership& member
     std::vector<NodeId> running;
     NodeSet others;
     for (const NodeId node : all) {
-        if (answers(state.node(node))) {
+        if (isRunning(state.node(node))) {
             running.push_back(node);
         } else {
             others.insert(node);
@@ -80,7 +80,7 @@ IslandState stateOf(const Island& island, const ClusterState& state, const Membe
         return island.voting.empty()                         ? IslandState::Refuses
                : island.voting.size() >= state.store().reads ? IslandState::ReadsOnly
                                                              : IslandState::Unconfirmed;
-    const auto isServing = [&](NodeId node) { return answers(state.node(node)) && state.node(node).serving; };
+    const auto isServing = [&](NodeId node) { return isRunning(state.node(node)) && state.node(node).serving; };
     if (membership.isQuorum(island.voting)) {
         const bool noticed = !std::ranges::all_of(island.voting.nodes(), isServing);
         return noticed ? IslandState::Electing : IslandState::LostLeader;
@@ -88,7 +88,7 @@ IslandState stateOf(const Island& island, const ClusterState& state, const Membe
     const std::vector<NodeId> nodes = island.nodes.nodes();
     if (std::ranges::any_of(nodes, isServing)) return IslandState::CannotCommit;
     const bool reads = std::ranges::any_of(
-        nodes, [&](NodeId node) { return answers(state.node(node)) && state.node(node).zab.readOnly; });
+        nodes, [&](NodeId node) { return isRunning(state.node(node)) && state.node(node).zab.readOnly; });
     return reads ? IslandState::ReadsOnly : IslandState::Refuses;
 }
 
@@ -114,7 +114,7 @@ QString reachTitle(const ClusterState& state, const Membership& membership) {
         return PartitionText::tr("Nodes %1 and %2 cannot reach each other").arg(from.value).arg(to.value);
     NodeSet whole;
     for (const NodeId node : membership.all().nodes())
-        if (answers(state.node(node))) whole.insert(node);
+        if (isRunning(state.node(node))) whole.insert(node);
     for (const auto& [a, b] : cuts) {
         whole.erase(a);
         whole.erase(b);
@@ -126,7 +126,7 @@ QString reachTitle(const ClusterState& state, const Membership& membership) {
 }
 
 /// Without leaders, a server needs others only to have enough of them for a request.
-QString whoAnswers(const ClusterState& state) {
+QString storeAvailability(const ClusterState& state) {
     const StoreRules& rules = state.store();
     if (rules.isAlone()) return PartitionText::tr("Each node serves requests on its own.");
     const NodeSet running = state.runningVoters();
@@ -143,7 +143,7 @@ QString whoAnswers(const ClusterState& state) {
 std::optional<Reach> reachOf(const ClusterState& state, const Membership& membership) {
     const std::set<Link>& cuts = state.cuts();
     if (cuts.empty() || !sidesOf(state, membership).empty()) return std::nullopt;
-    if (state.isLeaderless()) return Reach{reachTitle(state, membership), whoAnswers(state)};
+    if (state.isLeaderless()) return Reach{reachTitle(state, membership), storeAvailability(state)};
     const NodeSet running = state.runningVoters();
     NodeSet able;
     for (const NodeId voter : running.nodes())

@@ -59,7 +59,7 @@ Narrator::Narrator(const Context& context, QObject* parent)
     connect(&m_index, &TraceIndex::updated, this, &Narrator::refreshLater);
     connect(&m_index, &TraceIndex::momentChanged, this, &Narrator::refreshNow);
     connect(&context.live, &LiveStatus::noticed, this, &Narrator::takeNotice);
-    connect(&context.live, &LiveStatus::answered, this, &Narrator::dropByDeed);
+    connect(&context.live, &LiveStatus::commandFinished, this, &Narrator::dropByDeed);
     connect(&context.live, &LiveStatus::timeChanged, this, &Narrator::dropWithPause);
     connect(&context.live, &LiveStatus::timeChanged, this, &Narrator::refreshForward);
     connect(&context.live, &LiveStatus::failed, this, &Narrator::refreshNow);

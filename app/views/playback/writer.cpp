@@ -44,7 +44,7 @@ std::string clientNameAt(NodeId node, int count) {
 
 Writer::Writer(const Context& context, QWidget& window)
     : QObject(&window), m_context(context), m_window(window), m_client(context.sink, context.run.clients.requests) {
-    connect(&context.run.clients, &ClientInfo::answered, this, &Writer::takeAnswer);
+    connect(&context.run.clients, &ClientInfo::responseReceived, this, &Writer::handleResponse);
 }
 
 QString Writer::whyNot() const {
@@ -52,9 +52,9 @@ QString Writer::whyNot() const {
 }
 
 /// Forgets a create that did not succeed, so that the next write creates the znode.
-void Writer::takeAnswer(const RequestAnswer& answer) {
-    const bool failed = !answer.known || answer.error != tree::ErrorCode::Ok;
-    if (failed && m_created == std::pair(answer.client, answer.request.path)) m_created = {};
+void Writer::handleResponse(const RequestOutcome& response) {
+    const bool failed = !response.known || response.error != tree::ErrorCode::Ok;
+    if (failed && m_created == std::pair(response.client, response.request.path)) m_created = {};
 }
 
 const tree::Znode* Writer::find(const std::string& path) const {

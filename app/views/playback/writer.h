@@ -67,7 +67,7 @@ private:
     command::ClientStart startAt(NodeId node, const std::string& client) const;
     std::string nextValue() const;
     QString whyNoRequest(const std::string& client) const;
-    void takeAnswer(const RequestAnswer& answer);
+    void handleResponse(const RequestOutcome& response);
     /// The data at the path as the newest node knows them; null: there is no such znode.
     const tree::Znode* find(const std::string& path) const;
 

@@ -35,7 +35,7 @@ qreal widthOf(const ClientCard& card, qreal scale) {
 
 /// The least width at which the answer is not cut.
 qreal leastWidthOf(const ClientCard& card, qreal scale) {
-    const qreal textWidth = QFontMetricsF(typeFont(Type::Table, true)).horizontalAdvance(card.answer) + 2;
+    const qreal textWidth = QFontMetricsF(typeFont(Type::Table, true)).horizontalAdvance(card.response) + 2;
     return textWidth + (SignSize + 5 + 2 * CardPadding) * scale;
 }
 
@@ -103,24 +103,24 @@ private:
     qreal m_cost = 0;
 };
 
-QColor signColour(AnswerSign sign, const Theme& theme) {
+QColor signColour(ResponseStatus sign, const Theme& theme) {
     switch (sign) {
-        case AnswerSign::Good:
+        case ResponseStatus::Good:
             return theme.good;
-        case AnswerSign::Bad:
+        case ResponseStatus::Bad:
             return theme.bad;
-        case AnswerSign::Unknown:
+        case ResponseStatus::Unknown:
             return theme.looking;
-        case AnswerSign::Waits:
-        case AnswerSign::Past:
+        case ResponseStatus::Waits:
+        case ResponseStatus::Past:
             break;
     }
     return theme.muted;
 }
 
-Icon iconOf(AnswerSign sign) {
-    if (sign == AnswerSign::Good) return Icon::Tick;
-    return sign == AnswerSign::Bad || sign == AnswerSign::Past ? Icon::Close : Icon::Clock;
+Icon iconOf(ResponseStatus sign) {
+    if (sign == ResponseStatus::Good) return Icon::Tick;
+    return sign == ResponseStatus::Bad || sign == ResponseStatus::Past ? Icon::Close : Icon::Clock;
 }
 
 /// Writes one line of a card. Text that is too long is cut in the middle.
@@ -153,11 +153,11 @@ void paintCard(QPainter& p, const ClientCard& card, const QRectF& place, qreal s
     writeIn(p, line(0, plug + 7 * scale).adjusted(0, 0, -moreWidth, 0), card.client, small, theme.muted);
     writeIn(p, line(0, inside.width() - moreWidth + 6), more, small, theme.muted);
     writeIn(p, line(1, 0), card.request, typeFont(Type::Table), theme.text);
-    if (card.answer.isEmpty()) return;
+    if (card.response.isEmpty()) return;
     const QColor colour = signColour(card.sign, theme);
     const qreal sign = SignSize * scale;
     paintIcon(p, iconOf(card.sign), {inside.left(), line(2, 0).center().y() - sign / 2, sign, sign}, colour);
-    writeIn(p, line(2, sign + 5 * scale), card.answer, typeFont(Type::Table, true), colour);
+    writeIn(p, line(2, sign + 5 * scale), card.response, typeFont(Type::Table, true), colour);
 }
 
 /// The place for a card: the widest that is on no link, unless a narrower one is much nearer to its node. No card is so

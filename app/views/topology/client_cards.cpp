@@ -25,7 +25,7 @@ VirtualTime newsAt(const PlacedClient& client) {
 }
 
 /// The command of the request without the client's name: "set /hello "c"".
-QString requestText(const RequestAnswer& asked, bool outside) {
+QString requestText(const RequestOutcome& asked, bool outside) {
     QString text = WindowClient::text(asked.request).section(QStringLiteral(": "), 1);
     // The data that an outside client writes are not known.
     if (outside && text.endsWith(QStringLiteral(" \"\""))) text.chop(3);
@@ -65,25 +65,25 @@ bool isOver(const PlacedClient& client) {
     return client.connection && client.last->withdrawn && client.since > client.last->at;
 }
 
-AnswerSign signOf(const RequestAnswer& last) {
-    if (last.at.isNever()) return AnswerSign::Waits;
-    if (!last.known) return AnswerSign::Unknown;
-    return last.withdrawn || last.error != tree::ErrorCode::Ok ? AnswerSign::Bad : AnswerSign::Good;
+ResponseStatus signOf(const RequestOutcome& last) {
+    if (last.at.isNever()) return ResponseStatus::Waits;
+    if (!last.known) return ResponseStatus::Unknown;
+    return last.withdrawn || last.error != tree::ErrorCode::Ok ? ResponseStatus::Bad : ResponseStatus::Good;
 }
 
 QString responseText(const PlacedClient& client, bool stands) {
-    const RequestAnswer& last = *client.last;
+    const RequestOutcome& last = *client.last;
     constexpr tree::ErrorCode NotReadOnly{-119};
     switch (signOf(last)) {
-        case AnswerSign::Waits:
+        case ResponseStatus::Waits:
             return stands ? CardText::tr("pending: paused") : CardText::tr("pending");
-        case AnswerSign::Unknown:
+        case ResponseStatus::Unknown:
             return CardText::tr("outcome unknown");
-        case AnswerSign::Past:
-        case AnswerSign::Bad:
+        case ResponseStatus::Past:
+        case ResponseStatus::Bad:
             if (last.withdrawn) return refusalText(*last.withdrawn, isOver(client));
             return last.error == NotReadOnly ? CardText::tr("refused: node is read-only") : errorReasonText(last.error);
-        case AnswerSign::Good:
+        case ResponseStatus::Good:
             break;
     }
     if (last.read) return readResultText(*last.read);
@@ -110,30 +110,30 @@ ClientCard cardOf(const PlacedClient& client, const CardMoment& moment) {
     out.client = whoAndWhere(client);
     if (client.last) out.request = requestText(*client.last, client.outside);
     const bool isWritten =
-        client.last && signOf(*client.last) == AnswerSign::Good && isWrite(client.last->request.verb);
+        client.last && signOf(*client.last) == ResponseStatus::Good && isWrite(client.last->request.verb);
     if (isWritten && moment.isGone && moment.isGone(client.last->zxid)) {
-        out.answer = CardText::tr("acknowledged, then lost");
-        out.sign = AnswerSign::Bad;
+        out.response = CardText::tr("acknowledged, then lost");
+        out.sign = ResponseStatus::Bad;
         return out;
     }
     if (client.lostAt) {
-        out.answer = isWritten && !client.last->request.ephemeral ? CardText::tr("committed; session lost")
-                                                                  : CardText::tr("session lost");
-        out.sign = AnswerSign::Bad;
+        out.response = isWritten && !client.last->request.ephemeral ? CardText::tr("committed; session lost")
+                                                                    : CardText::tr("session lost");
+        out.sign = ResponseStatus::Bad;
         return out;
     }
     if (client.isFrozen) {
-        out.answer = CardText::tr("frozen", "a client");
+        out.response = CardText::tr("frozen", "a client");
         return out;
     }
     if (!client.last) return out;
     if (isWritten && client.last->at < moment.cutAt) {  // on an island it would seem to be that island's answer
-        out.answer = CardText::tr("committed before cut");
-        out.sign = AnswerSign::Past;
+        out.response = CardText::tr("committed before cut");
+        out.sign = ResponseStatus::Past;
         return out;
     }
-    out.answer = responseText(client, moment.stands);
-    out.sign = isOver(client) ? AnswerSign::Past : signOf(*client.last);
+    out.response = responseText(client, moment.stands);
+    out.sign = isOver(client) ? ResponseStatus::Past : signOf(*client.last);
     return out;
 }
 
@@ -143,9 +143,9 @@ bool hasNews(const PlacedClient& client, VirtualTime now) {
     if (client.isFrozen || client.link != ClientLink::Good) return true;
     if (!client.last) return false;
     const VirtualTime answered = client.last->at;
-    const AnswerSign sign = signOf(*client.last);
-    if (sign == AnswerSign::Waits || sign == AnswerSign::Unknown || now - answered < NewsFor) return true;
-    if (sign == AnswerSign::Good || client.outside) return false;
+    const ResponseStatus sign = signOf(*client.last);
+    if (sign == ResponseStatus::Waits || sign == ResponseStatus::Unknown || now - answered < NewsFor) return true;
+    if (sign == ResponseStatus::Good || client.outside) return false;
     return client.since <= answered || now - client.since < NewsFor;
 }
 

@@ -15,7 +15,7 @@
 namespace qs::app {
 
 /// Past: a refusal whose cause has ended, or a write from before a cut.
-enum class AnswerSign { Waits, Good, Bad, Unknown, Past };
+enum class ResponseStatus { Waits, Good, Bad, Unknown, Past };
 
 /// The symbol of a client at its node.
 struct ClientItem {
@@ -32,8 +32,8 @@ struct ClientCard {
     ClientItem symbol;  ///< stands for the client where the card finds no room
     QString client;     ///< "client ada, at node 4"
     QString request;    ///< "set /hello "c""; empty: the client has asked nothing so far
-    QString answer;     ///< "refused: no quorum"
-    AnswerSign sign = AnswerSign::Waits;
+    QString response;   ///< "refused: no quorum"
+    ResponseStatus sign = ResponseStatus::Waits;
     int others = 0;  ///< further clients of the node with news, which have no card
     bool operator==(const ClientCard&) const = default;
 };

@@ -331,7 +331,7 @@ QString TopologyCanvas::explain(DirectedLink item) const {
 
 QString TopologyCanvas::explain(QPointF point) const {
     const Hit hit = hitAt(point);
-    if (hit.card) return QStringList{hit.card->client, hit.card->request, hit.card->answer}.join(u'\n').trimmed();
+    if (hit.card) return QStringList{hit.card->client, hit.card->request, hit.card->response}.join(u'\n').trimmed();
     if (hit.flight) return SceneText::explain(*hit.flight, m_index, m_moment, m_byHand);
     static const RequestLedger noRequests;
     if (hit.client) return SceneText::explain(*hit.client, m_requests ? *m_requests : noRequests);

@@ -63,7 +63,7 @@ std::vector<CompareBand::Bar> CompareBand::barsOf(int line, const Theme& theme) 
     }
     const ComparedSystem& system = m_moment->systems[static_cast<std::size_t>(line) - 1];
     const auto servers = static_cast<int>(system.scene.nodes.size());
-    for (const AnswerSpan& span : system.answers) {
+    for (const AvailabilitySpan& span : system.availability) {
         const bool isBad = !span.silent.empty() || span.stopped.size() == servers;
         const bool isGood = !isBad && span.readsOnly.empty();
         const QColor colour = isGood ? theme.good : isBad ? theme.bad : theme.looking;

@@ -147,7 +147,7 @@ private:
         details << tr("stale reads: %1").arg(cost.oldReads)
                 << (cost.atRisk > 0 ? tr("writes at risk: %1").arg(cost.atRisk) : tr("lost writes: %1").arg(cost.lost));
         return cell(cost.asked.due == 0 ? tr("no requests to measure") : tr("%1% available").arg(cost.asked.percent()),
-                    details, cost.asked.answered < cost.asked.due);
+                    details, cost.asked.succeeded < cost.asked.due);
     }
 
     QString cuts() const {

@@ -43,13 +43,13 @@ Gaps gapsIn(const compare::Availability& asked) {
     for (const auto& [node, all] : asked.byServer) {
         const auto found = asked.writes.find(node);
         const compare::Share writes = found == asked.writes.end() ? compare::Share() : found->second;
-        const compare::Share reads{all.due - writes.due, all.answered - writes.answered};
-        const bool noWrite = writes.due > 0 && writes.answered == 0;
-        const bool noRead = reads.due > 0 && reads.answered == 0;
+        const compare::Share reads{all.due - writes.due, all.succeeded - writes.succeeded};
+        const bool noWrite = writes.due > 0 && writes.succeeded == 0;
+        const bool noRead = reads.due > 0 && reads.succeeded == 0;
         if (noWrite && noRead) out.silent.insert(node);
         if (noWrite) out.noWrite.insert(node);
         if (noRead && !noWrite) out.noRead.insert(node);
-        if (all.answered < all.due) out.some.insert(node);
+        if (all.succeeded < all.due) out.some.insert(node);
     }
     return out;
 }
@@ -71,19 +71,19 @@ compare::Share shareOf(const compare::Availability& asked, const NodeSet& nodes)
     for (const auto& [node, all] : asked.byServer) {
         if (!nodes.contains(node)) continue;
         out.due += all.due;
-        out.answered += all.answered;
+        out.succeeded += all.succeeded;
     }
     return out;
 }
 
-MeterLine answeredLine(const ComparedMeters& meters) {
+MeterLine availabilityRow(const ComparedMeters& meters) {
     const compare::Share& lately = meters.lately.together;
     const compare::Share& whole = meters.whole.together;
     MeterLine out{CompareText::tr("Availability"), {}, {}, {}, {}};
     out.tip = CompareText::tr(
                   "The percentage of requests in the last two seconds that succeeded before their deadline. Since the "
                   "start, %1 of %2 have succeeded.")
-                  .arg(whole.answered)
+                  .arg(whole.succeeded)
                   .arg(whole.due) +
               u' ' + CompareText::tr("Requests to crashed or frozen nodes are not counted.");
     const NodeSet& stopped = meters.lately.stopped;
@@ -101,7 +101,7 @@ MeterLine answeredLine(const ComparedMeters& meters) {
     }
     out.gauge = MeterLine::Gauge{lately.percent(), 100};
     out.value = CompareText::tr("%1%").arg(lately.percent());
-    out.isBad = lately.answered < lately.due;
+    out.isBad = lately.succeeded < lately.due;
     const Gaps gaps = gapsIn(meters.lately);
     const auto at = [&meters](const NodeSet& nodes, const QString& all, const QString& some) {
         return nodes.size() == std::ssize(meters.lately.byServer) ? all : some.arg(atNodes(nodes));
@@ -216,7 +216,7 @@ MeterLine latencyLine(const ComparedMeters& meters) {
 }
 
 /// The part of a sentence that says where the system answered these requests; empty: nobody knows yet.
-QString whereItAnswers(const ComparedSystem& system, const compare::Availability& asked) {
+QString availabilityClause(const ComparedSystem& system, const compare::Availability& asked) {
     const QString name = systemCalled(system.plan);
     if (asked.together.due == 0)
         return asked.stopped.empty() ? QString() : CompareText::tr("%1 had no running nodes").arg(name);
@@ -317,21 +317,24 @@ QString price(const ComparedMoment& moment) {
 }
 
 /// A sentence on what the systems answered, and the time of which that is true.
-QString answersLately(const ComparedMoment& moment) {
+QString recentAvailabilitySentence(const ComparedMoment& moment) {
     const bool isWhole = std::ranges::all_of(moment.systems, [](const ComparedSystem& system) {
         const compare::Share& lately = system.meters.lately.together;
-        return lately.due > 0 && lately.answered == lately.due && lately.excluded == 0;
+        return lately.due > 0 && lately.succeeded == lately.due && lately.excluded == 0;
     });
-    const auto answersNow = [](const ComparedSystem& system) { return whereItAnswers(system, system.meters.lately); };
-    const QString answers = isWhole ? CompareText::tr("both systems were fully available") : joined(moment, answersNow);
-    if (answers.isEmpty()) return CompareText::tr("Waiting for responses.");
+    const auto recentClause = [](const ComparedSystem& system) {
+        return availabilityClause(system, system.meters.lately);
+    };
+    const QString clauses =
+        isWhole ? CompareText::tr("both systems were fully available") : joined(moment, recentClause);
+    if (clauses.isEmpty()) return CompareText::tr("Waiting for responses.");
     const bool isOld = moment.isPast() || moment.isOver;
     const bool isSinceChange = moment.systems.front().meters.isSinceChange;
     const QString when = isOld                     ? CompareText::tr("just before that, %1")
                          : !isSinceChange          ? CompareText::tr("in the last two seconds, %1")
                          : moment.faults.isEmpty() ? CompareText::tr("since recovery, %1")
                                                    : CompareText::tr("since then, %1");
-    return asSentence(when.arg(answers));
+    return asSentence(when.arg(clauses));
 }
 
 /// One of the writes that were lost; empty: none was.
@@ -391,7 +394,7 @@ QString sizesOf(const compare::Cut& cut) {
 
 std::vector<MeterLine> meterLinesOf(const ComparedSystem& system, const ComparedMoment& moment) {
     const ComparedMeters& meters = system.meters;
-    std::vector<MeterLine> out{answeredLine(meters), consistencyLine(meters), oldReadsLine(meters),
+    std::vector<MeterLine> out{availabilityRow(meters), consistencyLine(meters), oldReadsLine(meters),
                                lostLine(system, moment), latencyLine(meters)};
     if (meters.writes.count + meters.reads.count + meters.whole.together.due > 0) return out;
     for (MeterLine& line : out)  // nobody has been answered yet, so there is nothing to judge
@@ -399,7 +402,7 @@ std::vector<MeterLine> meterLinesOf(const ComparedSystem& system, const Compared
     return out;
 }
 
-QString shortAvailabilityText(const AnswerSpan& span, int servers) {
+QString shortAvailabilityText(const AvailabilitySpan& span, int servers) {
     const int answering = servers - span.silent.size() - span.stopped.size();
     if (!span.silent.empty() || span.readsOnly.empty())
         return answering == servers
@@ -411,7 +414,7 @@ QString shortAvailabilityText(const AnswerSpan& span, int servers) {
         .arg(servers);
 }
 
-QString availabilityText(const AnswerSpan& span, int servers) {
+QString availabilityText(const AvailabilitySpan& span, int servers) {
     const int answering = servers - span.silent.size() - span.stopped.size();
     if (span.stopped.size() == servers) return CompareText::tr("no node is running");
     if (answering == 0) return CompareText::tr("no node responds");
@@ -422,7 +425,7 @@ QString availabilityText(const AnswerSpan& span, int servers) {
 
 QString verdictOf(const ComparedSystem& system) {
     QStringList out{
-        asSentence(whereItAnswers(system, system.meters.whole)),
+        asSentence(availabilityClause(system, system.meters.whole)),
         asSentence(CompareText::tr("observed consistency: %1 (%2)", "consistency model, explanation")
                        .arg(consistencyLine(system.meters).value, consistencyLine(system.meters).details)),
         system.meters.lost.withoutCrossed() == 0 && system.meters.atRisk > 0 ? QString() : asSentence(loss(system)),
@@ -484,7 +487,7 @@ Sentence sentenceOf(const ComparedMoment& moment, bool hasBegun, const QString& 
                 CompareText::tr(
                     "Click Start. Each node then receives %1 requests per second from its own reader and writer.")
                     .arg(moment.plan.load.rate)};
-    const QString what = answersLately(moment);
+    const QString what = recentAvailabilitySentence(moment);
     if (moment.isPast())
         return {CompareText::tr("Viewing history at %1.", "a time").arg(secondsOf(moment.now)),
                 event.isEmpty() ? what : asSentence(event), CompareText::tr("Paused until you click Go to live.")};

@@ -19,9 +19,9 @@ QString sizesOf(const compare::Cut& cut);
 /// The meters of one of the systems at that moment.
 std::vector<MeterLine> meterLinesOf(const ComparedSystem& system, const ComparedMoment& moment);
 /// `servers`: number of all servers.
-QString availabilityText(const AnswerSpan& span, int servers);
+QString availabilityText(const AvailabilitySpan& span, int servers);
 /// The same for little room; may be empty.
-QString shortAvailabilityText(const AnswerSpan& span, int servers);
+QString shortAvailabilityText(const AvailabilitySpan& span, int servers);
 /// `hasBegun`: the clients ask. `event`: what happened at that moment of the past; may be empty.
 Sentence sentenceOf(const ComparedMoment& moment, bool hasBegun, const QString& event = {});
 /// A few sentences on what the system did in the whole run.

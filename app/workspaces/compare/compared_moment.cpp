@@ -119,7 +119,7 @@ CutCost costOf(const compare::Cut& cut, const compare::History& history, const s
                         return server.second.due >= AReadAndAWrite;
                     });
     for (const auto& [node, writes] : asked.writes)
-        if (writes.answered == 0) out.noWrite.insert(node);
+        if (writes.succeeded == 0) out.noWrite.insert(node);
     std::map<std::uint32_t, NodeSet> writers;  // by register
     for (std::size_t i = 0; i < history.size() && history[i].asked < end; ++i) {
         const compare::Operation& op = history[i];
@@ -186,25 +186,25 @@ ComparedMeters metersOf(const compare::System& system, VirtualTime deadline) {
     return out;
 }
 
-std::vector<AnswerSpan> answersOf(const compare::History& history, const std::vector<compare::Cut>& cuts,
-                                  VirtualTime deadline, VirtualTime now) {
+std::vector<AvailabilitySpan> availabilitySpans(const compare::History& history, const std::vector<compare::Cut>& cuts,
+                                                VirtualTime deadline, VirtualTime now) {
     const auto waitedForHealing = [&cuts](const compare::Operation& op) {
         return std::ranges::any_of(
             cuts, [&op](const compare::Cut& cut) { return op.asked < cut.until && cut.until <= op.ended; });
     };
-    std::vector<AnswerSpan> out;
+    std::vector<AvailabilitySpan> out;
     for (auto op = history.begin(); op != history.end();) {
-        AnswerSpan span;
+        AvailabilitySpan span;
         span.from = VirtualTime{op->asked.us / MinSpanLength.us * MinSpanLength.us};
         span.until = span.from + MinSpanLength;
         if (span.until > now) return out;
         // At a low request rate, a slice has no request for some servers. They keep their previous state.
-        const AnswerSpan previous = out.empty() ? AnswerSpan() : out.back();
+        const AvailabilitySpan previous = out.empty() ? AvailabilitySpan() : out.back();
         NodeSet excluded;
         NodeSet due;
         NodeSet askedToWrite;
         NodeSet wrote;
-        NodeSet answered;
+        NodeSet responded;
         for (; op != history.end() && op->asked < span.until; ++op) {
             if (isPending(*op, deadline, now)) return out;
             if (isExcluded(*op, deadline)) {
@@ -214,7 +214,7 @@ std::vector<AnswerSpan> answersOf(const compare::History& history, const std::ve
             due.insert(op->node);
             if (op->isWrite) askedToWrite.insert(op->node);
             if (!isDone(*op, deadline) || waitedForHealing(*op)) continue;
-            answered.insert(op->node);
+            responded.insert(op->node);
             if (op->isWrite) wrote.insert(op->node);
         }
         // A slice in which a cut begins or ends is of two kinds, and tells nothing about either.
@@ -226,8 +226,8 @@ std::vector<AnswerSpan> answersOf(const compare::History& history, const std::ve
             continue;
         }
         span.stopped = previous.stopped.unite(excluded).without(due);
-        span.silent = previous.silent.unite(due).without(answered).without(span.stopped);
-        span.readsOnly = askedToWrite.intersect(answered).without(wrote);
+        span.silent = previous.silent.unite(due).without(responded).without(span.stopped);
+        span.readsOnly = askedToWrite.intersect(responded).without(wrote);
         const bool goesOn = !out.empty() && out.back().until == span.from && out.back().silent == span.silent &&
                             out.back().readsOnly == span.readsOnly && out.back().stopped == span.stopped;
         if (goesOn) {
@@ -279,7 +279,7 @@ ComparedSystem comparedSystemOf(const compare::System& system, const TraceIndex&
         if (!hasRunningNode(out.scene, sides[i])) out.values[i].reset();
     for (const auto& [id, node] : index.nodes())
         out.acts[id] = faultActsOf(node, index.shown());
-    out.answers = answersOf(system.history(), system.cuts(), deadline, system.simulator().now());
+    out.availability = availabilitySpans(system.history(), system.cuts(), deadline, system.simulator().now());
     out.served = compare::servedBy(system);
     out.lost = compare::lostWrites(system.history(), system.lineage(), system.cuts());
     std::erase_if(out.lost, [now](const compare::LostWrite& lost) { return lost.isCrossed() || lost.at > now; });

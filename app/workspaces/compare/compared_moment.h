@@ -71,18 +71,18 @@ struct ComparedMeters {
 ComparedMeters metersOf(const compare::System& system, VirtualTime deadline);
 
 /// A time during which the same servers answered.
-struct AnswerSpan {
+struct AvailabilitySpan {
     VirtualTime from;
     VirtualTime until;
     NodeSet silent;     ///< running servers that answered no request in time
     NodeSet readsOnly;  ///< servers that answered reads, and no write
     NodeSet stopped;    ///< servers that were crashed or frozen
-    bool operator==(const AnswerSpan&) const = default;
+    bool operator==(const AvailabilitySpan&) const = default;
 };
 /// The spans up to `now`, in the order of their times. They end before the first request whose answer is not due yet.
 /// An answer that had to wait for a cut to heal counts as none.
-std::vector<AnswerSpan> answersOf(const compare::History& history, const std::vector<compare::Cut>& cuts,
-                                  VirtualTime deadline, VirtualTime now);
+std::vector<AvailabilitySpan> availabilitySpans(const compare::History& history, const std::vector<compare::Cut>& cuts,
+                                                VirtualTime deadline, VirtualTime now);
 
 struct ComparedSystem {
     compare::SystemPlan plan;
@@ -94,7 +94,7 @@ struct ComparedSystem {
     std::vector<std::optional<QStringList>> values;
     std::map<NodeId, std::vector<FaultAct>> acts;  ///< what can be done to each node
     ComparedMeters meters;
-    std::vector<AnswerSpan> answers;  ///< of the whole run, also while the past is shown
+    std::vector<AvailabilitySpan> availability;  ///< of the whole run, also while the past is shown
     /// The operations because of which the run so far is no more consistent than the meter says; may be empty.
     compare::History breach;
     std::vector<compare::Served> served;   ///< how distance told, in the whole run

@@ -119,12 +119,12 @@ QString CallReader::writtenAs(const tree::Txn& txn, const std::string& path) con
                       txn.body);
 }
 
-QString CallReader::goodAnswer(const Call& call, const trace::ClientCall& asked, const trace::ClientReturn& answer) {
+QString CallReader::successText(const Call& call, const trace::ClientCall& asked, const trace::ClientReturn& response) {
     using enum command::ClientVerb;
     const std::string& path = m_run.index.tables().text(asked.path);
     const auto verb = verbOf(asked.opcode);
     if (verb == Create || verb == Set || verb == Delete || verb == Multi) {
-        const tree::Txn* txn = txnOf(answer.zxid, call.seen, m_run.index.tables());
+        const tree::Txn* txn = txnOf(response.zxid, call.seen, m_run.index.tables());
         return txn ? writtenAs(*txn, path) : CallTexts::tr("done");
     }
     if (verb != Get && verb != Exists && verb != List) return CallTexts::tr("done");
@@ -143,26 +143,26 @@ void CallReader::readRequest(const Call& call, const trace::ClientCall& asked, C
     const bool isOver = call.end != 0 && call.end <= m_run.index.shown().seq();
     const VirtualTime had = isOver ? records.at(call.end).at + VirtualTime::ofMs(call.backMs) : VirtualTime::never();
     if (had > now) {
-        out.answer = isOver ? CallTexts::tr("in flight, delayed") : CallTexts::tr("pending");
+        out.result = isOver ? CallTexts::tr("in flight, delayed") : CallTexts::tr("pending");
         out.took = elapsedText(now - sent);
         return;
     }
     out.took = elapsedText(had - sent);
-    const auto* answer = trace::as<trace::ClientReturn>(records.at(call.end));
-    if (!answer) {
-        out.sign = AnswerSign::Unknown;
-        out.answer = CallTexts::tr("connection loss: unknown");
+    const auto* response = trace::as<trace::ClientReturn>(records.at(call.end));
+    if (!response) {
+        out.sign = ResponseStatus::Unknown;
+        out.result = CallTexts::tr("connection loss: unknown");
         return;
     }
-    tree::ErrorCode error = answer->error;
+    tree::ErrorCode error = response->error;
     if (error == tree::ErrorCode::Ok && verbOf(asked.opcode) == command::ClientVerb::Multi) {
-        const tree::Txn* txn = txnOf(answer->zxid, call.seen, m_run.index.tables());
+        const tree::Txn* txn = txnOf(response->zxid, call.seen, m_run.index.tables());
         const auto* multi = txn ? std::get_if<tree::MultiTxn>(&txn->body) : nullptr;
         if (multi && multi->failed()) error = errorOf(*multi);
     }
     const bool isGood = error == tree::ErrorCode::Ok;
-    out.sign = isGood ? AnswerSign::Good : AnswerSign::Bad;
-    out.answer = isGood ? goodAnswer(call, asked, *answer) : callErrorText(error);
+    out.sign = isGood ? ResponseStatus::Good : ResponseStatus::Bad;
+    out.result = isGood ? successText(call, asked, *response) : callErrorText(error);
 }
 
 /// The trace holds no pings, so it does not tell when the leader heard of the session last.
@@ -172,8 +172,8 @@ void CallReader::readExpiry(const Call& call, const trace::SessionExpired& expir
     const bool isOrdered = records.contains(cause) && trace::as<trace::CommandIssued>(records.at(cause));
     const tree::SessionInfo* session = treeAfter(call.seen).sessions().find(expired.session);
     out.object = CallTexts::tr("leader expires the session");
-    out.sign = AnswerSign::Bad;
-    out.answer = isOrdered ? CallTexts::tr("forced by a command")
+    out.sign = ResponseStatus::Bad;
+    out.result = isOrdered ? CallTexts::tr("forced by a command")
                  : session
                      ? CallTexts::tr("last ping over %1 ago").arg(elapsedText(VirtualTime::ofMs(session->timeoutMs)))
                      : CallTexts::tr("heartbeat timeout");
@@ -185,22 +185,22 @@ void CallReader::readEnd(const Call& call, const trace::ClientDisconnected& gone
     const ConnectionSpan* span = m_run.clients.sessions.connection(gone.connection);
     const bool isAttempt = !gone.session || (span && !span->session);
     out.verb = isAttempt ? QStringLiteral("connect") : QStringLiteral("disconnect");
-    out.sign = gone.session ? AnswerSign::Past : AnswerSign::Bad;
+    out.sign = gone.session ? ResponseStatus::Past : ResponseStatus::Bad;
     if (!sessionOf(call)) out.client = CallTexts::tr("a program");
     if (const auto* broken =
             call.end != 0 ? trace::as<trace::CommandIssued>(m_run.index.records().at(call.end)) : nullptr) {
-        out.answer = broken->source == trace::CommandSource::User ? CallTexts::tr("dropped by you")
+        out.result = broken->source == trace::CommandSource::User ? CallTexts::tr("dropped by you")
                                                                   : CallTexts::tr("dropped by the scenario");
     } else if (!gone.session) {
-        out.answer = why.phrase == Phrase::SessionExpired
+        out.result = why.phrase == Phrase::SessionExpired
                          ? CallTexts::tr("rejected: session expired")
                          : CallTexts::tr("rejected, restart the client: %1").arg(inWindowLanguage(why));
     } else if (isAttempt && (why.phrase == Phrase::SessionCameBack || why.phrase == Phrase::ClientClosed)) {
-        out.answer = CallTexts::tr("earlier attempt, abandoned");
+        out.result = CallTexts::tr("earlier attempt, abandoned");
     } else if (why.phrase == Phrase::ClientClosed) {
-        out.answer = CallTexts::tr("closed; session still alive");
+        out.result = CallTexts::tr("closed; session still alive");
     } else {
-        out.answer = inWindowLanguage(why);
+        out.result = inWindowLanguage(why);
     }
 }
 
@@ -208,9 +208,9 @@ void CallReader::readFault(const trace::ClientLinkChanged& fault, CallText& out)
     const NodeSet cut{fault.cutFrom};
     const bool isOver = cut.empty() && fault.delay.us == 0;
     out.object = isOver ? CallTexts::tr("network restored") : CallTexts::tr("network fault");
-    out.sign = isOver ? AnswerSign::Good : AnswerSign::Bad;
+    out.sign = isOver ? ResponseStatus::Good : ResponseStatus::Bad;
     const bool isAlone = m_run.index.membership().all().without(cut).empty();
-    out.answer = isOver        ? CallTexts::tr("can reach all servers")
+    out.result = isOver        ? CallTexts::tr("can reach all servers")
                  : isAlone     ? CallTexts::tr("isolated from all servers")
                  : cut.empty() ? CallTexts::tr("delayed by %1").arg(elapsedText(fault.delay))
                                : CallTexts::tr("cannot reach %1").arg(listed(cut));
@@ -222,19 +222,19 @@ CallText CallReader::read(const Call& call) {
     CallText out;
     out.at = record.at;
     out.client = listedName(sessionOf(call), m_run.clients.requests);
-    out.sign = AnswerSign::Good;
+    out.sign = ResponseStatus::Good;
     const QString node = record.node ? CallTexts::tr("node %1").arg(record.node.value) : QString();
     if (const auto* asked = trace::as<trace::ClientCall>(record)) {
-        out.sign = AnswerSign::Waits;
+        out.sign = ResponseStatus::Waits;
         readRequest(call, *asked, out);
     } else if (const auto* fired = trace::as<trace::WatchFired>(record)) {
         out.verb = QStringLiteral("event");
         out.object = spelt(tables.text(fired->path));
-        out.answer = watchEventText(fired->type);
+        out.result = watchEventText(fired->type);
     } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
         out.verb = QStringLiteral("connect");
         out.object = node;
-        out.answer = opened->resumed ? CallTexts::tr("session resumed") : CallTexts::tr("new session");
+        out.result = opened->resumed ? CallTexts::tr("session resumed") : CallTexts::tr("new session");
     } else if (const auto* expired = trace::as<trace::SessionExpired>(record)) {
         readExpiry(call, *expired, out);
     } else if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) {

@@ -13,8 +13,8 @@ struct CallText {
     QString client;  ///< as listedName() has it
     QString verb;    ///< "set", "event", "connect"; empty: the client had no part in it
     QString object;  ///< a path or a node; without a verb, what happened
-    QString answer;
-    AnswerSign sign = AnswerSign::Waits;
+    QString result;
+    ResponseStatus sign = ResponseStatus::Waits;
     QString took;  ///< time from the request to the answer, or until now if there is none; empty: it was no request
 
     QString request() const { return verb.isEmpty() || object.isEmpty() ? verb + object : verb + u' ' + object; }
@@ -36,7 +36,7 @@ private:
     void readExpiry(const Call& call, const trace::SessionExpired& expired, CallText& out);
     void readEnd(const Call& call, const trace::ClientDisconnected& gone, CallText& out) const;
     void readFault(const trace::ClientLinkChanged& fault, CallText& out) const;
-    QString goodAnswer(const Call& call, const trace::ClientCall& asked, const trace::ClientReturn& answer);
+    QString successText(const Call& call, const trace::ClientCall& asked, const trace::ClientReturn& response);
     QString writtenAs(const tree::Txn& txn, const std::string& path) const;
     const tree::Tree& treeAfter(trace::TxnRef txn);
 

@@ -32,7 +32,7 @@ int RequestModel::begun() const {
 void RequestModel::refresh() {
     m_cachedCall = -1;
     if (!m_filter.isEmpty()) {
-        filterAnswered();
+        refilterCompleted();
         filterOn();
     }
     setRows(begun());
@@ -66,7 +66,7 @@ void RequestModel::setFilter(const QString& text) {
 
 bool RequestModel::passes(const Call& call) {
     const CallText cells = m_reader.read(call);
-    return std::ranges::any_of(std::initializer_list<QString>{cells.client, cells.request(), cells.answer},
+    return std::ranges::any_of(std::initializer_list<QString>{cells.client, cells.request(), cells.result},
                                [this](const QString& text) { return text.contains(m_filter, Qt::CaseInsensitive); });
 }
 
@@ -85,11 +85,11 @@ void RequestModel::filterOn() {
 }
 
 /// Reads the calls again that had no answer when the filter came to them.
-void RequestModel::filterAnswered() {
-    const auto answered =
+void RequestModel::refilterCompleted() {
+    const auto completed =
         std::ranges::stable_partition(m_open, [this](std::uint32_t i) { return calls()[i].end == 0; });
-    const std::vector<std::uint32_t> again(answered.begin(), answered.end());
-    m_open.erase(answered.begin(), answered.end());
+    const std::vector<std::uint32_t> again(completed.begin(), completed.end());
+    m_open.erase(completed.begin(), completed.end());
     for (const std::uint32_t at : again)
         if (passes(calls()[at])) insertFound(at);
 }
@@ -145,8 +145,8 @@ QVariant RequestModel::data(const QModelIndex& index, int role) const {
             return cells.client;
         case Request:
             return cells.request();
-        case Answer:
-            return cells.answer;
+        case Result:
+            return cells.result;
         case Took:
             return cells.took;
         default:

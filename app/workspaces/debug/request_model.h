@@ -14,9 +14,9 @@ namespace qs::app {
 class RequestModel : public QAbstractTableModel {
     Q_OBJECT
 public:
-    enum Column { Time, Client, Request, Answer, Took, ColumnCount };
+    enum Column { Time, Client, Request, Result, Took, ColumnCount };
     /// SeqRole: seq of the record that began the call. NameRole: name of the client in commands, empty if it has none.
-    /// SignRole: the answer's AnswerSign as int. VerbRole: the first word of the request.
+    /// SignRole: the answer's ResponseStatus as int. VerbRole: the first word of the request.
     enum Role { SeqRole = Qt::UserRole, NameRole, SignRole, VerbRole };
 
     explicit RequestModel(const Run& run, QObject* parent = nullptr);
@@ -41,7 +41,7 @@ private:
     bool passes(const Call& call);
     void setRows(int rows);
     void filterOn();
-    void filterAnswered();
+    void refilterCompleted();
     void insertFound(std::uint32_t call);
     /// Number of the calls in m_found, or in the run if there is no filter, that had begun at the shown moment.
     int begun() const;

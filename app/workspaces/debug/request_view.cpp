@@ -32,17 +32,17 @@ constexpr int WidthWithTime = 520;
 constexpr int WidthWithTook = 440;
 
 /// The colour and the icon of an answer.
-std::pair<QColor, std::optional<Icon>> lookOf(AnswerSign sign, const Theme& theme) {
+std::pair<QColor, std::optional<Icon>> lookOf(ResponseStatus sign, const Theme& theme) {
     switch (sign) {
-        case AnswerSign::Good:
+        case ResponseStatus::Good:
             return {theme.good, Icon::Tick};
-        case AnswerSign::Bad:
+        case ResponseStatus::Bad:
             return {theme.bad, Icon::Close};
-        case AnswerSign::Unknown:
+        case ResponseStatus::Unknown:
             return {theme.bad, Icon::Question};
-        case AnswerSign::Waits:
+        case ResponseStatus::Waits:
             return {theme.looking, Icon::Clock};
-        case AnswerSign::Past:
+        case ResponseStatus::Past:
             break;
     }
     return {theme.muted, std::nullopt};
@@ -79,8 +79,8 @@ public:
             font.setBold(false);
             room.setLeft(room.left() + used);
             draw(text.mid(verb.size()), ink);
-        } else if (index.column() == RequestModel::Answer) {
-            const auto sign = static_cast<AnswerSign>(index.data(RequestModel::SignRole).toInt());
+        } else if (index.column() == RequestModel::Result) {
+            const auto sign = static_cast<ResponseStatus>(index.data(RequestModel::SignRole).toInt());
             const auto [colour, icon] = lookOf(sign, theme);
             const QColor shown = isChosen ? ink : colour;
             const int side = scaled(SignSide);
@@ -176,7 +176,7 @@ void RequestView::makeTable() {
     QHeaderView& header = *m_table->horizontalHeader();
     header.setHighlightSections(false);
     header.setMinimumSectionSize(scaled(40));
-    for (const int column : {RequestModel::Request, RequestModel::Answer})
+    for (const int column : {RequestModel::Request, RequestModel::Result})
         header.setSectionResizeMode(column, QHeaderView::Stretch);
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->setForegroundRole(QPalette::PlaceholderText);

@@ -53,8 +53,8 @@ QString ChallengeText::defeatBefore(const Challenge::Defeat& defeat, const trace
 
 QString ChallengeText::deliver(const explorer::PaxosMove& move, NodeSet acceptors, const trace::Tables& tables) {
     const QString message = latin(toString(move.message)) + u' ' + spelt(move.ballot);
-    const bool isAnswer = move.message == MessageKind::Promise || move.message == MessageKind::Reject;
-    return (isAnswer ? tr("Deliver %1 from %2") : tr("Deliver %1 to %2")).arg(message, spokenNames(acceptors, tables));
+    const bool isReply = move.message == MessageKind::Promise || move.message == MessageKind::Reject;
+    return (isReply ? tr("Deliver %1 from %2") : tr("Deliver %1 to %2")).arg(message, spokenNames(acceptors, tables));
 }
 
 QString ChallengeText::move(const explorer::PaxosMove& move, const trace::Tables& tables) {

@@ -54,18 +54,18 @@ void ClientZnodeSource::fetch(const std::string& path) {
     request.watch = true;
     QElapsedTimer latency;
     if (m_client.connected()) latency.start();  // Time spent waiting for a connection is not load on the server.
-    m_client.ask(request, this, [this, path, latency](client::Answer& answer) {
+    m_client.ask(request, this, [this, path, latency](client::Response& response) {
         if (!m_folders.contains(path)) return;  // The znode was deleted in the meantime.
         Folder& folder = m_folders[path];
-        const bool isTimed = latency.isValid() && !answer.withdrawn && !answer.connectionLoss;
+        const bool isTimed = latency.isValid() && !response.withdrawn && !response.connectionLoss;
         folder.cooldownMs = std::max(MinCooldownMs, isTimed ? static_cast<int>(latency.elapsed()) * CooldownFactor : 0);
-        folder.problem = problemOf(answer);
+        folder.problem = problemOf(response);
         if (!folder.problem.isEmpty()) {
             finishFetch(path, folder);
             return emit fetchFailed(path);
         }
-        dropDeleted(path, answer.children);
-        folder.names = std::move(answer.children);
+        dropDeleted(path, response.children);
+        folder.names = std::move(response.children);
         emit childrenFetched(path);
     });
 }

@@ -12,19 +12,19 @@
 
 namespace qs::app {
 
-QString problemOf(const client::Answer& answer, const command::ClientRequest& request) {
-    if (answer.withdrawn) return RemoteClient::tr("the request was not sent because no server is reachable");
-    if (answer.connectionLoss) return RemoteClient::tr("the connection was lost");
+QString problemOf(const client::Response& response, const command::ClientRequest& request) {
+    if (response.withdrawn) return RemoteClient::tr("the request was not sent because no server is reachable");
+    if (response.connectionLoss) return RemoteClient::tr("the connection was lost");
     constexpr std::size_t MaxDataMiB = 16;
-    if (answer.data.size() > MaxDataMiB << 20U)
+    if (response.data.size() > MaxDataMiB << 20U)
         return RemoteClient::tr("the data exceeds the limit of %1 MiB").arg(MaxDataMiB);
-    return answer.error == tree::ErrorCode::Ok ? QString() : rejectionReason(request, answer.error);
+    return response.error == tree::ErrorCode::Ok ? QString() : rejectionReason(request, response.error);
 }
 
-QString problemOf(const client::Answer& answer) {
+QString problemOf(const client::Response& response) {
     command::ClientRequest reading;
     reading.verb = command::ClientVerb::Get;
-    return problemOf(answer, reading);
+    return problemOf(response, reading);
 }
 
 RemoteClient::RemoteClient(const client::ConnectString& ensemble, const std::optional<Tls>& tls, QObject* parent)
@@ -78,9 +78,9 @@ void RemoteClient::signIn(const QString& user, const QString& password, QObject*
     client::Request request;
     request.verb = client::Verb::Auth;
     request.data = (user + u':' + password).toStdString();
-    ask(request, context, [this, who = request.data, done = std::move(done)](const client::Answer& answer) {
+    ask(request, context, [this, who = request.data, done = std::move(done)](const client::Response& response) {
         // The client proves what it has once sent at each new connection.
-        const QString problem = answer.connectionLoss ? QString() : problemOf(answer);
+        const QString problem = response.connectionLoss ? QString() : problemOf(response);
         if (problem.isEmpty()) addIdentity(m_identities, who);
         emit stateChanged();
         done(problem);
@@ -91,7 +91,7 @@ void RemoteClient::signOut() {
     m_server = {};
     m_asked = 0;
     open();
-    client::Answer unknown;
+    client::Response unknown;
     unknown.error = client::ConnectionLoss;
     unknown.connectionLoss = true;
     for (const auto& [number, waiting] : std::exchange(m_waiting, {}))
@@ -106,10 +106,10 @@ void RemoteClient::hear(client::Effect& effect) {
                    [this](const client::Dial&) {
                        if (std::exchange(m_server, {})) emit stateChanged();
                    },
-                   [this](client::Answer& answer) {
-                       m_hasMissed = m_hasMissed || answer.withdrawn || answer.connectionLoss;
-                       const auto waiting = m_waiting.extract(answer.request);
-                       if (waiting && waiting.mapped().context) waiting.mapped().done(answer);
+                   [this](client::Response& response) {
+                       m_hasMissed = m_hasMissed || response.withdrawn || response.connectionLoss;
+                       const auto waiting = m_waiting.extract(response.request);
+                       if (waiting && waiting.mapped().context) waiting.mapped().done(response);
                    },
                    [this](const client::WatchEvent& event) { emit changed(event.path, event.type); },
                    [this](const client::SessionEstablished& session) {

@@ -16,15 +16,15 @@ class RemoteLine;
 
 /// The reason that a request was not carried out, or that it is unknown whether it was, as the end of a sentence;
 /// empty: it was.
-QString problemOf(const client::Answer& answer, const command::ClientRequest& request);
+QString problemOf(const client::Response& response, const command::ClientRequest& request);
 /// The same for a request that creates nothing.
-QString problemOf(const client::Answer& answer);
+QString problemOf(const client::Response& response);
 
 class RemoteClient : public QObject {
     Q_OBJECT
 public:
     /// The function may take parts out of the answer. Its children are sorted.
-    using Done = std::function<void(client::Answer&)>;
+    using Done = std::function<void(client::Response&)>;
 
     /// Connects at once. Requires: at most NodeId::MaxTraced servers.
     explicit RemoteClient(const client::ConnectString& ensemble, const std::optional<Tls>& tls = {},

@@ -40,10 +40,10 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Stat and ACL from the answer to a getACL; none: it was refused.
-std::optional<tree::Znode> znodeWithAcl(const client::Answer& answer) {
-    auto entries = tree::parseAcl(answer.data);
-    if (!problemOf(answer).isEmpty() || !entries) return std::nullopt;
-    tree::Znode out = znodeOf(answer.stat);
+std::optional<tree::Znode> znodeWithAcl(const client::Response& response) {
+    auto entries = tree::parseAcl(response.data);
+    if (!problemOf(response).isEmpty() || !entries) return std::nullopt;
+    tree::Znode out = znodeOf(response.stat);
     out.acl = tree::makeAcl(std::move(*entries));
     return out;
 }
@@ -234,30 +234,30 @@ void RemoteZnodes::readShown() {
     request.verb = client::Verb::Get;
     request.path = m_path;
     request.watch = true;
-    m_client.ask(request, this, [this, path = m_path](const client::Answer& answer) {
-        if (path == m_path) takeData(answer);
+    m_client.ask(request, this, [this, path = m_path](const client::Response& response) {
+        if (path == m_path) takeData(response);
     });
     request.verb = client::Verb::GetAcl;
     request.watch = false;
-    m_client.ask(request, this, [this, path = m_path](const client::Answer& answer) {
-        if (path == m_path) takeAcl(answer);
+    m_client.ask(request, this, [this, path = m_path](const client::Response& response) {
+        if (path == m_path) takeAcl(response);
     });
 }
 
-void RemoteZnodes::takeData(const client::Answer& answer) {
-    const QString problem = problemOf(answer);
-    const bool isGone = answer.error == tree::ErrorCode::NoNode;
+void RemoteZnodes::takeData(const client::Response& response) {
+    const QString problem = problemOf(response);
+    const bool isGone = response.error == tree::ErrorCode::NoNode;
     m_znode.reset();
     if (problem.isEmpty()) {
-        m_znode = znodeOf(answer.stat);
-        m_znode->data = tree::Data(answer.data);
+        m_znode = znodeOf(response.stat);
+        m_znode->data = tree::Data(response.data);
     }
     const tree::Znode* znode = m_znode ? &*m_znode : nullptr;
     // A search of one leaf would be of no use. A chosen hit leaves the top of its search as it is.
     if (znode && znode->childCount == 0 && m_path != "/" && m_view->currentIndex().isValid())
         setSearchRoot(std::string(tree::parentPath(m_path)));
     const QString hint =
-        answer.error == tree::ErrorCode::NoAuth ? tr("Sign in as a user that the ACL allows.") : QString();
+        response.error == tree::ErrorCode::NoAuth ? tr("Sign in as a user that the ACL allows.") : QString();
     m_unread->setText(tr("Cannot read %1: %2. %3").arg(spelt(m_path), problem, hint).trimmed());
     // Text that is not saved stays when its znode is deleted.
     const bool isEdited = isGone ? hasText(m_path) : m_editor->path() == m_path;
@@ -266,15 +266,15 @@ void RemoteZnodes::takeData(const client::Answer& answer) {
     refresh();
 }
 
-void RemoteZnodes::takeAcl(const client::Answer& answer) {
-    const QString problem = problemOf(answer);
-    m_withAcl = znodeWithAcl(answer);
+void RemoteZnodes::takeAcl(const client::Response& response) {
+    const QString problem = problemOf(response);
+    m_withAcl = znodeWithAcl(response);
     if (m_withAcl) m_editor->noteAcl(m_path, m_withAcl->acl);
     // The response to getData came first, but it contains no ACL.
     std::optional<tree::Znode> shown = m_znode;
     if (shown) shown->acl = m_withAcl ? m_withAcl->acl : tree::AclList();
     m_stat->setZnode(m_path, shown ? &*shown : nullptr);
-    m_acl->setWrappedText(problem.isEmpty() ? QString::fromStdString(answer.data).replace(u',', u'\n') : problem);
+    m_acl->setWrappedText(problem.isEmpty() ? QString::fromStdString(response.data).replace(u',', u'\n') : problem);
     refresh();
 }
 
@@ -382,9 +382,9 @@ void RemoteZnodes::save(const std::string& path, const std::string& bytes, std::
     client::Request look;
     look.verb = client::Verb::Exists;
     look.path = path;
-    m_client.ask(look, this, [this, path, bytes, version, created](const client::Answer& answer) {
-        QString problem = problemOf(answer);
-        if (problem.isEmpty() && answer.stat.czxid != created)
+    m_client.ask(look, this, [this, path, bytes, version, created](const client::Response& response) {
+        QString problem = problemOf(response);
+        if (problem.isEmpty() && response.stat.czxid != created)
             problem = tr("the znode has since been deleted and recreated");
         if (!problem.isEmpty()) return finishSave(path, bytes, problem, true);
         write(setRequest(path, bytes, version));
@@ -394,13 +394,13 @@ void RemoteZnodes::save(const std::string& path, const std::string& bytes, std::
 /// Writes the text of the editor, which learns what becomes of it.
 void RemoteZnodes::write(const command::ClientRequest& request) {
     if (!m_isAllowed) return finishSave(request.path, request.data, tr("changes are no longer allowed"), true);
-    m_client.ask(client::requestOf(request), this, [this, request](const client::Answer& answer) {
-        finishSave(request.path, request.data, problemOf(answer, request), !answer.connectionLoss);
+    m_client.ask(client::requestOf(request), this, [this, request](const client::Response& response) {
+        finishSave(request.path, request.data, problemOf(response, request), !response.connectionLoss);
     });
 }
 
 void RemoteZnodes::finishSave(const std::string& path, const std::string& bytes, const QString& problem, bool isKnown) {
-    m_editor->answered(path, bytes, problem, isKnown);
+    m_editor->handleResponse(path, bytes, problem, isKnown);
     showUnsaved();
     if (path == m_path) return readShown();
     if (problem.isEmpty()) return;
@@ -460,13 +460,13 @@ void RemoteZnodes::showDeletion() {
 
 /// Sends one request of m_run.
 void RemoteZnodes::step(const command::ClientRequest& request) {
-    m_client.ask(client::requestOf(request), this, [this, request](const client::Answer& answer) {
-        RequestAnswer out;
+    m_client.ask(client::requestOf(request), this, [this, request](const client::Response& response) {
+        RequestOutcome out;
         out.client = WindowClient::ClientName;
         out.request = request;
-        out.known = !answer.connectionLoss && !answer.withdrawn;
-        out.error = answer.error;
-        m_run.answered(out);
+        out.known = !response.connectionLoss && !response.withdrawn;
+        out.error = response.error;
+        m_run.handleResponse(out);
     });
 }
 
@@ -492,31 +492,31 @@ void RemoteZnodes::change(const RequestDialog& dialog) {
     client::Request look;
     look.verb = client::Verb::GetAcl;
     look.path = request.path;
-    m_client.ask(look, this, [this, request, access](const client::Answer& answer) {
+    m_client.ask(look, this, [this, request, access](const client::Response& response) {
         if (!access) return;  // the user has discarded it meanwhile
-        const std::optional<tree::Znode> present = znodeWithAcl(answer);
-        const QString problem = present ? access->whyNotFor(&*present) : problemOf(answer);
+        const std::optional<tree::Znode> present = znodeWithAcl(response);
+        const QString problem = present ? access->whyNotFor(&*present) : problemOf(response);
         problem.isEmpty() ? send(request, present) : refuse(request, problem, true, present);
     });
 }
 
 void RemoteZnodes::send(const command::ClientRequest& request, const std::optional<tree::Znode>& present) {
     if (!m_isAllowed) return refuse(request, tr("changes are no longer allowed"), true, present);
-    m_client.ask(client::requestOf(request), this, [this, request, present](const client::Answer& answer) {
+    m_client.ask(client::requestOf(request), this, [this, request, present](const client::Response& response) {
         if (request.path == m_path) readShown();
-        const QString problem = problemOf(answer, request);
-        if (!problem.isEmpty()) return refuse(request, problem, !answer.connectionLoss, present);
-        m_dialogs.answered(request, {});
+        const QString problem = problemOf(response, request);
+        if (!problem.isEmpty()) return refuse(request, problem, !response.connectionLoss, present);
+        m_dialogs.handleResponse(request, {});
         if (request.verb != command::ClientVerb::Create)
             return emit said(tr("Saved the ACL of %1.").arg(spelt(request.path)));
-        emit said(tr("Created: %1").arg(spelt(answer.path)));
-        if (m_wanted.empty()) goToNew(answer.path);
+        emit said(tr("Created: %1").arg(spelt(response.path)));
+        if (m_wanted.empty()) goToNew(response.path);
     });
 }
 
 void RemoteZnodes::refuse(const command::ClientRequest& request, const QString& problem, bool isKnown,
                           const std::optional<tree::Znode>& present) {
-    m_dialogs.answered(request, problem, isKnown, present ? &*present : nullptr);
+    m_dialogs.handleResponse(request, problem, isKnown, present ? &*present : nullptr);
     const QString text = isKnown ? tr("%1: %2.") : tr("%1: %2, so the outcome is unknown.");
     emit said(text.arg(spelt(request.path), problem));
 }

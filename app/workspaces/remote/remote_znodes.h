@@ -58,8 +58,8 @@ private:
 
     void choose(const std::string& path);
     void readShown();
-    void takeData(const client::Answer& answer);
-    void takeAcl(const client::Answer& answer);
+    void takeData(const client::Response& response);
+    void takeAcl(const client::Response& response);
     void goTo(const std::string& path);
     void goOn();
     void goToNew(const std::string& path);

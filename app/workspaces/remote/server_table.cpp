@@ -36,22 +36,22 @@ void ServerTable::ask(std::size_t row) {
     Row& its = m_rows[row];
     its.isAsked = true;
     askWord({QString::fromStdString(its.address.host), its.address.port}, m_tls, "srvr", MaxStatusBytes, this,
-            [this, row](const QByteArray& answer, const QString& problem) {
+            [this, row](const QByteArray& response, const QString& problem) {
                 m_rows[row].isAsked = false;
-                take(row, answer, problem);
+                take(row, response, problem);
             });
 }
 
-void ServerTable::take(std::size_t row, const QByteArray& answer, const QString& why) {
+void ServerTable::take(std::size_t row, const QByteArray& response, const QString& why) {
     Row& its = m_rows[row];
-    its.report = parseReport(answer);
+    its.report = parseReport(response);
     its.problem.clear();
-    its.details = answer.isEmpty() ? why : QString::fromUtf8(answer).trimmed();
+    its.details = response.isEmpty() ? why : QString::fromUtf8(response).trimmed();
     if (its.report) {
         its.details.clear();
-    } else if (answer.isEmpty()) {
+    } else if (response.isEmpty()) {
         its.problem = tr("unreachable");
-    } else if (isForbidden(answer)) {
+    } else if (isForbidden(response)) {
         its.problem = tr("srvr not allowed");
         its.details = tr("Add this line to the server's zoo.cfg: 4lw.commands.whitelist=srvr");
     } else {

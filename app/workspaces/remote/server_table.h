@@ -37,7 +37,7 @@ private:
 
     void askAll();
     void ask(std::size_t row);
-    void take(std::size_t row, const QByteArray& answer, const QString& why);
+    void take(std::size_t row, const QByteArray& response, const QString& why);
     QString cellText(const ServerReport& report, int column) const;
 
     std::vector<Row> m_rows;

@@ -53,12 +53,12 @@ void SessionTable::noteProblem(std::size_t server, const QString& problem) {
 
 void SessionTable::askWords(std::size_t server) {
     askWord(placeOf(server), m_tls, "cons", MaxListingBytes, this,
-            [this, server](const QByteArray& answer, const QString& problem) {
+            [this, server](const QByteArray& response, const QString& problem) {
                 noteProblem(server, problem);
-                m_servers[server].clients = parseConnections(answer);
-                m_servers[server].isSilent = isForbidden(answer);
+                m_servers[server].clients = parseConnections(response);
+                m_servers[server].isSilent = isForbidden(response);
                 if (m_servers[server].isSilent) return askAdmin(server);
-                if (answer.isEmpty() || m_hasOwners) return end();
+                if (response.isEmpty() || m_hasOwners) return end();
                 m_hasOwners = true;
                 askWord(placeOf(server), m_tls, "dump", MaxListingBytes, this,
                         [this, server](const QByteArray& dump, const QString& dumpProblem) {
@@ -78,8 +78,8 @@ void SessionTable::askAdmin(std::size_t server) {
     const std::string& host = m_servers[server].address.host;
     const auto sharesHost = [&host](const Asked& other) { return other.address.host == host; };
     if (std::ranges::count_if(m_servers, sharesHost) > 1) return end();
-    askAdmin(server, u"connections"_s, [this, server](const QByteArray& answer) {
-        const auto clients = parseAdminConnections(answer);
+    askAdmin(server, u"connections"_s, [this, server](const QByteArray& response) {
+        const auto clients = parseAdminConnections(response);
         if (!clients) return end();
         m_servers[server].isSilent = false;
         m_servers[server].clients = *clients;

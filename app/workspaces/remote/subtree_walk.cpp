@@ -56,15 +56,15 @@ void SubtreeWalk::ask(client::Verb verb, const std::string& path, RemoteClient::
     request.verb = verb;
     request.path = path;
     ++m_asked;
-    m_client.ask(request, this, [this, path, done = std::move(done)](client::Answer& answer) {
+    m_client.ask(request, this, [this, path, done = std::move(done)](client::Response& response) {
         --m_asked;
         if (m_isStopped) return;
-        const QString problem = problemOf(answer);
-        const bool isSkipped = m_options.skipsProtected && answer.error == tree::ErrorCode::NoAuth;
+        const QString problem = problemOf(response);
+        const bool isSkipped = m_options.skipsProtected && response.error == tree::ErrorCode::NoAuth;
         if (isSkipped) ++m_skipped;
         if (problem.isEmpty() || isSkipped) {
-            done(answer);
-        } else if (answer.error != tree::ErrorCode::NoNode) {
+            done(response);
+        } else if (response.error != tree::ErrorCode::NoNode) {
             m_isStopped = true;
             return emit finished(tr("Cannot read %1: %2.").arg(QString::fromStdString(path), problem));
         }
@@ -73,25 +73,25 @@ void SubtreeWalk::ask(client::Verb verb, const std::string& path, RemoteClient::
 }
 
 void SubtreeWalk::readZnode(const std::string& path) {
-    ask(m_options.withData ? client::Verb::Get : client::Verb::Exists, path, [this, path](client::Answer& answer) {
-        tree::Znode znode = znodeOf(answer.stat);
-        znode.data = tree::Data(answer.data);
+    ask(m_options.withData ? client::Verb::Get : client::Verb::Exists, path, [this, path](client::Response& response) {
+        tree::Znode znode = znodeOf(response.stat);
+        znode.data = tree::Data(response.data);
         emit visited(path, znode);
-        if (!m_isStopped && answer.stat.numChildren > 0) readNames(path);
+        if (!m_isStopped && response.stat.numChildren > 0) readNames(path);
     });
 }
 
 void SubtreeWalk::readNames(const std::string& path) {
-    ask(client::Verb::List, path, [this, path](client::Answer& answer) {
+    ask(client::Verb::List, path, [this, path](client::Response& response) {
         constexpr std::size_t OverheadPerPath = 64;
-        for (const std::string& name : answer.children)
+        for (const std::string& name : response.children)
             m_pathBytes += path.size() + name.size() + OverheadPerPath;
         if (m_pathBytes > MaxPathBytes) {
             m_isStopped = true;
             return emit finished(
                 tr("The subtree is too large. Its paths exceed the limit of %1 MiB.").arg(MaxPathBytes >> 20U));
         }
-        if (!answer.children.empty()) m_todo.push_back({childPath(path, {}), std::move(answer.children)});
+        if (!response.children.empty()) m_todo.push_back({childPath(path, {}), std::move(response.children)});
     });
 }
 

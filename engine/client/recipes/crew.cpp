@@ -172,7 +172,7 @@ Text Crew::refusal(const command::ClientAct& act, const std::string& client,
     return {};
 }
 
-Text Crew::answer(const command::ClientAct& act, const std::string& client) const {
+Text Crew::responseTo(const command::ClientAct& act, const std::string& client) const {
     switch (act.what) {
         case command::ClientAct::What::Release:
             return m_clients.at(client).recipe == Recipe::Election ? say<Phrase::LeaderResigns>(client)

@@ -81,7 +81,7 @@ public:
     /// there is no such client.
     Text refusal(const command::ClientAct& act, const std::string& client, const std::optional<Process>& process) const;
     /// The answer to the command, to be asked for before it is carried out.
-    Text answer(const command::ClientAct& act, const std::string& client) const;
+    Text responseTo(const command::ClientAct& act, const std::string& client) const;
 
     // --- Inputs. Those that name a client do nothing if it is not of the crew ----------------------------------------
 

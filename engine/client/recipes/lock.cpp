@@ -65,19 +65,19 @@ void Lock::disbelieve(Actions& out) {
     if (std::exchange(m_token, {}) != Zxid{}) out.emplace_back(Believe{});
 }
 
-void Lock::onAnswer(const client::Answer& answer, Actions& out) {
-    const bool gone = answer.error == tree::ErrorCode::NoNode;
+void Lock::onResponse(const client::Response& response, Actions& out) {
+    const bool gone = response.error == tree::ErrorCode::NoNode;
     switch (m_stage) {
         case Stage::Entering:
             if (gone) return makePath(out);
-            m_own = tree::baseName(answer.path);
+            m_own = tree::baseName(response.path);
             return list(out);
         case Stage::Leaving:
             return begin(out);
         case Stage::Listing:
-            return onChildren(answer.children, out);
+            return onChildren(response.children, out);
         case Stage::Confirming:
-            return gone ? begin(out) : hold(answer.stat.czxid, out);
+            return gone ? begin(out) : hold(response.stat.czxid, out);
         case Stage::Watching:
             if (gone) return list(out);
             m_stage = Stage::Waiting;

@@ -56,7 +56,7 @@ private:
 
     void begin(Actions& out) override;
     void resume(Actions& out) override;
-    void onAnswer(const client::Answer& answer, Actions& out) override;
+    void onResponse(const client::Response& response, Actions& out) override;
     void onEvent(const client::WatchEvent& event, Actions& out) override;
     void onEnd(Actions& out) override;
     void onChildren(const std::vector<std::string>& names, Actions& out);

@@ -12,10 +12,10 @@ using tree::ErrorCode;
 namespace {
 
 /// Whether the ensemble forbids the request, as an ACL or a quota does. It would forbid it again.
-bool isForbidden(const client::Answer& answer) {
+bool isForbidden(const client::Response& response) {
     using enum ErrorCode;
-    return !answer.connectionLoss && answer.error != Ok && answer.error != NoNode && answer.error != NodeExists &&
-           answer.error != BadVersion && answer.error != NoWatcher;
+    return !response.connectionLoss && response.error != Ok && response.error != NoNode &&
+           response.error != NodeExists && response.error != BadVersion && response.error != NoWatcher;
 }
 
 }  // namespace
@@ -29,29 +29,29 @@ void Member::step(const client::Effect& effect, Actions& out) {
         m_duty = Duty::None;
         m_awaited = 0;
         onEnd(out);
-    } else if (const auto* answer = std::get_if<client::Answer>(&effect)) {
-        answer->request == m_awaited ? onReply(*answer, out) : onTold(*answer, out);
+    } else if (const auto* response = std::get_if<client::Response>(&effect)) {
+        response->request == m_awaited ? onReply(*response, out) : onTold(*response, out);
     } else if (const auto* event = std::get_if<client::WatchEvent>(&effect)) {
         if (isIdle()) onEvent(*event, out);
     }
 }
 
-void Member::onReply(const client::Answer& answer, Actions& out) {
+void Member::onReply(const client::Response& response, Actions& out) {
     const Duty duty = std::exchange(m_duty, Duty::None);
-    const bool lost = answer.connectionLoss;
+    const bool lost = response.connectionLoss;
     m_awaited = 0;
-    if (isForbidden(answer)) return leave(out);
+    if (isForbidden(response)) return leave(out);
     switch (duty) {
         case Duty::None:
             return;
         case Duty::Asked:
-            return lost ? sync(out) : onAnswer(answer, out);
+            return lost ? sync(out) : onResponse(response, out);
         case Duty::Syncing:
             return lost ? sync(out) : resume(out);
         case Duty::MakingPath:
             break;
     }
-    if (answer.error == ErrorCode::NoNode) return make(std::string(tree::parentPath(m_making)), out);
+    if (response.error == ErrorCode::NoNode) return make(std::string(tree::parentPath(m_making)), out);
     if (lost || m_making != m_path) return makePath(out);
     begin(out);
 }

@@ -62,9 +62,9 @@ protected:
     /// Goes on after the loss of the answer to ask(), once the server knows all that was done.
     virtual void resume(Actions& out) = 0;
     /// Takes in the answer to ask(), which is neither lost nor a prohibition.
-    virtual void onAnswer(const client::Answer& answer, Actions& out) = 0;
+    virtual void onResponse(const client::Response& response, Actions& out) = 0;
     /// Takes in the answer to the request with that number of tell(), whatever it is.
-    virtual void onTold(const client::Answer& /*answer*/, Actions& /*out*/) {}
+    virtual void onTold(const client::Response& /*answer*/, Actions& /*out*/) {}
     /// Takes in an event that comes while the member waits for no answer.
     virtual void onEvent(const client::WatchEvent& /*event*/, Actions& /*out*/) {}
     /// The session is over, by expiry or because the member leaves.
@@ -91,7 +91,7 @@ protected:
 private:
     enum class Duty : std::uint8_t { None, Asked, MakingPath, Syncing };
 
-    void onReply(const client::Answer& answer, Actions& out);
+    void onReply(const client::Response& response, Actions& out);
     void make(std::string path, Actions& out);
     void submit(Duty duty, client::Request request, Actions& out);
 

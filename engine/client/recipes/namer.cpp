@@ -29,16 +29,16 @@ void Namer::keep(std::string name, Actions& out) {
 }
 
 /// The answer tells the new name or, after the loss of that answer, the names of all znodes.
-void Namer::onAnswer(const client::Answer& answer, Actions& out) {
-    if (answer.error == tree::ErrorCode::NoNode) {
+void Namer::onResponse(const client::Response& response, Actions& out) {
+    if (response.error == tree::ErrorCode::NoNode) {
         m_isTaking = false;
         return makePath(out);
     }
-    if (!answer.path.empty()) keep(std::string(tree::baseName(answer.path)), out);
-    const auto found = std::ranges::find_if(answer.children, [this](const std::string& name) {
+    if (!response.path.empty()) keep(std::string(tree::baseName(response.path)), out);
+    const auto found = std::ranges::find_if(response.children, [this](const std::string& name) {
         return isOwn(name) && std::ranges::find(m_names, name) == m_names.end();
     });
-    if (found != answer.children.end()) keep(*found, out);
+    if (found != response.children.end()) keep(*found, out);
     take(out);
 }
 

@@ -19,7 +19,7 @@ public:
 private:
     void begin(Actions& out) override;
     void resume(Actions& out) override { ask(client::Verb::List, path(), out); }
-    void onAnswer(const client::Answer& answer, Actions& out) override;
+    void onResponse(const client::Response& response, Actions& out) override;
     void take(Actions& out);
     void keep(std::string name, Actions& out);
     bool isOwn(const std::string& name) const;

@@ -12,8 +12,8 @@ void Provider::look(Actions& out) {
     ask(client::Verb::Get, entry(), out, true);
 }
 
-void Provider::onAnswer(const client::Answer& answer, Actions& out) {
-    const bool gone = answer.error == tree::ErrorCode::NoNode;
+void Provider::onResponse(const client::Response& response, Actions& out) {
+    const bool gone = response.error == tree::ErrorCode::NoNode;
     switch (m_stage) {
         case Stage::Entering:
             return gone ? makePath(out) : look(out);
@@ -21,7 +21,7 @@ void Provider::onAnswer(const client::Answer& answer, Actions& out) {
             return begin(out);
         case Stage::Looking:
             if (gone) return begin(out);
-            if (answer.stat.ephemeralOwner == session()) return;
+            if (response.stat.ephemeralOwner == session()) return;
             m_stage = Stage::Clearing;
             return ask(client::Verb::Delete, entry(), out);
     }

@@ -21,7 +21,7 @@ private:
 
     void begin(Actions& out) override;
     void resume(Actions& out) override { look(out); }
-    void onAnswer(const client::Answer& answer, Actions& out) override;
+    void onResponse(const client::Response& response, Actions& out) override;
     void onEvent(const client::WatchEvent& event, Actions& out) override;
     void look(Actions& out);
     std::string entry() const { return pathOf(client()); }

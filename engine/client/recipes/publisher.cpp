@@ -23,25 +23,25 @@ void Publisher::set(Actions& out) {
 }
 
 /// Only the newest value counts: if an older one was not written, the newest one replaces it.
-void Publisher::onTold(const client::Answer& answer, Actions& out) {
-    if (answer.request != m_set) return;
+void Publisher::onTold(const client::Response& response, Actions& out) {
+    if (response.request != m_set) return;
     m_set = 0;
-    m_isPublished = answer.error == tree::ErrorCode::Ok && !answer.connectionLoss;
+    m_isPublished = response.error == tree::ErrorCode::Ok && !response.connectionLoss;
     if (m_isPublished) return;
     m_knowsVersion = false;
-    m_isUnsure = answer.connectionLoss;
+    m_isUnsure = response.connectionLoss;
     if (isIdle()) begin(out);
 }
 
 /// If the answer was lost and the znode has the version that the value was to have, either the value was written, or
 /// somebody else was faster and has not seen it. Both stand. An earlier value of this client does not: the version was
 /// counted from a server that had not seen it.
-void Publisher::onAnswer(const client::Answer& answer, Actions& out) {
-    if (answer.error == tree::ErrorCode::NoNode) return makePath(out);
+void Publisher::onResponse(const client::Response& response, Actions& out) {
+    if (response.error == tree::ErrorCode::NoNode) return makePath(out);
     const bool isOver =
-        std::exchange(m_isUnsure, false) && answer.stat.version >= m_version && !m_earlier.contains(answer.data);
-    m_isPublished = m_isPublished || isOver || answer.data == m_value;
-    m_version = answer.stat.version;
+        std::exchange(m_isUnsure, false) && response.stat.version >= m_version && !m_earlier.contains(response.data);
+    m_isPublished = m_isPublished || isOver || response.data == m_value;
+    m_version = response.stat.version;
     m_knowsVersion = true;
     if (!m_isPublished) set(out);
 }

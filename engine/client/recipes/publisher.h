@@ -20,8 +20,8 @@ public:
 private:
     void begin(Actions& out) override;
     void resume(Actions& out) override { look(out); }
-    void onAnswer(const client::Answer& answer, Actions& out) override;
-    void onTold(const client::Answer& answer, Actions& out) override;
+    void onResponse(const client::Response& response, Actions& out) override;
+    void onTold(const client::Response& response, Actions& out) override;
     void onEnd(Actions& /*out*/) override { m_knowsVersion = false; }
     void set(Actions& out);
     void look(Actions& out) { ask(client::Verb::Get, path(), out); }

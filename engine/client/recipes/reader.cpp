@@ -20,9 +20,9 @@ void Reader::read(Actions& out) {
     ask(m_what == What::Data ? client::Verb::Get : client::Verb::List, path(), out, true);
 }
 
-void Reader::onAnswer(const client::Answer& answer, Actions& out) {
-    if (answer.error == tree::ErrorCode::NoNode) return makePath(out);
-    std::string found = m_what == What::Data ? answer.data : joined(answer.children);
+void Reader::onResponse(const client::Response& response, Actions& out) {
+    if (response.error == tree::ErrorCode::NoNode) return makePath(out);
+    std::string found = m_what == What::Data ? response.data : joined(response.children);
     if (m_known == found) return;
     m_known = std::move(found);
     out.emplace_back(Learn{*m_known});

@@ -20,7 +20,7 @@ public:
 private:
     void begin(Actions& out) override { read(out); }
     void resume(Actions& out) override { read(out); }
-    void onAnswer(const client::Answer& answer, Actions& out) override;
+    void onResponse(const client::Response& response, Actions& out) override;
     void onEvent(const client::WatchEvent& event, Actions& out) override;
     void read(Actions& out);
 

@@ -113,8 +113,8 @@ VirtualTime share(std::int32_t timeoutMs, std::int64_t parts, std::int64_t whole
 }
 
 /// Answer to a request that got no reply.
-Answer withoutReply(std::uint64_t number, tree::ErrorCode error, NodeId server) {
-    Answer out;
+Response withoutReply(std::uint64_t number, tree::ErrorCode error, NodeId server) {
+    Response out;
     out.request = number;
     out.error = error;
     out.connectionLoss = error == ConnectionLoss;
@@ -423,21 +423,21 @@ void Client::onReply(const std::string& payload, const codec::ReplyHeader& heade
     const Pending p = std::move(m_sent.front());
     m_sent.pop_front();
     rememberWatch(p.request, header.error);
-    Answer answer{p.number,
-                  errorOf(header, *body),
-                  false,
-                  shown(body->path),
-                  std::string(*body->data),
-                  body->children,
-                  header.zxid,
-                  body->stat,
-                  false,
-                  m_config.servers[m_server]};
-    if (p.request.verb == Verb::GetAcl && ok) answer.data = tree::formatAcl(body->acl);
+    Response response{p.number,
+                      errorOf(header, *body),
+                      false,
+                      shown(body->path),
+                      std::string(*body->data),
+                      body->children,
+                      header.zxid,
+                      body->stat,
+                      false,
+                      m_config.servers[m_server]};
+    if (p.request.verb == Verb::GetAcl && ok) response.data = tree::formatAcl(body->acl);
     for (const codec::ReplyBody::Part& part : body->parts) {
-        if (!part.failed && !part.body.path.empty()) answer.children.push_back(shown(part.body.path));
+        if (!part.failed && !part.body.path.empty()) response.children.push_back(shown(part.body.path));
     }
-    out.push_back(std::move(answer));
+    out.push_back(std::move(response));
     if (p.request.verb == Verb::Close) {
         m_stage = Stage::Closed;
         out.push_back(Close{});

@@ -87,7 +87,7 @@ struct SetTimer {
 /// Error codes in the answers to a request whose outcome is unknown, and to a withdrawn one. No server sends them.
 inline constexpr tree::ErrorCode ConnectionLoss{-4};
 inline constexpr tree::ErrorCode OperationTimeout{-7};
-struct Answer {
+struct Response {
     std::uint64_t request = 0;                    ///< number of the request: 1, 2 ... in order of Submit
     tree::ErrorCode error = tree::ErrorCode::Ok;  ///< result; for a multi, the error of the part that failed
     bool connectionLoss = false;                  ///< the connection was lost, so the outcome is unknown
@@ -113,7 +113,7 @@ struct SessionEstablished {
 /// The server has reported that the session expired, and the session's watches are gone. A client that reaches no
 /// server does not learn of the expiry.
 struct SessionExpired {};
-using Effect = std::variant<Dial, SendBytes, Close, SetTimer, Answer, WatchEvent, SessionEstablished, SessionExpired>;
+using Effect = std::variant<Dial, SendBytes, Close, SetTimer, Response, WatchEvent, SessionEstablished, SessionExpired>;
 using Effects = std::vector<Effect>;
 
 class Client {

@@ -12,16 +12,16 @@ namespace qs::client {
 namespace {
 
 /// The reply to the client as text: "ok /a zxid 1:5".
-std::string resultOf(const NamedAnswer& answer) {
-    std::string out = tree::toString(answer.error);
-    if (!answer.path.empty()) out += " " + answer.path;
-    if (!answer.data.empty()) out += fmt::format(" \"{}\"", answer.data);
-    const std::size_t named = std::min(answer.children.size(), MostNames);
+std::string resultOf(const NamedResponse& response) {
+    std::string out = tree::toString(response.error);
+    if (!response.path.empty()) out += " " + response.path;
+    if (!response.data.empty()) out += fmt::format(" \"{}\"", response.data);
+    const std::size_t named = std::min(response.children.size(), MostNames);
     for (std::size_t i = 0; i < named; ++i)
-        out += (i == 0 ? " [" : ", ") + answer.children[i];
-    if (named < answer.children.size()) out += fmt::format(", and {} more", answer.children.size() - named);
+        out += (i == 0 ? " [" : ", ") + response.children[i];
+    if (named < response.children.size()) out += fmt::format(", and {} more", response.children.size() - named);
     if (named > 0) out += "]";
-    return fmt::format("{} zxid {}", out, answer.zxid);
+    return fmt::format("{} zxid {}", out, response.zxid);
 }
 
 }  // namespace
@@ -65,34 +65,35 @@ ClientConfig configOf(const command::ClientStart& start, std::vector<NodeId> ser
     return out;
 }
 
-NamedAnswer named(const std::string& client, const Answer& answer) {
-    return {client,          answer.request, answer.error,        answer.connectionLoss, answer.path,  answer.data,
-            answer.children, answer.zxid,    answer.stat.version, answer.withdrawn,      answer.server};
+NamedResponse named(const std::string& client, const Response& response) {
+    return {client,         response.request,  response.error, response.connectionLoss, response.path,
+            response.data,  response.children, response.zxid,  response.stat.version,   response.withdrawn,
+            response.server};
 }
 
-trace::GivenUp outcomeOf(const NamedAnswer& answer, const Membership& membership, NodeSet running,
+trace::GivenUp outcomeOf(const NamedResponse& response, const Membership& membership, NodeSet running,
                          const std::set<std::pair<NodeId, NodeId>>& cuts) {
-    if (!answer.withdrawn) return trace::GivenUp::Unknown;
-    if (!running.contains(answer.server)) return trace::GivenUp::NoServer;
+    if (!response.withdrawn) return trace::GivenUp::Unknown;
+    if (!running.contains(response.server)) return trace::GivenUp::NoServer;
     NodeSet reached;
     for (const NodeId n : running.nodes()) {
-        if (!cuts.contains({answer.server, n}) && !cuts.contains({n, answer.server})) reached.insert(n);
+        if (!cuts.contains({response.server, n}) && !cuts.contains({n, response.server})) reached.insert(n);
     }
     return membership.isQuorum(reached) ? trace::GivenUp::NoLeader : trace::GivenUp::NoQuorum;
 }
 
-std::size_t payloadBytes(const NamedAnswer& answer) {
-    std::size_t bytes = answer.data.size();
-    for (const std::string& child : answer.children)
+std::size_t payloadBytes(const NamedResponse& response) {
+    std::size_t bytes = response.data.size();
+    for (const std::string& child : response.children)
         bytes += sizeof(std::string) + child.size();
     return bytes;
 }
 
-Text line(const NamedAnswer& answer) {
-    const Text result = answer.withdrawn        ? say<Phrase::NeverSent>()
-                        : answer.connectionLoss ? say<Phrase::OutcomeUnknown>()
-                                                : Text(resultOf(answer));
-    return say<Phrase::ClientAnswer>(answer.client, answer.request, result);
+Text line(const NamedResponse& response) {
+    const Text result = response.withdrawn        ? say<Phrase::NeverSent>()
+                        : response.connectionLoss ? say<Phrase::OutcomeUnknown>()
+                                                  : Text(resultOf(response));
+    return say<Phrase::ClientResponse>(response.client, response.request, result);
 }
 
 }  // namespace qs::client

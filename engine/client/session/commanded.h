@@ -16,7 +16,7 @@
 
 namespace qs::client {
 
-struct Answer;
+struct Response;
 struct ClientConfig;
 struct Request;
 
@@ -26,7 +26,7 @@ Request requestOf(const command::ClientRequest& asked);
 ClientConfig configOf(const command::ClientStart& start, std::vector<NodeId> servers, std::int32_t timeoutMs);
 
 /// Answer to one request, with the name of the client.
-struct NamedAnswer {
+struct NamedResponse {
     std::string client;
     std::uint64_t request = 0;  ///< number of the request: 1, 2 ... in the order of the client's commands
     tree::ErrorCode error = tree::ErrorCode::Ok;
@@ -40,14 +40,14 @@ struct NamedAnswer {
     NodeId server = {};        ///< server in use, being dialled or next in turn when the request ended
 };
 /// Returns the memory that the data and the child names of `answer` occupy, in bytes.
-std::size_t payloadBytes(const NamedAnswer& answer);
-NamedAnswer named(const std::string& client, const Answer& answer);
+std::size_t payloadBytes(const NamedResponse& response);
+NamedResponse named(const std::string& client, const Response& response);
 /// Outcome of a request that ended without a reply. `running`: nodes whose processes run and are not frozen; `cuts`:
 /// links that are cut, by direction. Requires: the answer is a withdrawal or a loss of the connection.
-trace::GivenUp outcomeOf(const NamedAnswer& answer, const Membership& membership, NodeSet running,
+trace::GivenUp outcomeOf(const NamedResponse& response, const Membership& membership, NodeSet running,
                          const std::set<std::pair<NodeId, NodeId>>& cuts);
 /// The answer as one readable line. Names at most MostNames children, and counts the others.
 inline constexpr std::size_t MostNames = 20;
-Text line(const NamedAnswer& answer);
+Text line(const NamedResponse& response);
 
 }  // namespace qs::client

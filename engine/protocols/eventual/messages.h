@@ -15,13 +15,13 @@ namespace qs::eventual {
 /// a receiver that knows more answers with Write as well.
 struct Write {
     Known known;
-    std::uint64_t answers = 0;  ///< the question (Read::asks) of the receiver that this answers; 0: none
+    std::uint64_t inReplyTo = 0;  ///< the question (Read::asks) of the receiver that this answers; 0: none
 };
 /// The sender has on disk what has this mark, or more.
 struct Kept {
     std::string path;
     Mark known;
-    std::uint64_t answers = 0;
+    std::uint64_t inReplyTo = 0;
 };
 /// The sender knows so much of the znode. A receiver that knows more answers with Write, and one that knows less with
 /// Read.
@@ -30,7 +30,7 @@ struct Read {
     Mark known;
     /// Number of a question for a client that waits: a receiver that knows the same answers, too, with Kept. 0: none.
     std::uint64_t asks = 0;
-    std::uint64_t answers = 0;
+    std::uint64_t inReplyTo = 0;
 };
 /// To all servers, again and again: digest of all versions that the sender has on disk.
 struct Digest {

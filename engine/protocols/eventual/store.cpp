@@ -167,7 +167,7 @@ void Store::receive(NodeId from, const Message& message, Effects& out) {
     Peer& peer = m_peers.at(from);
     if (peer.away) {
         peer.away = false;
-        peer.answers = true;
+        peer.hasAcked = true;
         emitEvent(out, trace::HandoffChanged{from, false, static_cast<std::uint32_t>(peer.owed.size())});
         sendOwed(from, peer, out);
         if (!peer.owed.empty()) repeatLater(out);
@@ -175,18 +175,18 @@ void Store::receive(NodeId from, const Message& message, Effects& out) {
     std::visit(overload{
                    [&](const Write& m) {
                        onWrite(from, m, out);
-                       onAnswer(from, m.answers, out);
+                       onReadResponse(from, m.inReplyTo, out);
                    },
                    [&](const Kept& m) {
-                       peer.answers = true;
+                       peer.hasAcked = true;
                        const auto owed = peer.owed.find(m.path);
                        if (owed != peer.owed.end() && markOf(owed->second) == m.known) peer.owed.erase(owed);
                        onKept(from, m.path, m.known.newest, out);
-                       onAnswer(from, m.answers, out);
+                       onReadResponse(from, m.inReplyTo, out);
                    },
                    [&](const Read& m) {
                        settle(from, m.path, m.known, m.asks, out);
-                       onAnswer(from, m.answers, out);
+                       onReadResponse(from, m.inReplyTo, out);
                    },
                    [&](const Digest& m) { onDigest(from, m, out); },
                    [&](const List& m) { onList(from, m, out); },
@@ -314,13 +314,13 @@ void Store::repeatOwed(Effects& out) {
     bool waits = repeatQuestions(out);
     for (auto& [id, peer] : m_peers) {
         if (peer.away || peer.owed.empty()) continue;
-        if (!peer.answers) {
+        if (!peer.hasAcked) {
             peer.away = true;
             emitEvent(out, trace::HandoffChanged{id, true, static_cast<std::uint32_t>(peer.owed.size())});
             if (!m_config.handoff) peer.owed.clear();
             continue;
         }
-        peer.answers = false;
+        peer.hasAcked = false;
         sendOwed(id, peer, out);
         waits = true;
     }
@@ -545,7 +545,7 @@ void Store::pump(ConnectionId id, Effects& out) {
         it->second.queue.pop_front();
         if (!request.error) read(request, out);
         noteRead(it->second, request);
-        answer(id, std::move(request), out);
+        sendResponse(id, std::move(request), out);
     }
 }
 
@@ -571,7 +571,7 @@ bool Store::isBackedByOthers(ConnectionId id, Waiting& request, Effects& out) {
         return false;
     }
     const Question& question = m_questions.at(request.question);
-    if (question.answered.size() + 1 < m_config.rules.reads) return false;
+    if (question.responded.size() + 1 < m_config.rules.reads) return false;
     if (question.persist > m_durable) {
         m_waitForDisk.insert(id);
         return false;
@@ -583,15 +583,15 @@ bool Store::isBackedByOthers(ConnectionId id, Waiting& request, Effects& out) {
 void Store::ask(std::uint64_t number, Effects& out) {
     const Question& question = m_questions.at(number);
     for (const auto& [server, peer] : m_peers)
-        if (!question.answered.contains(server))
+        if (!question.responded.contains(server))
             send(server, Read{question.path, m_disk.versions.markAt(question.path), number}, out);
 }
 
 /// A version that came with the answer is being written. The client sees it only once it is on disk.
-void Store::onAnswer(NodeId from, std::uint64_t question, Effects& out) {
+void Store::onReadResponse(NodeId from, std::uint64_t question, Effects& out) {
     const auto asked = m_questions.find(question);
     if (asked == m_questions.end()) return;
-    asked->second.answered.insert(from);
+    asked->second.responded.insert(from);
     asked->second.persist = std::max(asked->second.persist, m_lastPersist);
     pump(asked->second.connection, out);
 }
@@ -628,7 +628,7 @@ bool Store::repeatQuestions(Effects& out) {
     return waits;
 }
 
-void Store::answer(ConnectionId id, Waiting request, Effects& out) {
+void Store::sendResponse(ConnectionId id, Waiting request, Effects& out) {
     const codec::ClientFrame& frame = request.frame;
     const ErrorCode error = *request.error;
     out.push_back(ClientSend{id, codec::encodeReply({frame.xid, {}, error}, frame.opcode, request.body)});

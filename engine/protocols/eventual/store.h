@@ -59,8 +59,8 @@ private:
     struct Peer {
         /// The last own write of each znode that the other server has not confirmed.
         std::map<std::string, Known> owed;
-        bool answers = true;  ///< a KEPT has come since the owed writes were last repeated
-        bool away = false;    ///< the other server does not answer, and is sent no writes
+        bool hasAcked = true;  ///< a KEPT has come since the owed writes were last repeated
+        bool away = false;     ///< the other server does not answer, and is sent no writes
         std::uint64_t digest = 0;
         Stamp settled;
         bool differed = false;  ///< its last digest was another than that of this server
@@ -98,7 +98,7 @@ private:
     struct Question {
         ConnectionId connection;
         std::string path;
-        NodeSet answered;
+        NodeSet responded;
         std::uint64_t persist = 0;  ///< the versions that came as answers are durable with this persist
     };
 
@@ -135,10 +135,10 @@ private:
     void read(Waiting& request, Effects& out);
     void noteRead(Connection& by, const Waiting& request);
     void pump(ConnectionId id, Effects& out);
-    void answer(ConnectionId id, Waiting request, Effects& out);
+    void sendResponse(ConnectionId id, Waiting request, Effects& out);
     bool isBackedByOthers(ConnectionId id, Waiting& request, Effects& out);
     void ask(std::uint64_t number, Effects& out);
-    void onAnswer(NodeId from, std::uint64_t question, Effects& out);
+    void onReadResponse(NodeId from, std::uint64_t question, Effects& out);
     void onKept(NodeId from, const std::string& path, const Stamp& version, Effects& out);
     bool repeatQuestions(Effects& out);
     void close(ConnectionId id, Text why, Effects& out);

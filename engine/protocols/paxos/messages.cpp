@@ -90,7 +90,7 @@ void appendState(const Message& message, StateEncoding& out) {
                    [&](const Accepted& m) { appendState(m.proposal, out); },
                    [&](const Chosen& m) {
                        appendState(m.proposal, out);
-                       out.add(m.isAnswer);
+                       out.add(m.isResponse);
                    },
                    [&](const Ask& m) { out.add(m.newBallot); },
                },

@@ -50,7 +50,7 @@ struct Accepted {
 /// To nodes that may have missed it: the proposal is chosen. They answer with the same message.
 struct Chosen {
     Proposal proposal;
-    bool isAnswer = false;  ///< the receiver has asked, or has told the sender: it does not answer again
+    bool isResponse = false;  ///< the receiver has asked, or has told the sender: it does not answer again
 };
 /// Learner to acceptors: asks what they have accepted.
 struct Ask {
@@ -63,7 +63,7 @@ using Message = std::variant<Prepare, Promise, Reject, Accept, Accepted, Chosen,
 trace::Emitted describe(const Message& message);
 
 /// The message that a MessageSent event tells of: the inverse of describe(). `value`: the text of the event. The event
-/// lacks Chosen::isAnswer. Requires: the event tells of a message of Paxos.
+/// lacks Chosen::isResponse. Requires: the event tells of a message of Paxos.
 Message messageOf(const trace::MessageSent& sent, const Value& value);
 
 /// Appends the content of `message`, for tools that compare states.

@@ -59,7 +59,7 @@ void Node::take(NodeId from, const Message& message, Effects& out) {
                        if (m_acceptor) m_acceptor->onChosen(m_core, m, out);
                        if (m_learner) m_learner->onChosen(m_core, from, m, out);
                        if (m_proposer) m_proposer->onKnows(from, out);
-                       if (!m.isAnswer) m_core.send(from, m_core.lastPersist(), Chosen{m.proposal, true}, out);
+                       if (!m.isResponse) m_core.send(from, m_core.lastPersist(), Chosen{m.proposal, true}, out);
                    },
                    [&](const Ask& m) {
                        if (m.newBallot && m_proposer) m_proposer->onAsk(m_core, out);

@@ -17,7 +17,7 @@ void Proposer::propose(Core& core, Value value, Effects& out) {
 void Proposer::onAsk(Core& core, Effects& out) {
     // A ballot whose quorum of promises reports nothing ends here, for the proposer has no value. Later promises may
     // report more.
-    const bool hasNoValue = m_phase == Phase::Prepare && core.rules().isQuorum(m_answered);
+    const bool hasNoValue = m_phase == Phase::Prepare && core.rules().isQuorum(m_responders);
     if (m_phase == Phase::Idle || hasNoValue) begin(core, out);
 }
 
@@ -29,14 +29,14 @@ void Proposer::begin(Core& core, Effects& out) {
     m_saved = core.save(SaveRound{m_round}, out);
     m_highest.reset();
     m_reporter = {};
-    m_answered.clear();
+    m_responders.clear();
     send(core, out);
 }
 
 void Proposer::onPromise(Core& core, NodeId acceptor, const Promise& m, Effects& out) {
     if (m_phase != Phase::Prepare || m.isFaulty) return;
     if (m.ballot != m_ballot && !QS_MUTANT(OldPromisesCount)) return;
-    m_answered.insert(acceptor);
+    m_responders.insert(acceptor);
     if (m.accepted && (!m_highest || m.accepted->ballot > m_highest->ballot || QS_MUTANT(AnyReportWins))) {
         m_highest = m.accepted;
         m_reporter = acceptor;
@@ -47,7 +47,7 @@ void Proposer::onPromise(Core& core, NodeId acceptor, const Promise& m, Effects&
 /// Phase 2 (a). The value is that of the highest-numbered proposal in the promises. Only if they report none may the
 /// proposer choose.
 void Proposer::offerWhenReady(Core& core, Effects& out) {
-    if (!core.rules().isQuorum(m_answered)) return;
+    if (!core.rules().isQuorum(m_responders)) return;
     if (!m_highest && !m_own) {
         out.push_back(CancelTimer{TimerKind::Repeat});
         return;
@@ -56,7 +56,7 @@ void Proposer::offerWhenReady(Core& core, Effects& out) {
     if (QS_MUTANT(ReportsIgnored) && m_own) m_highest.reset();
     m_value = m_highest ? m_highest->value : *m_own;
     if (QS_MUTANT(ValueAltered)) m_value = m_value.substr(0, 1);
-    m_answered.clear();
+    m_responders.clear();
     core.emitEvent(trace::ValueProposed{m_ballot, {}, m_highest ? m_highest->ballot : Ballot{}, m_reporter}, out,
                    m_value);
     send(core, out);
@@ -84,8 +84,8 @@ void Proposer::onReject(Core& core, NodeId acceptor, const Reject& m, Effects& o
 
 void Proposer::onAccepted(Core& core, NodeId acceptor, const Accepted& m, Effects& out) {
     if (m_phase != Phase::Accept || !m.proposal || m.proposal->ballot != m_ballot) return;
-    m_answered.insert(acceptor);
-    if (!core.rules().isQuorum(m_answered)) return;
+    m_responders.insert(acceptor);
+    if (!core.rules().isQuorum(m_responders)) return;
     m_knows = true;
     if (!core.rules().learners.contains(core.config().self)) {  // else the learner tells, both the trace and the others
         core.emitEvent(trace::ValueLearned{m_ballot, {}}, out, m_value);
@@ -120,7 +120,7 @@ void Proposer::onRepeat(Core& core, Effects& out) {
 void Proposer::send(Core& core, Effects& out) {
     const Message message =
         m_phase == Phase::Prepare ? Message(Prepare{m_ballot}) : Message(Accept{{m_ballot, m_value}});
-    core.send(core.rules().acceptors.without(m_answered), m_saved, message, out);
+    core.send(core.rules().acceptors.without(m_responders), m_saved, message, out);
     out.push_back(SetTimer{TimerKind::Repeat, core.config().retry});
 }
 

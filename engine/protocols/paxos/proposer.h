@@ -35,11 +35,11 @@ public:
     Phase phase() const { return m_phase; }
     Ballot ballot() const { return m_ballot; }
     /// The acceptors that have answered in this phase.
-    const NodeSet& answered() const { return m_answered; }
+    const NodeSet& responders() const { return m_responders; }
     /// Value of the ballot or, before it has one, the proposer's own. Empty: neither.
     Value aim() const { return m_phase == Phase::Accept ? m_value : m_own.value_or(Value()); }
 
-    /// Appends the state to `out`, for tools that compare states. Leaves out answered(), and whom the proposer still
+    /// Appends the state to `out`, for tools that compare states. Leaves out responders(), and whom the proposer still
     /// has to tell what is chosen. Requires: all persists are durable.
     void appendState(StateEncoding& out) const;
 
@@ -58,9 +58,9 @@ private:
     bool m_knows = false;  ///< the proposer has learned what is chosen
     /// The proposal with the highest ballot among those that the promises of this ballot report.
     std::optional<Proposal> m_highest;
-    NodeId m_reporter;   ///< acceptor that reported m_highest; no node: none did
-    Value m_value;       ///< phase Accept: value of this ballot
-    NodeSet m_answered;  ///< acceptors that have answered in this phase
+    NodeId m_reporter;     ///< acceptor that reported m_highest; no node: none did
+    Value m_value;         ///< phase Accept: value of this ballot
+    NodeSet m_responders;  ///< acceptors that have answered in this phase
     Teller m_teller{TimerKind::Repeat};
 };
 

@@ -127,7 +127,7 @@ void Peer::onNotification(NodeId from, const Notification& n, Effects& out) {
         refuse(from, n, trace::Refusal::Impossible, out);
     } else if (!Election::isVote(m_core, from, n)) {
         refuse(from, n, trace::Refusal::NoVote, out);
-        answerStranger(from, n, out);
+        replyToOutdatedPeer(from, n, out);
     } else if (auto* election = std::get_if<Election>(&m_role)) {
         election->onNotification(m_core, from, n, out);
     } else {
@@ -176,7 +176,7 @@ void Peer::heedEnsemble(const EnsemblePtr& heard, Effects& out) {
 
 /// Answers a LOOKING server whose vote does not count and whose configuration is older than ours. The answer carries
 /// the configuration in force, from which that server learns its role.
-void Peer::answerStranger(NodeId from, const Notification& n, Effects& out) const {
+void Peer::replyToOutdatedPeer(NodeId from, const Notification& n, Effects& out) const {
     const auto* election = std::get_if<Election>(&m_role);
     const bool behind = m_core.mayChange() && n.ensemble && n.ensemble->version() < m_core.ensemble()->version();
     if (election && behind && n.state == Role::Looking) out.push_back(Send{from, 0, 0, election->notification(m_core)});

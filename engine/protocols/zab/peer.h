@@ -68,7 +68,7 @@ private:
     void takeRole(const Vote& winner, Effects& out);
     void heedEnsemble(const EnsemblePtr& heard, Effects& out);
     bool isOfAnotherEnsemble(NodeId from, const Notification& n, Effects& out);
-    void answerStranger(NodeId from, const Notification& n, Effects& out) const;
+    void replyToOutdatedPeer(NodeId from, const Notification& n, Effects& out) const;
     bool givesWay(NodeId from, const Notification& n) const;
     Notification settledVote() const;
 

@@ -224,7 +224,7 @@ void Collector::tell(Run& run) {
     if (call && m_journal.cause() == 0) m_journal.setCause(commandBehind(run.node, call->connection));
     if (&run == &m_runs.at(Outside) && m_journal.cause() == 0) m_journal.setCause(causeOfNote(record.seq));
     OwnClient* hears = nullptr;
-    if (const auto* answer = trace::as<trace::ClientReturn>(record)) hears = ownAt(run.node, answer->connection);
+    if (const auto* response = trace::as<trace::ClientReturn>(record)) hears = ownAt(run.node, response->connection);
     if (const auto* event = trace::as<trace::WatchFired>(record)) hears = ownAt(run.node, event->connection);
     if (const auto* expired = trace::as<trace::SessionExpired>(record)) {
         // A session that was silent for too long has its timer as the cause.

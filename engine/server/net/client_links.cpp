@@ -185,8 +185,8 @@ bool ClientLinks::recognize(Link& link, std::string_view bytes) {
 void ClientLinks::hear(ConnectionId connection, std::string_view bytes) {
     Link& link = m_links.at(connection);
     // A connect request that came on time would keep the session of a delayed client alive.
-    if (!m_faults.empty() && !link.answered && recognize(link, bytes)) return link.stream->putBack(bytes);
-    if (link.answered) {
+    if (!m_faults.empty() && !link.handshakeDone && recognize(link, bytes)) return link.stream->putBack(bytes);
+    if (link.handshakeDone) {
         link.heard = std::chrono::steady_clock::now();
     } else if ((link.early += bytes.size()) > MostWaiting) {
         link.stream->hold(true);
@@ -293,7 +293,7 @@ void ClientLinks::send(node::ClientSend&& what) {
     const auto it = m_links.find(what.connection);
     if (it == m_links.end() || it->second.ended) return;
     Link& link = it->second;
-    if (!std::exchange(link.answered, true)) {
+    if (!std::exchange(link.handshakeDone, true)) {
         link.heard = std::chrono::steady_clock::now();
         link.stream->hold(false);
     }
@@ -405,7 +405,7 @@ void ClientLinks::lookAround() {
         link.unsent = link.stream->unsent();
         noteOwed(link, link.ended ? 0 : link.unsent);
         const VirtualTime longest =
-            link.answered ? m_replica.longestSilence(id) + m_config.tick : node::SessionlessTimeout;
+            link.handshakeDone ? m_replica.longestSilence(id) + m_config.tick : node::SessionlessTimeout;
         if (now - link.heard > std::chrono::microseconds(longest.us)) silent.push_back(id);
     }
     for (const ConnectionId id : unheard)
@@ -413,7 +413,7 @@ void ClientLinks::lookAround() {
     for (const ConnectionId id : silent) {
         const auto it = m_links.find(id);
         if (it == m_links.end()) continue;
-        if (!it->second.answered) ++m_counts.sessionless;
+        if (!it->second.handshakeDone) ++m_counts.sessionless;
         if (it->second.isCut) {
             it->second.stream->finish();  // a client that is cut off does not learn of the end before it is healed
         } else {

@@ -56,22 +56,22 @@ private:
     using Time = std::chrono::steady_clock::time_point;
     struct Link {
         StreamPtr stream;
-        Time heard;                 ///< when the client last sent something; before the first answer, when it connected
-        bool answered = false;      ///< the server has sent something, so the handshake is over
-        bool slow = false;          ///< the requests wait until the client has taken its answers
-        bool eager = false;         ///< the requests wait, because earlier ones wait for the leader while crowded()
-        bool turnIsOver = false;    ///< the replica has requests that wait for a ClientTurn
-        bool awaitsChores = false;  ///< they wait for the chores before that; see node::Replica::awaitsChores()
-        bool ended = false;         ///< the client has closed the connection; its last requests are still carried out
-        bool queued = false;        ///< the connection is in m_resumed
-        std::string waiting = {};   ///< bytes that the replica gets later
-        std::size_t early = 0;      ///< number of bytes that came before the first answer
-        std::size_t unsent = 0;     ///< bytes of answers that waited for the client in the last round
-        std::size_t owed = 0;       ///< share in m_owed
-        std::size_t events = 0;     ///< bytes of events that came while `slow`
-        std::string greeting = {};  ///< first bytes of a connection whose session is not known yet
-        bool isCut = false;         ///< the client is cut off from this server: its requests wait
-        Time slowSince = {};        ///< when `slow` last became true
+        Time heard;  ///< when the client last sent something; before the first answer, when it connected
+        bool handshakeDone = false;  ///< the server has sent something, so the handshake is over
+        bool slow = false;           ///< the requests wait until the client has taken its answers
+        bool eager = false;          ///< the requests wait, because earlier ones wait for the leader while crowded()
+        bool turnIsOver = false;     ///< the replica has requests that wait for a ClientTurn
+        bool awaitsChores = false;   ///< they wait for the chores before that; see node::Replica::awaitsChores()
+        bool ended = false;          ///< the client has closed the connection; its last requests are still carried out
+        bool queued = false;         ///< the connection is in m_resumed
+        std::string waiting = {};    ///< bytes that the replica gets later
+        std::size_t early = 0;       ///< number of bytes that came before the first answer
+        std::size_t unsent = 0;      ///< bytes of answers that waited for the client in the last round
+        std::size_t owed = 0;        ///< share in m_owed
+        std::size_t events = 0;      ///< bytes of events that came while `slow`
+        std::string greeting = {};   ///< first bytes of a connection whose session is not known yet
+        bool isCut = false;          ///< the client is cut off from this server: its requests wait
+        Time slowSince = {};         ///< when `slow` last became true
         /// Moving mean of the time that the replica takes for an input. A newcomer waits behind known modest clients.
         std::chrono::nanoseconds usualTurn = std::chrono::microseconds(64);
         int turnsInMean = 1;  ///< weight of `usualTurn` against the next turn

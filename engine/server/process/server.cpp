@@ -334,8 +334,8 @@ void Server::tellSurroundings(const node::AskSurroundings& asked) {
     around.connectionsRefused = m_clients.counts().refused;
     around.connectionsDropped = m_clients.counts().dropped;
     around.sessionlessExpired = m_clients.counts().sessionless;
-    std::string answer = m_replica.describe(asked.word, around);
-    if (!answer.empty()) m_clients.send({asked.connection, std::move(answer)});
+    std::string response = m_replica.describe(asked.word, around);
+    if (!response.empty()) m_clients.send({asked.connection, std::move(response)});
     if (asked.word != "srst") return;
     m_disk->forgetTimes();
     m_clients.forgetCounts();

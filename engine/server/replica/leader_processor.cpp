@@ -47,7 +47,7 @@ void LeaderProcessor::process(NodeId from, zab::Request&& request, StepContext& 
     if (std::holds_alternative<zab::SyncRequest>(request.op)) {
         const PendingSync sync{leader->lastProposed(), from, leader->connectionOf(from)};
         // Syncs can be pending without an outstanding proposal while a commit is being delivered.
-        if (leader->outstanding() == 0 && m_pendingSyncs.empty()) return answerSync(sync, ctx);
+        if (leader->outstanding() == 0 && m_pendingSyncs.empty()) return completeSync(sync, ctx);
         return m_pendingSyncs.push_back(sync);
     }
     const SessionId session = request.session;
@@ -117,16 +117,16 @@ void LeaderProcessor::broadcast(const std::shared_ptr<tree::Txn>& txn, std::size
         ctx.writes.onCommitted(ctx.sessions.connectionOf(txn->session), txn, outcome, ctx);
 }
 
-void LeaderProcessor::answerSyncs(StepContext& ctx) {
+void LeaderProcessor::completeSyncs(StepContext& ctx) {
     while (!m_pendingSyncs.empty() && m_pendingSyncs.front().after <= ctx.replication.appliedZxid()) {
         const PendingSync sync = m_pendingSyncs.front();
         m_pendingSyncs.pop_front();
-        answerSync(sync, ctx);
+        completeSync(sync, ctx);
     }
 }
 
 /// Drops the reply if the learner has reconnected, because it would complete a different sync on the new connection.
-void LeaderProcessor::answerSync(const PendingSync& sync, StepContext& ctx) {
+void LeaderProcessor::completeSync(const PendingSync& sync, StepContext& ctx) {
     if (sync.from == ctx.config.zab.self) return ctx.writes.onSyncReply(ctx);
     const zab::Leader* leader = ctx.replication.peer().asLeader();
     const bool linked = leader && leader->connectionOf(sync.from) == sync.link;

@@ -29,7 +29,7 @@ public:
     void runDeferredWork(StepContext& ctx);
 
     /// Answers the syncs whose preceding transactions have all been delivered.
-    void answerSyncs(StepContext& ctx);
+    void completeSyncs(StepContext& ctx);
     /// Must be called after each delivered transaction. Applying a transaction to both the speculative and the
     /// committed tree stores its znodes twice, so this occasionally rebuilds the speculative tree to share memory
     /// again.
@@ -56,7 +56,7 @@ private:
     void propose(SessionId session, std::int32_t cxid, tree::TxnBody body, StepContext& ctx);
     void broadcast(const std::shared_ptr<tree::Txn>& txn, std::size_t size, const tree::Outcome& outcome,
                    StepContext& ctx);
-    static void answerSync(const PendingSync& sync, StepContext& ctx);
+    static void completeSync(const PendingSync& sync, StepContext& ctx);
     void continueLongWrite(StepContext& ctx);
     void continueScan(StepContext& ctx);
     void drainExpired(StepContext& ctx);

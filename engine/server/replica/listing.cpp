@@ -19,7 +19,7 @@ ErrorCode refusalOf(const Listing::Task& task, const tree::Znode* znode) {
 
 }  // namespace
 
-bool Listing::answers(const codec::Request& request) {
+bool Listing::handles(const codec::Request& request) {
     return std::holds_alternative<codec::GetChildrenRequest>(request) ||
            std::holds_alternative<codec::GetAllChildrenNumberRequest>(request) ||
            std::holds_alternative<codec::GetEphemeralsRequest>(request) ||

@@ -25,10 +25,10 @@ public:
         const tree::Tree& tree;
         SessionId session;
         std::function<bool(const tree::AclList&)> mayRead;
-        std::size_t longest = 0;  ///< see ReplicaConfig::longestAnswer()
+        std::size_t longest = 0;  ///< see ReplicaConfig::maxResponseBytes()
     };
 
-    static bool answers(const codec::Request& request);
+    static bool handles(const codec::Request& request);
 
     /// Goes on until the answer is complete, or about `most` more work is done. Requires: !isDone().
     void goOn(const Task& task, std::size_t most);

@@ -116,7 +116,7 @@ void advance(Listing& listing, const ClientConnection& c, const tree::Tree& tree
              StepContext& ctx) {
     const auto mayRead = [&c, &ctx](const tree::AclList& acl) { return ctx.access.permits(c, acl, Perm::Read, ctx); };
     const std::size_t before = listing.work();
-    listing.goOn({c.queue.front().frame.request, tree, c.session, mayRead, ctx.config.longestAnswer()}, maxWork);
+    listing.goOn({c.queue.front().frame.request, tree, c.session, mayRead, ctx.config.maxResponseBytes()}, maxWork);
     ctx.budget.charge(listing.work() - before);
 }
 
@@ -132,7 +132,7 @@ void watchChildren(const ClientConnection& c, const Listing& listing, StepContex
 
 bool ReadPath::serveFirst(ClientConnection& c, StepContext& ctx) {
     PendingRequest& first = c.queue.front();
-    if (Listing::answers(first.frame.request)) return serveListing(c, ctx);
+    if (Listing::handles(first.frame.request)) return serveListing(c, ctx);
     SimpleRead read{c, ctx, {first.frame.xid, ctx.replication.servedZxid(), ErrorCode::Ok}};
     read.header.error = std::visit(read, std::as_const(first.frame.request));
     first.setReply(read.header, read.body);
@@ -156,10 +156,10 @@ std::size_t ReadPath::estimateWork(const codec::Request& read, StepContext& ctx)
         });
         return work;
     }
-    const bool isUnbounded = Listing::answers(read) || std::holds_alternative<codec::GetAclRequest>(read) ||
+    const bool isUnbounded = Listing::handles(read) || std::holds_alternative<codec::GetAclRequest>(read) ||
                              std::holds_alternative<codec::SetWatchesRequest>(read) ||
                              std::holds_alternative<codec::WhoAmIRequest>(read);
-    return isUnbounded ? ctx.config.longestAnswer() : BaseCost;
+    return isUnbounded ? ctx.config.maxResponseBytes() : BaseCost;
 }
 
 bool ReadPath::wouldStall(const codec::Request& read, std::size_t workBefore, const StepContext& ctx) {

@@ -23,7 +23,7 @@ struct Wanted {
     ServerList list;
     bool beyond = false;
 };
-using Answer = std::variant<Wanted, ErrorCode>;
+using ConfigOrError = std::variant<Wanted, ErrorCode>;
 
 std::vector<std::string_view> partsOf(std::string_view text, char separator) {
     std::vector<std::string_view> out;
@@ -59,7 +59,7 @@ bool shareAddress(const ServerLine& a, const ServerLine& b) {
     });
 }
 
-Answer whole(std::string_view text) {
+ConfigOrError whole(std::string_view text) {
     std::string lines(text);
     std::ranges::replace(lines, ',', '\n');
     auto list = config::parseServerList(lines);
@@ -86,7 +86,7 @@ std::optional<ErrorCode> join(std::string_view joiner, Wanted& out) {
     return std::nullopt;
 }
 
-Answer changed(const ServerList& now, const tree::ReconfigRequest& request) {
+ConfigOrError changed(const ServerList& now, const tree::ReconfigRequest& request) {
     if (!now.groups.empty() || !now.weights.empty()) return ErrorCode::BadArguments;
     Wanted out{now, false};
     const auto listOf = [](const tree::Data& text) {
@@ -111,9 +111,9 @@ tree::TxnBody prepareReconfig(const tree::ReconfigRequest& request, const tree::
     if (core.proposedEnsemble()) return refuse(ErrorCode::ReconfigInProgress);
     if (request.fromVersion != -1 && static_cast<std::uint64_t>(request.fromVersion) != core.ensemble()->version())
         return refuse(ErrorCode::BadVersion);
-    Answer answer = request.newMembers ? whole(*request.newMembers) : changed(core.ensemble()->list, request);
-    if (const auto* problem = std::get_if<ErrorCode>(&answer)) return refuse(*problem);
-    auto& wanted = std::get<Wanted>(answer);
+    ConfigOrError result = request.newMembers ? whole(*request.newMembers) : changed(core.ensemble()->list, request);
+    if (const auto* problem = std::get_if<ErrorCode>(&result)) return refuse(*problem);
+    auto& wanted = std::get<Wanted>(result);
     const Membership membership = wanted.list.membership();
     if (membership.voters.size() < config.leastVoters) return refuse(ErrorCode::BadArguments);
     NodeSet synced = peer.asLeader()->syncedFollowers();

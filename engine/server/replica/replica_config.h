@@ -51,7 +51,7 @@ struct ReplicaConfig {
     std::size_t longestTxn() const { return 2 * maxFrame; }
     /// The maximum size of the data and names in a reply, in bytes. A znode can have any number of children, and a
     /// multiRead can name the same znode thousands of times.
-    std::size_t longestAnswer() const { return 16 * maxFrame; }
+    std::size_t maxResponseBytes() const { return 16 * maxFrame; }
 };
 
 }  // namespace qs::node

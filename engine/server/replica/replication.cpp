@@ -141,7 +141,7 @@ void Replication::onDelivered(zab::Delivered& delivered, StepContext& ctx) {
         if (connection) ctx.writes.onCommitted(connection, txn, delivered.outcome, ctx);
         if (closes) ctx.sessions.onClosed(txn->session, connection, ctx);
     }
-    ctx.leader.answerSyncs(ctx);
+    ctx.leader.completeSyncs(ctx);
     if (QS_MUTANT(EventAfterAnswer)) ctx.watches.trigger(std::move(delivered.outcome.changes), ctx);
     if (m_peer.leading()) ctx.leader.compactTree(*this);
     if (ctx.watches.hasPendingEvents()) ctx.watches.pendingView() = std::move(m_view);

@@ -37,7 +37,7 @@ struct Figures {
 };
 
 nlohmann::json jsonOf(const compare::Share& share) {
-    return {{"due", share.due}, {"answered", share.answered}};
+    return {{"due", share.due}, {"answered", share.succeeded}};
 }
 
 nlohmann::json jsonOf(const compare::Latency& latency) {
@@ -98,10 +98,10 @@ std::string millis(VirtualTime t) {
     return fmt::format("{} ms", (t.us + 500) / 1000);
 }
 
-std::string answeredText(const compare::Share& share) {
+std::string availabilityText(const compare::Share& share) {
     std::string out = share.due == 0
                           ? "no requests were due"
-                          : fmt::format("{}% ({} of {} requests)", share.percent(), share.answered, share.due);
+                          : fmt::format("{}% ({} of {} requests)", share.percent(), share.succeeded, share.due);
     if (share.excluded != 0) out += fmt::format("; excludes {} requests to crashed or frozen nodes", share.excluded);
     return out;
 }
@@ -136,7 +136,7 @@ std::string describe(const compare::Comparison& comparison) {
         const Figures f(system, comparison.plan());
         out +=
             fmt::format("{}\n  availability: {}\n  consistency: {}\n  stale reads: {}", compare::format(system.plan()),
-                        answeredText(f.available.together), f.consistency, f.oldReads.count);
+                        availabilityText(f.available.together), f.consistency, f.oldReads.count);
         if (f.oldReads.count > 0) out += ", max staleness " + millis(f.oldReads.oldest);
         out +=
             fmt::format("\n  writes at risk during the partition: {}\n  lost writes: {}\n", f.atRisk, lostText(f.lost));

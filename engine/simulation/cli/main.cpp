@@ -92,7 +92,7 @@ int runOne(const RunOptions& options, const scenario::Scenario& s, std::string& 
         // A saved run of a day has more records, commands and answers than memory may hold.
         if (!keepsTrace) runner.takeBatch();
         runner.takeCommands();
-        runner.takeAnswers();
+        runner.takeResponses();
         runner.simulator().takeClientOutput();
     }
     transcript += printableLines(runner.transcript());

@@ -28,11 +28,11 @@ History upTo(VirtualTime moment, const History& history) {
 
 /// The first moment at which the history contradicts itself. Requires: it does so in the end.
 VirtualTime firstBreach(const History& history) {
-    std::vector<VirtualTime> answers;
+    std::vector<VirtualTime> responses;
     for (const Operation& op : history)
-        if (op.outcome == Outcome::Ok) answers.push_back(op.ended);
-    std::ranges::sort(answers);
-    return *std::ranges::partition_point(answers,
+        if (op.outcome == Outcome::Ok) responses.push_back(op.ended);
+    std::ranges::sort(responses);
+    return *std::ranges::partition_point(responses,
                                          [&](VirtualTime moment) { return !contradictionIn(upTo(moment, history)); });
 }
 

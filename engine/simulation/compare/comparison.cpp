@@ -29,10 +29,10 @@ std::vector<NodeSet> sidesIn(const sim::Simulator& simulator) {
 }
 
 /// All registers exist before the workload begins, so a server that does not find one shows an old state.
-Outcome outcomeOf(const client::NamedAnswer& answer, bool isWrite) {
-    if (answer.withdrawn) return Outcome::Withdrawn;
-    if (answer.connectionLoss) return Outcome::Unknown;
-    const bool isOk = answer.error == tree::ErrorCode::Ok || (answer.error == tree::ErrorCode::NoNode && !isWrite);
+Outcome outcomeOf(const client::NamedResponse& response, bool isWrite) {
+    if (response.withdrawn) return Outcome::Withdrawn;
+    if (response.connectionLoss) return Outcome::Unknown;
+    const bool isOk = response.error == tree::ErrorCode::Ok || (response.error == tree::ErrorCode::NoNode && !isWrite);
     return isOk ? Outcome::Ok : Outcome::Failed;
 }
 
@@ -172,7 +172,7 @@ void System::runUntil(VirtualTime until) {
             break;
         } else {
             m_simulator.step();
-            takeAnswers();
+            processResponses();
         }
     }
     m_simulator.runUntil(until);
@@ -180,14 +180,14 @@ void System::runUntil(VirtualTime until) {
 }
 
 /// A read whose sync was not done is over, whatever it shows.
-void System::takeAnswers() {
-    for (const client::NamedAnswer& answer : m_simulator.takeClientAnswers()) {
-        auto open = m_open.find({answer.client, answer.request});
+void System::processResponses() {
+    for (const client::NamedResponse& response : m_simulator.takeClientResponses()) {
+        auto open = m_open.find({response.client, response.request});
         const bool isSync = open == m_open.end() && m_plan.syncsReads;
-        if (isSync) open = m_open.find({answer.client, answer.request + 1});
+        if (isSync) open = m_open.find({response.client, response.request + 1});
         if (open == m_open.end()) continue;
         Operation& op = m_history[open->second];
-        const Outcome outcome = outcomeOf(answer, op.isWrite);
+        const Outcome outcome = outcomeOf(response, op.isWrite);
         if (isSync && (op.isWrite || outcome == Outcome::Ok)) continue;
         const bool waitedForRead = m_prepared.contains(open->second);
         if (waitedForRead && outcome == Outcome::Ok) {
@@ -198,7 +198,7 @@ void System::takeAnswers() {
         if (waitedForRead) m_prepared.erase(open->second);
         op.outcome = waitedForRead ? Outcome::Withdrawn : outcome;
         op.ended = m_simulator.now();
-        if (!op.isWrite && op.outcome == Outcome::Ok) showIn(op, answer.data);
+        if (!op.isWrite && op.outcome == Outcome::Ok) showIn(op, response.data);
         m_open.erase(open);
     }
 }
@@ -214,7 +214,7 @@ void System::giveDue() {
 }
 
 void System::collect() {
-    takeAnswers();
+    processResponses();
     trace::Batch batch = m_simulator.takeBatch();
     if (batch.records.empty()) return;
     m_suite.observe(batch, m_simulator.tables());

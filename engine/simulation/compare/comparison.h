@@ -55,7 +55,7 @@ private:
     bool ask(command::ClientVerb verb, const command::ClientRequest& like);
     std::string readerNow(NodeId node, const std::string& reader);
     void giveDue();
-    void takeAnswers();
+    void processResponses();
     void collect();
     void noteStops();
     void noteSides();

@@ -91,11 +91,11 @@ Availability availabilityOf(const History& history, VirtualTime deadline, Virtua
         }
         for (Share* share : {&out.together, &out.byServer[op.node]}) {
             ++share->due;
-            if (inTime) ++share->answered;
+            if (inTime) ++share->succeeded;
         }
         if (!op.isWrite) continue;
         ++out.writes[op.node].due;
-        if (inTime) ++out.writes[op.node].answered;
+        if (inTime) ++out.writes[op.node].succeeded;
     }
     return out;
 }

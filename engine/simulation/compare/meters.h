@@ -15,9 +15,9 @@ namespace qs::compare {
 /// frozen before their deadline.
 struct Share {
     std::size_t due = 0;
-    std::size_t answered = 0;
+    std::size_t succeeded = 0;
     std::size_t excluded = 0;  ///< requests that were not due because their server was crashed or frozen
-    int percent() const { return due == 0 ? 100 : static_cast<int>(answered * 100 / due); }
+    int percent() const { return due == 0 ? 100 : static_cast<int>(succeeded * 100 / due); }
 };
 struct Availability {
     Share together;

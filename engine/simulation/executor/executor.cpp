@@ -222,7 +222,7 @@ Response Executor::run(const command::ClientAct& c) {
     const auto process = client.builtIn ? std::optional(client.process) : std::nullopt;
     if (Text reason = recipes.refusal(c, name, process); !reason.empty()) return reject(std::move(reason));
     accept();
-    const Text response = recipes.answer(c, name);
+    const Text response = recipes.responseTo(c, name);
     m_target.actOnClient(name, c.what);
     return response;
 }

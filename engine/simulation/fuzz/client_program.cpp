@@ -119,13 +119,14 @@ std::string ClientProgram::readRegister() {
     return "get /register";
 }
 
-std::optional<check::RegisterOp> ClientProgram::registerOp(const client::NamedAnswer& answer, VirtualTime now) const {
+std::optional<check::RegisterOp> ClientProgram::registerOp(const client::NamedResponse& response,
+                                                           VirtualTime now) const {
     using Result = check::RegisterOp::Result;
     const bool writes = m_last.kind == Kind::Register;
     if (!writes && m_last.kind != Kind::ReadRegister) return std::nullopt;
-    if (!writes && (answer.connectionLoss || m_ordered + 1 != answer.request)) return std::nullopt;
+    if (!writes && (response.connectionLoss || m_ordered + 1 != response.request)) return std::nullopt;
     check::RegisterOp out = m_last.op;
-    if (answer.connectionLoss) {
+    if (response.connectionLoss) {
         out.result = Result::Unknown;
         return out;
     }
@@ -134,12 +135,12 @@ std::optional<check::RegisterOp> ClientProgram::registerOp(const client::NamedAn
                                                                  {tree::ErrorCode::NodeExists, Result::Exists},
                                                                  {tree::ErrorCode::NoNode, Result::Missing},
                                                                  {tree::ErrorCode::BadVersion, Result::BadVersion}};
-    if (!resultOfError.contains(answer.error))
+    if (!resultOfError.contains(response.error))
         return std::nullopt;  // see refusedForSession(): the request had no effect
-    out.result = resultOfError.at(answer.error);
+    out.result = resultOfError.at(response.error);
     if (!writes && out.result == Result::Ok) {
-        out.value = answer.data;
-        out.version = answer.version;
+        out.value = response.data;
+        out.version = response.version;
     }
     return out;
 }
@@ -237,45 +238,45 @@ void ClientProgram::asked(VirtualTime now) {
 
 // --- Answers -------------------------------------------------------------------------------------------------------
 
-std::string ClientProgram::answered(const client::NamedAnswer& answer, std::set<std::string>& granted) {
-    const auto it = m_asked.find(answer.request);
+std::string ClientProgram::onResponse(const client::NamedResponse& response, std::set<std::string>& granted) {
+    const auto it = m_asked.find(response.request);
     if (it == m_asked.end()) return "client " + m_name + " received a duplicate or unsolicited response";
     const Asked asked = it->second;
     m_asked.erase(it);
     m_last = asked;
     const auto held = m_held.find(asked.path);
     if (held != m_held.end()) held->second.busy = false;
-    if (answer.connectionLoss) {
+    if (response.connectionLoss) {
         if (held != m_held.end()) held->second.unknown = true;
         return "";
     }
     if (asked.kind >= Kind::Boxed) {
         const bool reads = asked.kind == Kind::Read || asked.kind == Kind::ReadRegister;
-        if (!reads && answer.error == tree::ErrorCode::Ok) ++m_writesOk;
-        const bool ordered = answer.zxid != Zxid{} && answer.error != tree::ErrorCode::NotReadOnly;
-        if (asked.kind == Kind::Register && ordered) m_ordered = answer.request;
-        if (asked.kind == Kind::ReadRegister) m_version = answer.error == tree::ErrorCode::Ok ? answer.version : -1;
+        if (!reads && response.error == tree::ErrorCode::Ok) ++m_writesOk;
+        const bool ordered = response.zxid != Zxid{} && response.error != tree::ErrorCode::NotReadOnly;
+        if (asked.kind == Kind::Register && ordered) m_ordered = response.request;
+        if (asked.kind == Kind::ReadRegister) m_version = response.error == tree::ErrorCode::Ok ? response.version : -1;
         // After a lost answer m_boxed may be wrong, so it is cleared even if Emptied fails.
-        if (asked.kind == Kind::Boxed && answer.error == tree::ErrorCode::Ok) m_boxed.push_back(answer.path);
+        if (asked.kind == Kind::Boxed && response.error == tree::ErrorCode::Ok) m_boxed.push_back(response.path);
         if (asked.kind == Kind::Emptied) m_boxed.clear();
         return "";
     }
-    if (asked.kind == Kind::Refused && answer.error == tree::ErrorCode::BadVersion) {
+    if (asked.kind == Kind::Refused && response.error == tree::ErrorCode::BadVersion) {
         m_held[asked.path] = {false, "", 0, false, false};
         return "";
     }
-    if (answer.error != tree::ErrorCode::Ok) {
-        if (refusedForSession(answer.error)) return "";
+    if (response.error != tree::ErrorCode::Ok) {
+        if (refusedForSession(response.error)) return "";
         // The create of the counter may have failed; then a later set finds no znode, which is no loss.
-        if (asked.kind == Kind::Counter && !m_counterExists && answer.error == tree::ErrorCode::NoNode) return "";
+        if (asked.kind == Kind::Counter && !m_counterExists && response.error == tree::ErrorCode::NoNode) return "";
         return fmt::format("client {}, request {} on {}: the result {} contradicts an earlier acknowledged write",
-                           m_name, answer.request, asked.path, answer.error);
+                           m_name, response.request, asked.path, response.error);
     }
     ++m_writesOk;
-    return settle(asked, answer, granted);
+    return settle(asked, response, granted);
 }
 
-std::string ClientProgram::settle(const Asked& asked, const client::NamedAnswer& answer,
+std::string ClientProgram::settle(const Asked& asked, const client::NamedResponse& response,
                                   std::set<std::string>& granted) {
     switch (asked.kind) {
         case Kind::Last:
@@ -285,8 +286,8 @@ std::string ClientProgram::settle(const Asked& asked, const client::NamedAnswer&
             m_held[asked.path] = {true, asked.data, 0, false, false};
             break;
         case Kind::Sequential:
-            if (!granted.insert(answer.path).second) return answer.path + " was returned by two sequential creates";
-            m_held[answer.path] = {true, asked.data, 0, false, false};
+            if (!granted.insert(response.path).second) return response.path + " was returned by two sequential creates";
+            m_held[response.path] = {true, asked.data, 0, false, false};
             break;
         case Kind::Set:
             m_held.at(asked.path).data = asked.data;
@@ -304,7 +305,7 @@ std::string ClientProgram::settle(const Asked& asked, const client::NamedAnswer&
             break;
         case Kind::Refused:
             return asked.path + " was created by a multi that should have failed";
-        default:  // answered() handles the other kinds.
+        default:  // onResponse() handles the other kinds.
             break;
     }
     return "";

@@ -42,10 +42,10 @@ public:
 
     /// Processes an answer. `granted`: sequential paths that any client has received so far; the answer may add one.
     /// Returns a description of the contradiction that the answer shows; empty: none.
-    std::string answered(const client::NamedAnswer& answer, std::set<std::string>& granted);
+    std::string onResponse(const client::NamedResponse& response, std::set<std::string>& granted);
     /// The operation on the shared register that the last answer completed; nullopt: none. A read counts only directly
     /// after a write that became a transaction: without such a write a read need not be linearizable.
-    std::optional<check::RegisterOp> registerOp(const client::NamedAnswer& answer, VirtualTime now) const;
+    std::optional<check::RegisterOp> registerOp(const client::NamedResponse& response, VirtualTime now) const;
     std::uint64_t writesOk() const { return m_writesOk; }
 
     struct Loss {
@@ -57,7 +57,7 @@ public:
     std::optional<Loss> judge(const tree::Tree& tree) const;
 
 private:
-    /// Kinds of requests. answered() and judge() do not judge Boxed and the kinds after it. The box is a znode of the
+    /// Kinds of requests. onResponse() and judge() do not judge Boxed and the kinds after it. The box is a znode of the
     /// client. Boxed creates a sequential znode below the box; Emptied deletes these znodes and the box, and creates
     /// the box again.
     enum class Kind {
@@ -104,7 +104,7 @@ private:
     std::string mortal(Rng& rng);
     std::string other(Kind kind, std::string request);
     std::optional<std::string> pick(Rng& rng) const;
-    std::string settle(const Asked& asked, const client::NamedAnswer& answer, std::set<std::string>& granted);
+    std::string settle(const Asked& asked, const client::NamedResponse& response, std::set<std::string>& granted);
 
     std::string m_name;
     std::vector<std::string> m_others;

@@ -121,8 +121,8 @@ void GoalWatch::observe(const trace::Record& r, const trace::Tables& tables) {
         onFired(*fired);
     } else if (const auto* call = trace::as<trace::ClientCall>(r)) {
         if (codec::isWriteOpcode(call->opcode)) m_pending[call->connection].insert({call->session, call->xid});
-    } else if (const auto* answer = trace::as<trace::ClientReturn>(r)) {
-        m_pending[answer->connection].erase({answer->session, answer->xid});
+    } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
+        m_pending[response->connection].erase({response->session, response->xid});
     } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
         connectionLost(gone->connection);
     } else if (const auto* offered = trace::as<trace::ValueProposed>(r)) {

@@ -51,8 +51,8 @@ void JudgedRun::collect() {
         note(r);
     for (const trace::Finding& f : batch.findings)
         if (m_judge.empty() || f.check == m_judge) violation(f.check, f.text.english);
-    for (const client::NamedAnswer& answer : m_simulator.takeClientAnswers())
-        onAnswer(answer);
+    for (const client::NamedResponse& response : m_simulator.takeClientResponses())
+        onResponse(response);
     m_simulator.takeClientOutput();  // output to outside clients, which nobody reads
 }
 

@@ -29,7 +29,7 @@ protected:
     /// Takes part of a record that the checks have judged.
     virtual void note(const trace::Record& r) = 0;
     /// Takes the answer to a simulated client.
-    virtual void onAnswer(const client::NamedAnswer&) {}
+    virtual void onResponse(const client::NamedResponse&) {}
     /// Adds the steps that lead from the last command to the end of the run.
     virtual void addLastSteps(scenario::Steps& steps) const { steps.add(scenario::Delay{true, m_simulator.now()}); }
 

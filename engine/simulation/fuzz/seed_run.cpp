@@ -167,11 +167,11 @@ private:
         }
     }
 
-    void onAnswer(const client::NamedAnswer& a) override {
+    void onResponse(const client::NamedResponse& a) override {
         const auto client =
             std::find_if(m_clients.begin(), m_clients.end(), [&](const auto& c) { return c.name() == a.client; });
         const std::uint64_t before = client->writesOk();
-        const std::string broken = client->answered(a, m_granted);
+        const std::string broken = client->onResponse(a, m_granted);
         m_result.totals.acknowledged += client->writesOk() - before;
         if (a.connectionLoss) ++m_result.totals.lost;
         if (const auto op = client->registerOp(a, m_simulator.now())) m_registers.add("/register", *op);

@@ -69,8 +69,8 @@ private:
         if (execute("client " + name + ": " + drawRequest())) ++m_result.totals.operations;
         if (m_rng.chance(1, 3) && execute("client " + name + ": get " + drawPath())) ++m_result.totals.operations;
     }
-    void onAnswer(const client::NamedAnswer& answer) override {
-        ++(answer.connectionLoss ? m_result.totals.lost : m_result.totals.acknowledged);
+    void onResponse(const client::NamedResponse& response) override {
+        ++(response.connectionLoss ? m_result.totals.lost : m_result.totals.acknowledged);
     }
 
     // --- The run ---------------------------------------------------------------------------------------------------
@@ -88,7 +88,7 @@ private:
     /// A short storm goes on until the seed says something.
     void storm() {
         const VirtualTime end{m_rng.between(LongestStorm.us / 8, LongestStorm.us)};
-        const auto isShort = [this] { return m_result.totals.acknowledged < SeedResult::FewestAnswers; };
+        const auto isShort = [this] { return m_result.totals.acknowledged < SeedResult::MinResponses; };
         while (!over() && (m_simulator.now() < end || (isShort() && m_simulator.now() < LongestStorm))) {
             if (m_rng.chance(1, 3)) ask();
             if (m_rng.chance(1, 12) && execute(drawFault())) ++m_result.totals.faults;

@@ -63,14 +63,14 @@ struct SeedResult {
     std::uint64_t traceHash = 0;  ///< trace::StreamHash of the run
     bool recipes = false;         ///< see SeedOptions
     /// Answers that a seed of the AP store, or with recipes, needs to say anything.
-    static constexpr std::uint64_t FewestAnswers = 10;
+    static constexpr std::uint64_t MinResponses = 10;
     /// Whether too little happened for the seed to say anything: fewer than 50 acknowledged writes, fewer than two
     /// epochs after the first, or a single leader all the time. With two voters a single leader is normal: both are
     /// needed for a quorum, and the same voter nearly always wins. A seed with a violation is never invalid, nor is one
-    /// of Paxos: it always ends with a decision. With the AP store and with recipes FewestAnswers are enough.
+    /// of Paxos: it always ends with a decision. With the AP store and with recipes MinResponses are enough.
     bool invalid() const {
         if (protocol == Protocol::Paxos) return false;
-        if (recipes || protocol == Protocol::Eventual) return violated.empty() && totals.acknowledged < FewestAnswers;
+        if (recipes || protocol == Protocol::Eventual) return violated.empty() && totals.acknowledged < MinResponses;
         const bool sameLeader = replicas > 2 && totals.leaderChanges < 1;
         return violated.empty() && (totals.acknowledged < 50 || totals.epochs < 2 || sameLeader);
     }

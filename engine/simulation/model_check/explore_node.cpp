@@ -140,9 +140,9 @@ void ExploreNode::carryOut(zab::Effects& effects, NodeOutputs& out) {
                        [&](zab::PacketForReplica& e) {
                            const auto* ping = std::get_if<zab::Ping>(&e.packet);
                            if (!ping || m_peer->leading()) return;
-                           zab::Effects answer;
-                           m_peer->step(zab::SendPacket{e.from, zab::Ping{ping->zxid, {}}}, {}, answer);
-                           carryOut(answer, out);
+                           zab::Effects response;
+                           m_peer->step(zab::SendPacket{e.from, zab::Ping{ping->zxid, {}}}, {}, response);
+                           carryOut(response, out);
                        },
                    },
                    effect);

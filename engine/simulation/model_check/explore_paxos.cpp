@@ -120,9 +120,9 @@ const PaxosModel::Reaction& PaxosModel::reaction(std::uint16_t acceptor, std::ui
     const SentMessage& question = m_messages[message].value;
     Reaction out{true, 0, {}};
     const paxos::Received received{question.from, 0, question.message};
-    for (paxos::Send& answer : steppedOnDisk(after.node, after.disk, received))
-        if (!std::holds_alternative<paxos::Reject>(answer.message))
-            out.answers.insert(numberOf({self, std::move(answer.message)}));
+    for (paxos::Send& response : steppedOnDisk(after.node, after.disk, received))
+        if (!std::holds_alternative<paxos::Reject>(response.message))
+            out.responses.insert(numberOf({self, std::move(response.message)}));
     out.acceptor = numberOf(std::move(after.node), after.disk);
     return m_reactions[place] = out;
 }
@@ -152,7 +152,7 @@ void PaxosModel::enabled(const State& state, std::vector<Event>& out) {
 void PaxosModel::addDelivery(const State& state, std::uint32_t message, Event event, std::vector<Event>& out) {
     for (std::uint8_t a = 0; a < acceptors(); ++a) {
         const Reaction& then = reaction(state.acceptors[a], message);
-        if (then.acceptor == state.acceptors[a] && state.sent.containsAll(then.answers)) continue;
+        if (then.acceptor == state.acceptors[a] && state.sent.containsAll(then.responses)) continue;
         event.acceptor = a;
         out.push_back(event);
     }
@@ -228,7 +228,7 @@ PaxosModel::State PaxosModel::apply(const State& state, const Event& event) {
     const auto deliver = [&](std::uint32_t message) {
         const Reaction& then = reaction(state.acceptors[event.acceptor], message);
         out.acceptors[event.acceptor] = then.acceptor;
-        out.sent.insertAll(then.answers);
+        out.sent.insertAll(then.responses);
     };
     switch (event.kind) {
         case PaxosKind::Begin:

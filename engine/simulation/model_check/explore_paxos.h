@@ -92,7 +92,7 @@ private:
     struct Reaction {
         bool isKnown = false;
         std::uint16_t acceptor = 0;  ///< index of the acceptor after the message
-        Messages answers;            ///< without REJECT
+        Messages responses;          ///< without REJECT
     };
 
     std::uint8_t proposers() const { return static_cast<std::uint8_t>(m_proposers.size()); }

@@ -45,7 +45,7 @@ std::shared_ptr<const PaxosGame::Member> PaxosGame::sealed(Member member) {
     words.add(member.disk.promised);  // less than the acceptor's own promise, if it forgets
     member.fingerprint = fingerprintOf(words);
     words.add(member.node.config().self);
-    if (const auto& proposer = member.node.proposer()) words.add(proposer->answered().bits());
+    if (const auto& proposer = member.node.proposer()) words.add(proposer->responders().bits());
     member.identity = fingerprintOf(words);
     return std::make_shared<const Member>(std::move(member));
 }
@@ -244,7 +244,7 @@ Fingerprint PaxosGame::fingerprint(const State& state) const {
         StateEncoding words;
         append(member->fingerprint, words);
         for (const auto& other : state.members)
-            if (const auto& proposer = other->node.proposer()) words.add(proposer->answered().contains(acceptor));
+            if (const auto& proposer = other->node.proposer()) words.add(proposer->responders().contains(acceptor));
         for (const Vote& vote : state.votes)
             words.add(vote.acceptors.contains(acceptor));
         for (const auto& letter : state.letters)
@@ -281,7 +281,7 @@ std::uint32_t PaxosGame::leastLeft(const State& state) const {
         if (!proposer || !member->isRunning) continue;
         if (proposer->phase() == PaxosPhase::Accept) ways.push_back({m_quorum, proposer->aim()});
         if (proposer->phase() != PaxosPhase::Prepare) continue;
-        const auto answered = static_cast<std::size_t>(proposer->answered().size());
+        const auto answered = static_cast<std::size_t>(proposer->responders().size());
         const auto promises = static_cast<std::size_t>(std::ranges::count_if(state.letters, [&](const auto& letter) {
             return letter->to == member->node.config().self && std::holds_alternative<paxos::Promise>(letter->message);
         }));

@@ -78,10 +78,10 @@ std::string text(const Action& action, const std::string& indent) {
             [](const On& s) { return text(s); },
             [](const ExpectLeader& s) { return text(s); },
             [](const ExpectCommitted& s) { return "expect committed" + path(s.path) + within(s.within); },
-            [](const ExpectAnswer& s) {
-                return "expect response " + s.client + " " + s.answer + data(s.data) + path(s.path) + within(s.within);
+            [](const ExpectResponse& s) {
+                return "expect response " + s.client + " " + s.result + data(s.data) + path(s.path) + within(s.within);
             },
-            [](const ExpectAnswers& s) { return "expect responses " + s.client + " " + s.answer + within(s.within); },
+            [](const ExpectResponses& s) { return "expect responses " + s.client + " " + s.result + within(s.within); },
             [](const ExpectRole& s) {
                 return "expect role " + s.node + " " + keywordFor(RoleKeywords, s.role) + within(s.within);
             },

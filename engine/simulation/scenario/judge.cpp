@@ -11,7 +11,7 @@ namespace qs::scenario {
 
 namespace {
 
-std::string resultName(const client::NamedAnswer& a) {
+std::string resultName(const client::NamedResponse& a) {
     if (a.connectionLoss) return "ConnectionLoss";
     if (a.withdrawn) return "refused";
     return a.error == tree::ErrorCode::Ok ? "ok" : tree::toString(a.error);
@@ -22,7 +22,7 @@ template <class S>
 concept Deed = std::same_as<S, Delay> || std::same_as<S, Do> || std::same_as<S, HandleEvents> || std::same_as<S, By> ||
     std::same_as<S, Say> || std::same_as<S, Ask> || std::same_as<S, Task> || std::same_as<S, Explain>;
 
-std::string answerText(const client::NamedAnswer& a) {
+std::string responseText(const client::NamedResponse& a) {
     return fmt::format("client {} received {} for request {}", a.client, resultName(a), a.request);
 }
 
@@ -169,25 +169,27 @@ public:
 
     Result<bool> operator()(const ExpectCommitted& s) { return m_judge.m_observed.committed(s.path); }
 
-    Result<bool> operator()(const ExpectAnswer& s) {
-        auto& answers = m_judge.m_observed.answers(s.client);
-        if (answers.empty()) return false;
-        const client::NamedAnswer answer = answers.front();
-        answers.pop_front();
-        if (resultName(answer) != s.answer) return failed(answerText(answer) + ", expected " + s.answer);
-        if (!s.path.empty() && answer.path != s.path)
-            return failed(fmt::format(R"({} with path "{}", expected "{}")", answerText(answer), answer.path, s.path));
-        if (s.data && answer.data != *s.data)
-            return failed(fmt::format(R"({} with data "{}", expected "{}")", answerText(answer), answer.data, *s.data));
+    Result<bool> operator()(const ExpectResponse& s) {
+        auto& responses = m_judge.m_observed.responses(s.client);
+        if (responses.empty()) return false;
+        const client::NamedResponse response = responses.front();
+        responses.pop_front();
+        if (resultName(response) != s.result) return failed(responseText(response) + ", expected " + s.result);
+        if (!s.path.empty() && response.path != s.path)
+            return failed(
+                fmt::format(R"({} with path "{}", expected "{}")", responseText(response), response.path, s.path));
+        if (s.data && response.data != *s.data)
+            return failed(
+                fmt::format(R"({} with data "{}", expected "{}")", responseText(response), response.data, *s.data));
         return true;
     }
 
-    Result<bool> operator()(const ExpectAnswers& s) {
+    Result<bool> operator()(const ExpectResponses& s) {
         if (!m_judge.m_observed.hasAsked(s.client)) return failed("client " + s.client + " has not sent any requests");
-        auto& answers = m_judge.m_observed.answers(s.client);
-        for (; !answers.empty(); answers.pop_front()) {
-            if (resultName(answers.front()) != s.answer)
-                return failed(answerText(answers.front()) + ", expected " + s.answer);
+        auto& responses = m_judge.m_observed.responses(s.client);
+        for (; !responses.empty(); responses.pop_front()) {
+            if (resultName(responses.front()) != s.result)
+                return failed(responseText(responses.front()) + ", expected " + s.result);
         }
         return m_judge.m_observed.pending(s.client) == 0;
     }
@@ -301,8 +303,8 @@ std::string Judge::missing(const Action& action, const Witness& witness) const {
             return std::string(s.none ? "there is still a leader" : "there is no matching leader");
         },
         [](const ExpectCommitted& s) { return s.path + " was not committed"; },
-        [](const ExpectAnswer& s) { return fmt::format("client {} received no response", s.client); },
-        [&](const ExpectAnswers& s) {
+        [](const ExpectResponse& s) { return fmt::format("client {} received no response", s.client); },
+        [&](const ExpectResponses& s) {
             return fmt::format("client {} still has {} pending requests", s.client, m_observed.pending(s.client));
         },
         [](const ExpectRole& s) { return fmt::format("node {} is not {}", s.node, keywordFor(RoleKeywords, s.role)); },

@@ -19,7 +19,7 @@ public:
     void take(const std::vector<trace::Record>& records, const trace::Tables& tables);
     void killed(const std::string& client) { m_observed.killed(client); }
     const Observed& observed() const { return m_observed; }
-    void take(std::vector<client::NamedAnswer> answers) { m_observed.take(std::move(answers)); }
+    void take(std::vector<client::NamedResponse> responses) { m_observed.take(std::move(responses)); }
     /// The scenario has told this client to ask something.
     void asked(const std::string& client) { m_observed.asked(client); }
     /// The last request of this client is the pupil's own, and no step examines its answer.

@@ -11,7 +11,7 @@ constexpr std::size_t MostChoices = 4;
 
 /// Whether the step makes sure of something about the run.
 bool isExpectation(const Action& action) {
-    return isOneOf<ExpectLeader, ExpectCommitted, ExpectAnswer, ExpectAnswers, ExpectRole, ExpectZnode, ExpectSync,
+    return isOneOf<ExpectLeader, ExpectCommitted, ExpectResponse, ExpectResponses, ExpectRole, ExpectZnode, ExpectSync,
                    ExpectFired, ExpectConverged, ExpectEpoch, ExpectChosen, ExpectLearned, ExpectBallots,
                    ExpectViolation>(action);
 }

@@ -241,7 +241,7 @@ std::string LineReader::client() {
     return t.text;
 }
 
-std::string LineReader::answer() {
+std::string LineReader::result() {
     constexpr const char* Expected = "ok, ConnectionLoss, refused or an error name such as NoNode";
     const Token t = next(Expected);
     if (t.text != "ConnectionLoss" && t.text != "refused" && !tree::errorNamed(t.text)) failExpected(t, Expected);

@@ -68,7 +68,7 @@ public:
     std::string name();
     std::string client();
     /// Reads an answer that a step expects for a client: ok, lost, or the name of an error.
-    std::string answer();
+    std::string result();
     /// Returns the rest of the line after a check that it is a command. Bound names stay in the text: their nodes are
     /// known only during the run.
     std::string commandText();

@@ -47,11 +47,13 @@ void Observed::take(const std::vector<trace::Record>& records, const trace::Tabl
     }
 }
 
-void Observed::take(std::vector<client::NamedAnswer> answers) {
-    if (answers.empty()) return;
-    const auto count = [this](const client::NamedAnswer& answer) { m_responseBytes += client::payloadBytes(answer); };
-    for (client::NamedAnswer& a : answers) {
-        auto& of = m_answers[a.client];
+void Observed::take(std::vector<client::NamedResponse> responses) {
+    if (responses.empty()) return;
+    const auto count = [this](const client::NamedResponse& response) {
+        m_responseBytes += client::payloadBytes(response);
+    };
+    for (client::NamedResponse& a : responses) {
+        auto& of = m_responses[a.client];
         --m_pending[a.client];
         --m_totalPending;
         if (m_aside.erase({a.client, a.request}) > 0) continue;
@@ -59,7 +61,7 @@ void Observed::take(std::vector<client::NamedAnswer> answers) {
     }
     if (!holdsTooMuchData()) return;
     m_responseBytes = 0;  // Steps have removed responses since the last count.
-    for (const auto& [client, kept] : m_answers)
+    for (const auto& [client, kept] : m_responses)
         std::ranges::for_each(kept, count);
 }
 

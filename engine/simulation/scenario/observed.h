@@ -17,7 +17,7 @@ namespace qs::scenario {
 class Observed {
 public:
     void take(const std::vector<trace::Record>& records, const trace::Tables& tables);
-    void take(std::vector<client::NamedAnswer> answers);
+    void take(std::vector<client::NamedResponse> responses);
     void asked(const std::string& client) {
         ++m_pending[client];
         ++m_asked[client];
@@ -43,7 +43,7 @@ public:
     /// Epoch in which the node last began to serve; 0 if it never did.
     Epoch epoch(NodeId node) const { return valueOrDefault(m_epochs, node); }
     /// Answers to the client that no step has examined, oldest first. Steps remove those they examine.
-    std::deque<client::NamedAnswer>& answers(const std::string& client) { return m_answers[client]; }
+    std::deque<client::NamedResponse>& responses(const std::string& client) { return m_responses[client]; }
     /// Number of the client's requests without an answer.
     int pending(const std::string& client) const { return valueOrDefault(m_pending, client); }
     /// Whether the client has submitted a request.
@@ -81,8 +81,8 @@ private:
     std::map<Zxid, trace::TxnRef> m_proposed;
     std::map<std::uint64_t, Zxid> m_acks;       ///< by seq of the MessageSent record; until ack() forgets it
     std::vector<std::uint64_t> m_receivedAcks;  ///< their keys in m_acks
-    std::map<std::string, std::deque<client::NamedAnswer>> m_answers;
-    std::size_t m_responseBytes = 0;  ///< An upper bound for the data in m_answers. Exact if it exceeds the limit.
+    std::map<std::string, std::deque<client::NamedResponse>> m_responses;
+    std::size_t m_responseBytes = 0;  ///< An upper bound for the data in m_responses. Exact if it exceeds the limit.
     std::map<std::string, int> m_pending;
     std::map<std::string, int> m_abandoned;  ///< The part of m_pending that was pending when the client was killed.
     std::int64_t m_totalPending = 0;

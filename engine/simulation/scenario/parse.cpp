@@ -291,10 +291,10 @@ private:
         if (what.text == "chosen" || what.text == "nothing" || what.text == "learned" || what.text == "ballots")
             return expectPaxos(in, what.text);
         if (what.text == "present" || what.text == "absent") return expectZnode(in, what.text == "present");
-        if (what.text == "response") return expectAnswer(in);
+        if (what.text == "response") return expectResponse(in);
         // The arguments of a braced initializer are evaluated from left to right.
         if (what.text == "committed") return add(in, ExpectCommitted{in.valueOf("path"), within(in)});
-        if (what.text == "responses") return add(in, ExpectAnswers{in.client(), in.answer(), within(in)});
+        if (what.text == "responses") return add(in, ExpectResponses{in.client(), in.result(), within(in)});
         if (what.text == "sync") return add(in, ExpectSync{in.nodes(), in.keyword(SyncKeywords), within(in)});
         if (what.text == "converged") return add(in, ExpectConverged{within(in)});
         if (what.text == "violation") return add(in, ExpectViolation{checkId(in), within(in)});
@@ -342,10 +342,10 @@ private:
         add(in, e);
     }
 
-    void expectAnswer(LineReader& in) {
-        ExpectAnswer e;
+    void expectResponse(LineReader& in) {
+        ExpectResponse e;
         e.client = in.client();
-        e.answer = in.answer();
+        e.result = in.result();
         if (in.nextHasKey("data")) e.data = in.valueOf("data");
         if (in.nextHasKey("path")) e.path = in.valueOf("path");
         e.within = within(in);

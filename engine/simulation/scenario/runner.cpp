@@ -11,13 +11,13 @@ namespace qs::scenario {
 
 namespace {
 
-constexpr std::size_t MaxAnswerBytes = std::size_t{16} << 20U;
+constexpr std::size_t MaxResponseBytes = std::size_t{16} << 20U;
 
-client::NamedAnswer withoutPayload(client::NamedAnswer answer) {
+client::NamedResponse withoutPayload(client::NamedResponse response) {
     // Assigning to the members would keep their buffers allocated.
-    if (!answer.data.empty()) std::string("...").swap(answer.data);
-    if (!answer.children.empty()) std::vector<std::string>{"..."}.swap(answer.children);
-    return answer;
+    if (!response.data.empty()) std::string("...").swap(response.data);
+    if (!response.children.empty()) std::vector<std::string>{"..."}.swap(response.children);
+    return response;
 }
 
 }  // namespace
@@ -48,12 +48,12 @@ void Runner::collect() {
     trace::Batch batch = m_simulator.takeBatch();
     m_suite.observe(batch, m_simulator.tables());
     m_judge.take(batch.records, m_simulator.tables());
-    auto answers = m_simulator.takeClientAnswers();
-    for (const client::NamedAnswer& answer : answers) {
-        m_answerBytes += client::payloadBytes(answer);
-        m_answers.push_back(m_answerBytes > MaxAnswerBytes ? withoutPayload(answer) : answer);
+    auto responses = m_simulator.takeClientResponses();
+    for (const client::NamedResponse& response : responses) {
+        m_responseBytes += client::payloadBytes(response);
+        m_responses.push_back(m_responseBytes > MaxResponseBytes ? withoutPayload(response) : response);
     }
-    m_judge.take(std::move(answers));
+    m_judge.take(std::move(responses));
     if (m_keeps == Keeps::Transcript) m_transcript.add(batch, m_simulator.tables());
     if (!batch.records.empty()) m_lastSeq = batch.records.back().seq;
     const auto move = [](auto& from, auto& to) {
@@ -71,9 +71,9 @@ void Runner::collect() {
     }
 }
 
-std::vector<client::NamedAnswer> Runner::takeAnswers() {
-    m_answerBytes = 0;
-    return std::exchange(m_answers, {});
+std::vector<client::NamedResponse> Runner::takeResponses() {
+    m_responseBytes = 0;
+    return std::exchange(m_responses, {});
 }
 
 void Runner::limitTrace(std::uint64_t records, std::string purpose) {
@@ -248,11 +248,11 @@ bool Runner::execute(const std::string& text) {
     m_commands.push_back(placed(m_simulator, *command, m_source));
     noteNodesBefore();
     const command::Command meant = withNumbers(*command, m_simulator);
-    const auto answer = m_simulator.execute(*command, m_source);
+    const auto response = m_simulator.execute(*command, m_source);
     collect();
-    if (!answer) {
+    if (!response) {
         m_commands.pop_back();
-        fail(withoutPassword(text) + ": " + answer.error().message());
+        fail(withoutPassword(text) + ": " + response.error().message());
         return false;
     }
     note(meant);

@@ -95,7 +95,7 @@ public:
     std::vector<ExecutedCommand> takeCommands() { return std::exchange(m_commands, {}); }
     /// Returns the responses to simulated clients since the last call, for display. After the first 16 MiB, an ellipsis
     /// replaces the data and the child names, so memory stays bounded when the caller cannot take them in between.
-    std::vector<client::NamedAnswer> takeAnswers();
+    std::vector<client::NamedResponse> takeResponses();
     /// Processes the trace records of commands that were executed on simulator() directly.
     void collect();
     /// Trace records, findings, sayings and the state of all checks since the last call.
@@ -155,8 +155,8 @@ private:
     bool m_started = false;               ///< the current step was tried at least once
     trace::CommandSource m_source = trace::CommandSource::Scenario;
     std::vector<ExecutedCommand> m_commands;
-    std::vector<client::NamedAnswer> m_answers;
-    std::size_t m_answerBytes = 0;  ///< The payload of all responses since the last takeAnswers().
+    std::vector<client::NamedResponse> m_responses;
+    std::size_t m_responseBytes = 0;  ///< The payload of all responses since the last takeResponses().
     std::uint64_t m_lastSeq = 0;
     TraceLimit m_traceLimit;
     std::function<bool()> m_isCanceled;

@@ -113,20 +113,20 @@ struct ExpectCommitted {
     bool operator==(const ExpectCommitted&) const = default;
 };
 /// Waits until the client has an answer that no step has examined yet, and checks the oldest of these answers.
-struct ExpectAnswer {
+struct ExpectResponse {
     std::string client;
-    std::string answer;               ///< "ok", the name of an error such as "NoNode", or "lost" (outcome unknown)
+    std::string result;               ///< "ok", the name of an error such as "NoNode", or "lost" (outcome unknown)
     std::optional<std::string> data;  ///< expected result of a get; none: any
     std::string path;                 ///< expected path of a created znode; empty: any
     VirtualTime within;
-    bool operator==(const ExpectAnswer&) const = default;
+    bool operator==(const ExpectResponse&) const = default;
 };
 /// Waits until every request of the client is answered. Each answer that no step has examined yet must be `answer`.
-struct ExpectAnswers {
+struct ExpectResponses {
     std::string client;
-    std::string answer;
+    std::string result;
     VirtualTime within;
-    bool operator==(const ExpectAnswers&) const = default;
+    bool operator==(const ExpectResponses&) const = default;
 };
 /// Waits until each of these nodes has the role. With a role other than Looking and Down it must also serve.
 struct ExpectRole {
@@ -212,9 +212,9 @@ struct WaitClient {
 };
 
 using Action =
-    std::variant<Delay, Do, HandleEvents, By, Say, Ask, Task, Explain, On, ExpectLeader, ExpectCommitted, ExpectAnswer,
-                 ExpectAnswers, ExpectRole, ExpectZnode, ExpectSync, ExpectFired, ExpectConverged, ExpectEpoch,
-                 ExpectChosen, ExpectLearned, ExpectBallots, ExpectViolation, Verify, WaitClient>;
+    std::variant<Delay, Do, HandleEvents, By, Say, Ask, Task, Explain, On, ExpectLeader, ExpectCommitted,
+                 ExpectResponse, ExpectResponses, ExpectRole, ExpectZnode, ExpectSync, ExpectFired, ExpectConverged,
+                 ExpectEpoch, ExpectChosen, ExpectLearned, ExpectBallots, ExpectViolation, Verify, WaitClient>;
 template <class... Kinds>
 bool isOneOf(const Action& action) {
     return (std::holds_alternative<Kinds>(action) || ...);

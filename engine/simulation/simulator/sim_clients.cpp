@@ -144,7 +144,7 @@ void SimClients::apply(const std::string& name, const client::Effects& effects) 
                        [&](const client::SetTimer& e) {
                            m_scheduler->at(e.due, ClientTimerDue{name, ++c.timerGeneration, m_journal->cause()});
                        },
-                       [&](const client::Answer& e) { onAnswer(c, e); },
+                       [&](const client::Response& e) { onResponse(c, e); },
                        [](const client::WatchEvent&) {},
                        [](const client::SessionEstablished&) {},
                        [](const client::SessionExpired&) {},
@@ -207,13 +207,13 @@ void SimClients::send(SimClient& c, const std::string& bytes) {
     m_clientNetwork->toNode(c.connection, ToNode::Bytes, bytes);
 }
 
-void SimClients::onAnswer(SimClient& c, const client::Answer& answer) {
-    if (answer.withdrawn && answer.request == c.closing) c.closing = 0;
-    if (answer.zxid != Zxid{})
-        m_journal->write({}, trace::AnswerArrived{c.machine.session(), answer.error, answer.zxid});
+void SimClients::onResponse(SimClient& c, const client::Response& response) {
+    if (response.withdrawn && response.request == c.closing) c.closing = 0;
+    if (response.zxid != Zxid{})
+        m_journal->write({}, trace::ResponseReceived{c.machine.session(), response.error, response.zxid});
     if (m_recipes.has(c.start.name)) return;  // No command is waiting for this response.
-    const client::NamedAnswer& named = m_answers.emplace_back(client::named(c.start.name, answer));
-    if (!answer.connectionLoss && !answer.withdrawn) return;
+    const client::NamedResponse& named = m_responses.emplace_back(client::named(c.start.name, response));
+    if (!response.connectionLoss && !response.withdrawn) return;
     // A server of the AP store needs no quorum, so an unsent request means that the client found no server.
     NodeSet running;
     for (const auto& [id, node] : m_nodes->all())

@@ -35,7 +35,7 @@ public:
     /// Returns null if no built-in client has this name.
     const SimClient* find(const std::string& name) const;
     const recipe::Crew& recipes() const { return m_recipes; }
-    std::vector<client::NamedAnswer> takeAnswers() { return std::exchange(m_answers, {}); }
+    std::vector<client::NamedResponse> takeResponses() { return std::exchange(m_responses, {}); }
 
     /// The next four functions require a command that the executor has validated.
     void start(const command::ClientStart& start, std::vector<NodeId> servers);
@@ -54,7 +54,7 @@ private:
     void apply(const recipe::Crew::Effects& effects);
     void dial(SimClient& c, NodeId server);
     void send(SimClient& c, const std::string& bytes);
-    void onAnswer(SimClient& c, const client::Answer& answer);
+    void onResponse(SimClient& c, const client::Response& response);
 
     Journal* m_journal = nullptr;
     Scheduler* m_scheduler = nullptr;
@@ -63,7 +63,7 @@ private:
     ClientNetwork* m_clientNetwork = nullptr;
     std::map<std::string, SimClient> m_clients;
     recipe::Crew m_recipes;
-    std::vector<client::NamedAnswer> m_answers;
+    std::vector<client::NamedResponse> m_responses;
 };
 
 }  // namespace qs::sim

@@ -61,8 +61,8 @@ trace::Batch Simulator::takeBatch() {
 std::vector<ClientOutput> Simulator::takeClientOutput() {
     return m_simulation->clientNetwork.takeOutput();
 }
-std::vector<client::NamedAnswer> Simulator::takeClientAnswers() {
-    return m_simulation->clients.takeAnswers();
+std::vector<client::NamedResponse> Simulator::takeClientResponses() {
+    return m_simulation->clients.takeResponses();
 }
 
 int Simulator::pendingClientRequests() const {

@@ -173,7 +173,7 @@ public:
     /// Output to outside clients since the last call, in order.
     std::vector<ClientOutput> takeClientOutput();
     /// Answers of simulated clients since the last call.
-    std::vector<client::NamedAnswer> takeClientAnswers();
+    std::vector<client::NamedResponse> takeClientResponses();
     /// Number of requests of simulated clients that are not answered yet.
     int pendingClientRequests() const;
 

@@ -370,12 +370,12 @@ QS_FIELDS(SessionExpired, session);
 // --- Other driver and replica events -------------------------------------------------------------------------------
 
 /// A client run by this program received a reply. Clients of other programs leave no such record.
-struct AnswerArrived {
+struct ResponseReceived {
     SessionId session;
     tree::ErrorCode error;
     Zxid zxid;  ///< zxid in the reply header; a reply with zxid 0 leaves no record
 };
-QS_FIELDS(AnswerArrived, session, error, zxid);
+QS_FIELDS(ResponseReceived, session, error, zxid);
 /// A client run by this program has ended a request to the node without a reply: it lost the connection, or its
 /// patience (client::ClientConfig) was over.
 struct RequestGivenUp {
@@ -594,7 +594,7 @@ using LogEvents = Family<TxnLogged, Persisted, SnapshotBegun, Proposed, Committe
 /// Clients, sessions and watches.
 using ClientEvents =
     Family<ClientConnected, ClientDisconnected, ClientCall, ClientReturn, UnsupportedOpcode, Authenticated, WatchSet,
-           WatchFired, WatchRemoved, WatchRestored, SessionOpened, SessionExpired, AnswerArrived, RequestGivenUp>;
+           WatchFired, WatchRemoved, WatchRestored, SessionOpened, SessionExpired, ResponseReceived, RequestGivenUp>;
 /// Elections, discovery and synchronization of ZAB.
 using ZabEvents = Family<RoleChanged, VoteChanged, EpochProposed, EpochEstablished, SyncChosen, ProposalAcked,
                          PacketRefused, ReadOnlyChanged>;
@@ -622,7 +622,7 @@ struct Record {
     std::uint64_t seq = 0;    ///< number of the record: 1, 2, 3 ... without a hole
     VirtualTime at;           ///< time of the event; never decreases with seq
     std::uint64_t cause = 0;  ///< seq of the record that led to this one; 0: none
-    NodeId node;  ///< node of the event; none for commands, faults of links and clients, AnswerArrived, RecipeEvents
+    NodeId node;  ///< node of the event; none for commands, faults of links and clients, ResponseReceived, RecipeEvents
     Event event;
 };
 static_assert(std::is_trivially_copyable_v<Record>);

@@ -148,10 +148,11 @@ bool choose(std::size_t index, Event& event) {
     }
 }
 
-/// True for the records that need no node: those of commands, faults of links and clients, recipes, and AnswerArrived.
+/// True for the records that need no node: those of commands, faults of links and clients, recipes, and
+/// ResponseReceived.
 bool mayBeNowhere(const Record& r) {
     return as<CommandIssued>(r) || as<LinkChanged>(r) || as<HoldChanged>(r) || as<LinkDelayed>(r) ||
-           as<LinkClogged>(r) || as<AnswerArrived>(r) || as<ClientLinkChanged>(r) ||
+           as<LinkClogged>(r) || as<ResponseReceived>(r) || as<ClientLinkChanged>(r) ||
            std::visit([]<class E>(const E&) { return RecipeEvents::Has<E>; }, r.event);
 }
 

@@ -355,7 +355,7 @@ public:
         if (e.identity == tree::superuserHash()) return tr("%1 has superuser access", client(e.connection));
         return tr("%1 authenticated", client(e.connection));
     }
-    Description operator()(const AnswerArrived& e) const {
+    Description operator()(const ResponseReceived& e) const {
         return tr("%1 received a response: %2 at %3", session(e.session), e.error, e.zxid);
     }
     Description operator()(const RequestGivenUp& e) const {

@@ -19,8 +19,8 @@ bool isNotable(const Record& record) {
                ClientChanged, ClientLinkChanged>;
     using Never = Family<MessageSent, MessageHeld, MessageReleased, MessageReceived, MessageDropped, ConnectionOpened,
                          ConnectionClosed, TimerSet, TimerFired, TxnLogged, ProposalAcked, Applied, TreeReset,
-                         ServingStarted, ServingStopped, ClientConnected, AnswerArrived, Authenticated, WatchRestored,
-                         SessionNamed, RecipeChanged>;
+                         ServingStarted, ServingStopped, ClientConnected, ResponseReceived, Authenticated,
+                         WatchRestored, SessionNamed, RecipeChanged>;
     return std::visit(
         overload{
             [](const Of<Always> auto&) { return true; },

@@ -16,7 +16,7 @@ namespace qs::codec {
 /// Longest payload that a server accepts, in bytes: the default of jute.maxbuffer.
 inline constexpr std::size_t MaxFrame = 1048575;
 /// The largest reply that the length field allows, in bytes. A reply may be longer than any request.
-inline constexpr std::size_t MaxAnswer = INT32_MAX;
+inline constexpr std::size_t MaxReply = INT32_MAX;
 /// Size of the length in front of each payload, in bytes.
 inline constexpr std::size_t LengthSize = 4;
 

@@ -229,7 +229,7 @@ wait 1s
                 m_inspector->inspectPopups([&] { window.findChild<QAction*>(QLatin1String(action))->trigger(); }) > 0,
                 action);
         const QString text = QString::fromStdString(m_text);
-        scene->live().answer(text, false, text);
+        scene->live().reportResult(text, false, text);
         scene->live().tell(text);
         emit scene->live().noticed(text);
         inspectMainWindow(*scene);

@@ -162,10 +162,10 @@ private slots:
         const auto begun = kinds();
         press(u"largeDeliver"_s);
         QTRY_VERIFY(kinds() != begun && flights() == 3);
-        const auto answered = kinds();
+        const auto afterDeliver = kinds();
         press(u"largeDeliver"_s);
-        QTRY_VERIFY(kinds() != answered && flights() == 3);
-        for (const auto& before : {answered, begun}) {
+        QTRY_VERIFY(kinds() != afterDeliver && flights() == 3);
+        for (const auto& before : {afterDeliver, begun}) {
             auto* back = session->window().findChild<QAction*>(u"undoFault"_s);
             QTRY_VERIFY(back->isEnabled());
             back->trigger();
@@ -177,7 +177,7 @@ private slots:
             QTRY_VERIFY(kinds() == before);
         }
         press(u"largeDeliver"_s);
-        QTRY_VERIFY(kinds() == answered);
+        QTRY_VERIFY(kinds() == afterDeliver);
         QVERIFY(session->run().index.live().now() == VirtualTime{});
         // A new try does not destroy the one before.
         const auto goOn = [&] {
@@ -190,7 +190,7 @@ private slots:
         goOn();
         press(u"largePropose"_s);
         QTRY_VERIFY(kinds() == begun);
-        for (const auto& before : {std::multiset<MessageKind>{}, answered}) {
+        for (const auto& before : {std::multiset<MessageKind>{}, afterDeliver}) {
             press(u"challengeBack"_s);
             goOn();
             QTRY_VERIFY(kinds() == before);

@@ -57,8 +57,8 @@ public:
     }
     trace::Setting setting() const { return m_simulator.setting(); }
     void submit(const command::Command& command) override {
-        const auto answer = m_simulator.execute(command, trace::CommandSource::User);
-        if (!answer) ++refused;  // for example a second kill of the same node
+        const auto result = m_simulator.execute(command, trace::CommandSource::User);
+        if (!result) ++refused;  // for example a second kill of the same node
     }
     int refused = 0;
 
@@ -83,7 +83,7 @@ public:
         m_simulator.runUntil(m_simulator.now() + span);
         trace::Batch batch = m_simulator.takeBatch();
         m_suite.observe(batch, m_simulator.tables());
-        m_simulator.takeClientAnswers();
+        m_simulator.takeClientResponses();
         m_simulator.takeClientOutput();
         return batch;
     }

@@ -141,7 +141,7 @@ private slots:
         QVERIFY(question());
     }
 
-    void theSecondClickOfADoubleClickAnswersNoFurtherQuestion() {
+    void doubleClickDoesNotAnswerNextConfirmation() {
         QSignalSpy closed(m_window.get(), &MainWindow::closed);
         m_window->close();
         const QAbstractButton* button = discardButton();

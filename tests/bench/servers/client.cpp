@@ -85,8 +85,8 @@ bool Client::connect(std::uint16_t port, std::chrono::milliseconds patience) {
     if (m_socket < 0) return false;
     codec::ConnectRequest request;
     request.timeoutMs = SessionMs;
-    const auto answer = sendAll(m_socket, codec::encodeConnectRequest(request)) ? frame() : std::nullopt;
-    const auto response = answer ? codec::decodeConnectResponse(*answer) : Result<codec::ConnectResponse>(Error{});
+    const auto payload = sendAll(m_socket, codec::encodeConnectRequest(request)) ? frame() : std::nullopt;
+    const auto response = payload ? codec::decodeConnectResponse(*payload) : Result<codec::ConnectResponse>(Error{});
     if (!response || response->timeoutMs == 0) close();
     return connected();
 }
@@ -108,7 +108,7 @@ bool Client::send(const codec::Request& request) {
     return connected() && sendAll(m_socket, codec::encodeRequest(++m_xid, request));
 }
 
-std::optional<tree::ErrorCode> Client::answer() {
+std::optional<tree::ErrorCode> Client::receiveReply() {
     while (const auto payload = frame()) {
         const auto header = codec::decodeReplyHeader(*payload);
         if (!header) break;
@@ -127,7 +127,7 @@ bool Client::notified() {
 }
 
 std::optional<tree::ErrorCode> Client::ask(const codec::Request& request) {
-    return send(request) ? answer() : std::nullopt;
+    return send(request) ? receiveReply() : std::nullopt;
 }
 
 std::optional<FirstWrite> firstWrite(const std::vector<std::uint16_t>& ports, const std::string& path,
@@ -142,8 +142,8 @@ std::optional<FirstWrite> firstWrite(const std::vector<std::uint16_t>& ports, co
             Client client;
             while (!done && Clock::now() < deadline) {
                 if (client.connect(port, AttemptPatience)) {
-                    const auto answer = client.ask(setRequest(path, 1));
-                    if (answer == tree::ErrorCode::Ok || answer == tree::ErrorCode::NoNode) {
+                    const auto result = client.ask(setRequest(path, 1));
+                    if (result == tree::ErrorCode::Ok || result == tree::ErrorCode::NoNode) {
                         const std::lock_guard lock(guard);
                         if (!done.exchange(true)) first = FirstWrite{Clock::now(), port};
                         return;

@@ -36,11 +36,11 @@ public:
     bool send(const codec::Request& request);
     /// The error code of the next reply; skips watch notifications. nullopt if the connection breaks, the timeout
     /// expires, or a reply is malformed.
-    std::optional<tree::ErrorCode> answer();
-    /// Waits for the next watch notification; skips replies. Returns false in the cases in which answer() returns
+    std::optional<tree::ErrorCode> receiveReply();
+    /// Waits for the next watch notification; skips replies. Returns false in the cases in which receiveReply() returns
     /// nullopt.
     bool notified();
-    /// Sends the request and returns the error code of the reply; nullopt as for answer().
+    /// Sends the request and returns the error code of the reply; nullopt as for receiveReply().
     std::optional<tree::ErrorCode> ask(const codec::Request& request);
 
 private:

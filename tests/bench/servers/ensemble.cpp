@@ -151,8 +151,8 @@ void Ensemble::killAll() {
 
 int Ensemble::leader() const {
     for (int server = 0; server < size(); ++server) {
-        const std::string answer = fourLetterWord(port(server), "srvr");
-        if (answer.find("Mode: leader") != std::string::npos) return server;
+        const std::string response = fourLetterWord(port(server), "srvr");
+        if (response.find("Mode: leader") != std::string::npos) return server;
     }
     return -1;
 }

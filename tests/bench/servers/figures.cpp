@@ -79,7 +79,7 @@ double watchers(const Ensemble& ensemble, int count) {
         for (Client& each : all)
             each.send(getRequest(path, true));
         for (Client& each : all)
-            if (each.answer() != tree::ErrorCode::Ok) giveUp("a watch was refused");
+            if (each.receiveReply() != tree::ErrorCode::Ok) giveUp("a watch was refused");
         if (writer.ask(setRequest(path, ZnodeBytes)) != tree::ErrorCode::Ok) giveUp("a write was refused");
         for (Client& each : all)
             if (!each.notified()) giveUp("a notification did not arrive");

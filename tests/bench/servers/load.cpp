@@ -192,7 +192,7 @@ std::string fill(std::uint16_t port, int count, std::size_t bytes) {
     int waiting = 0;
     const auto create = [&](const std::string& path, std::size_t size) {
         if (!client.send(createRequest(path, size))) return false;
-        if (waiting == UnderWay) return client.answer() == tree::ErrorCode::Ok;
+        if (waiting == UnderWay) return client.receiveReply() == tree::ErrorCode::Ok;
         ++waiting;
         return true;
     };
@@ -206,7 +206,7 @@ std::string fill(std::uint16_t port, int count, std::size_t bytes) {
         good = good && create(folder + "/" + std::to_string(i), bytes);
     }
     for (; waiting > 0 && good; --waiting)
-        good = client.answer() == tree::ErrorCode::Ok;
+        good = client.receiveReply() == tree::ErrorCode::Ok;
     return good ? std::string() : "a server refused a znode";
 }
 

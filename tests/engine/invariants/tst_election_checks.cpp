@@ -294,7 +294,7 @@ private slots:
         s.tick();
         QCOMPARE(s.lived().findings.size(), std::size_t{1});
     }
-    void aRequestWithoutAnAnswer() {
+    void flagsRequestWithoutResponse() {
         Story s;
         s.allStart();
         for (const int n : {1, 2, 3})

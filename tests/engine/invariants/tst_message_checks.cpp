@@ -135,7 +135,7 @@ private slots:
         t.refuse(1, 3, MessageKind::LeaderInfo, Refusal::LowEpoch, t.pass(3, 1, MessageKind::LeaderInfo));
         QCOMPARE(t.legality(), std::size_t{0});
     }
-    void whoLooksIsAnswered() {
+    void lookingNodeMustReceiveReply() {
         Talk silent;
         silent.follows(1);
         silent.vote(2, 1, Role::Looking, 2);

@@ -39,16 +39,16 @@ private:
 };
 
 /// One answer, on a connection of its own.
-struct Answered {
+struct Reply {
     SessionId session;
     Zxid seen;  ///< what the client says that it has seen
     Zxid zxid;
 };
 
-trace::Batch answers(const std::vector<Answered>& all) {
+trace::Batch checkResponses(const std::vector<Reply>& all) {
     History h;
     ConnectionId connection;
-    for (const Answered& each : all) {
+    for (const Reply& each : all) {
         ++connection.value;
         h.say(1, trace::SessionOpened{connection, each.session, 4000, true, each.seen});
         h.say(1, trace::ClientReturn{connection, each.session, 1, 3, tree::ErrorCode::Ok, each.zxid});
@@ -67,15 +67,15 @@ Zxid at(std::uint32_t epoch, std::uint32_t counter) {
 class TestSessionChecks : public QObject {
     Q_OBJECT
 private slots:
-    void answersMayNotGoBack() {
-        QVERIFY(answers({{A, {}, at(1, 5)}, {A, at(1, 5), at(1, 5)}, {A, at(1, 5), at(2, 0)}}).findings.empty());
-        QVERIFY(answers({{A, {}, at(1, 5)}, {B, {}, at(1, 4)}}).findings.empty());
+    void responseZxidsMustNotDecrease() {
+        QVERIFY(checkResponses({{A, {}, at(1, 5)}, {A, at(1, 5), at(1, 5)}, {A, at(1, 5), at(2, 0)}}).findings.empty());
+        QVERIFY(checkResponses({{A, {}, at(1, 5)}, {B, {}, at(1, 4)}}).findings.empty());
         // The first answer was lost on its way.
-        QVERIFY(answers({{A, {}, at(1, 5)}, {A, {}, at(1, 4)}}).findings.empty());
-        const auto back = answers({{A, {}, at(2, 0)}, {A, at(2, 0), at(1, 5)}});
+        QVERIFY(checkResponses({{A, {}, at(1, 5)}, {A, {}, at(1, 4)}}).findings.empty());
+        const auto back = checkResponses({{A, {}, at(2, 0)}, {A, at(2, 0), at(1, 5)}});
         QCOMPARE(back.findings.size(), std::size_t{1});
         QCOMPARE(back.checks.front().premiseTrue, std::uint64_t{1});
-        QCOMPARE(answers({{A, {}, at(1, 5)}}).checks.front().premiseTrue, std::uint64_t{0});
+        QCOMPARE(checkResponses({{A, {}, at(1, 5)}}).checks.front().premiseTrue, std::uint64_t{0});
     }
 
     void nothingIsCommittedAfterTheEnd() {

@@ -53,7 +53,7 @@ public:
         m_history.say(1, trace::ClientCall{Line, A, xid, code, m_history.text(path)});
         return *this;
     }
-    Server& answer(std::int32_t xid, std::int32_t code, ErrorCode error, Zxid zxid, std::uint64_t content = empty()) {
+    Server& respond(std::int32_t xid, std::int32_t code, ErrorCode error, Zxid zxid, std::uint64_t content = empty()) {
         m_history.say(1, trace::ClientReturn{Line, A, xid, code, error, zxid, error == ErrorCode::Ok ? content : 0});
         return *this;
     }
@@ -63,16 +63,16 @@ public:
                    const std::string& asked = {}) {
         call(xid, opcode::Create, asked.empty() ? path : asked);
         commit(xid, createTxn(path, std::move(acl))).apply();
-        return answer(xid, opcode::Create, ErrorCode::Ok, now(), textOf(path));
+        return respond(xid, opcode::Create, ErrorCode::Ok, now(), textOf(path));
     }
     Server& set(std::int32_t xid, const std::string& path) {
         call(xid, opcode::SetData, path);
         commit(xid, tree::SetDataTxn{path, tree::Data("new"), node(path).version + 1}).apply();
-        return answer(xid, opcode::SetData, ErrorCode::Ok, now(), statContent());
+        return respond(xid, opcode::SetData, ErrorCode::Ok, now(), statContent());
     }
     Server& remove(std::int32_t xid, const std::string& path) {
         call(xid, opcode::Delete, path).commit(xid, tree::DeleteTxn{path, false}).apply();
-        return answer(xid, opcode::Delete, ErrorCode::Ok, now());
+        return respond(xid, opcode::Delete, ErrorCode::Ok, now());
     }
     Server& proved(const std::string& id, std::string_view scheme = "digest") {
         m_history.say(1, trace::Authenticated{Line, A, tree::identityHash(scheme, id)});
@@ -166,43 +166,43 @@ private slots:
 
     // --- S-01: linearizable writes ---------------------------------------------------------------------------------
 
-    void writeAnsweredBeforeItIsCommitted() {
+    void flagsResponseBeforeCommit() {
         Server s;
-        s.call(1, opcode::Create, "/a").answer(1, opcode::Create, ErrorCode::Ok, s.at(1), Server::textOf("/a"));
+        s.call(1, opcode::Create, "/a").respond(1, opcode::Create, ErrorCode::Ok, s.at(1), Server::textOf("/a"));
         QCOMPARE(s.findings(linearizableWrites()), std::size_t{1});
     }
 
-    void writeAnsweredWithAnothersZxid() {
+    void flagsResponseWithWrongZxid() {
         Server s;
         s.create(1, "/a").call(2, opcode::Create, "/b").commit(2, s.createTxn("/b"));
-        s.answer(2, opcode::Create, ErrorCode::Ok, s.at(1), Server::textOf("/b"));
+        s.respond(2, opcode::Create, ErrorCode::Ok, s.at(1), Server::textOf("/b"));
         QCOMPARE(s.findings(linearizableWrites()), std::size_t{2});  // the zxid also contradicts real time
     }
 
     void laterWriteMayNotComeBefore() {
         Server t;
         t.commit(2, t.createTxn("/a")).call(3, opcode::Create, "/b").commit(3, t.createTxn("/b"));
-        t.answer(3, opcode::Create, ErrorCode::Ok, t.at(2), Server::textOf("/b"));
-        t.call(2, opcode::Create, "/a").answer(2, opcode::Create, ErrorCode::Ok, t.at(1), Server::textOf("/a"));
+        t.respond(3, opcode::Create, ErrorCode::Ok, t.at(2), Server::textOf("/b"));
+        t.call(2, opcode::Create, "/a").respond(2, opcode::Create, ErrorCode::Ok, t.at(1), Server::textOf("/a"));
         QCOMPARE(t.findings(linearizableWrites()), std::size_t{1});
     }
 
     /// A client that comes back counts its requests from 1 again.
-    void writeAnsweredWithAnEarlierOneOfTheSameXid() {
+    void flagsResponseFromEarlierWriteWithSameXid() {
         Server s;
         s.commit(1, s.createTxn("/a")).proposed().call(1, opcode::Create, "/a");
-        s.answer(1, opcode::Create, ErrorCode::Ok, s.now(), Server::textOf("/a"));
+        s.respond(1, opcode::Create, ErrorCode::Ok, s.now(), Server::textOf("/a"));
         QCOMPARE(s.findings(linearizableWrites()), std::size_t{1});
     }
 
-    void answerMustBeWhatWasDone() {
+    void responseMustMatchCommittedTxn() {
         Server s;
         s.call(1, opcode::Create, "/a").commit(1, s.createTxn("/a"));
-        s.answer(1, opcode::Create, ErrorCode::NodeExists, s.now());
+        s.respond(1, opcode::Create, ErrorCode::NodeExists, s.now());
         QCOMPARE(s.findings(linearizableWrites()), std::size_t{1});
         Server t;
         t.call(1, opcode::Create, "/a").commit(1, t.createTxn("/a"));
-        t.answer(1, opcode::Create, ErrorCode::Ok, t.now(), Server::textOf("/b"));
+        t.respond(1, opcode::Create, ErrorCode::Ok, t.now(), Server::textOf("/b"));
         QCOMPARE(t.findings(linearizableWrites()), std::size_t{1});
     }
 
@@ -214,10 +214,10 @@ private slots:
         const std::uint64_t old = s.dataContent("/a");
         s.set(2, "/a");
         Server t = s;
-        t.call(3, opcode::GetData, "/a").answer(3, opcode::GetData, ErrorCode::Ok, t.now(), t.dataContent("/a"));
+        t.call(3, opcode::GetData, "/a").respond(3, opcode::GetData, ErrorCode::Ok, t.now(), t.dataContent("/a"));
         QCOMPARE(t.findings(readsOfAPrefix()), std::size_t{0});
         QCOMPARE(t.premise(readsOfAPrefix()), std::uint64_t{1});
-        s.call(3, opcode::GetData, "/a").answer(3, opcode::GetData, ErrorCode::Ok, s.now(), old);
+        s.call(3, opcode::GetData, "/a").respond(3, opcode::GetData, ErrorCode::Ok, s.now(), old);
         QCOMPARE(s.findings(readsOfAPrefix()), std::size_t{1});
     }
 
@@ -225,22 +225,22 @@ private slots:
         Server s;
         s.create(1, "/a").set(2, "/a").call(3, opcode::Sync, "/");
         Server t = s;
-        QCOMPARE(s.answer(3, opcode::Sync, ErrorCode::Ok, s.now()).findings(readsOfAPrefix()), std::size_t{0});
-        QCOMPARE(t.answer(3, opcode::Sync, ErrorCode::Ok, t.at(1)).findings(readsOfAPrefix()), std::size_t{1});
+        QCOMPARE(s.respond(3, opcode::Sync, ErrorCode::Ok, s.now()).findings(readsOfAPrefix()), std::size_t{0});
+        QCOMPARE(t.respond(3, opcode::Sync, ErrorCode::Ok, t.at(1)).findings(readsOfAPrefix()), std::size_t{1});
     }
 
     void readGoesBack() {
         Server s;
         s.create(1, "/a");
         const std::uint64_t old = s.dataContent("/a");
-        s.set(2, "/a").call(3, opcode::GetData, "/a").answer(3, opcode::GetData, ErrorCode::Ok, s.at(1), old);
+        s.set(2, "/a").call(3, opcode::GetData, "/a").respond(3, opcode::GetData, ErrorCode::Ok, s.at(1), old);
         QCOMPARE(s.findings(readsOfAPrefix()), std::size_t{1});
     }
 
     void readOfNothing() {
         Server s;
-        s.create(1, "/a").call(2, opcode::Exists, "/a").answer(2, opcode::Exists, ErrorCode::NoNode, s.now());
-        s.call(3, opcode::Exists, "/b").answer(3, opcode::Exists, ErrorCode::NoNode, s.now());
+        s.create(1, "/a").call(2, opcode::Exists, "/a").respond(2, opcode::Exists, ErrorCode::NoNode, s.now());
+        s.call(3, opcode::Exists, "/b").respond(3, opcode::Exists, ErrorCode::NoNode, s.now());
         QCOMPARE(s.findings(readsOfAPrefix()), std::size_t{1});
     }
 
@@ -249,7 +249,7 @@ private slots:
         for (const char* path : {"/zookeeper", "/zookeeper/config", "/zookeeper2"}) {
             Server s;
             s.create(1, "/zookeeper2").call(2, opcode::Exists, path);
-            s.answer(2, opcode::Exists, ErrorCode::NoNode, s.now());
+            s.respond(2, opcode::Exists, ErrorCode::NoNode, s.now());
             QCOMPARE(s.findings(readsOfAPrefix()), std::size_t{path == std::string("/zookeeper2")});
         }
     }
@@ -258,7 +258,7 @@ private slots:
         Server s;
         s.propose(1, s.createTxn("/a"))
             .call(2, opcode::Exists, "/a")
-            .answer(2, opcode::Exists, ErrorCode::NoNode, s.now());
+            .respond(2, opcode::Exists, ErrorCode::NoNode, s.now());
         QCOMPARE(s.findings(readsOfAPrefix()), std::size_t{1});
     }
 
@@ -315,22 +315,22 @@ private slots:
     void okMeansCommitted() {
         Server s;
         s.call(1, opcode::Create, "/a").propose(1, s.createTxn("/a"));
-        s.answer(1, opcode::Create, ErrorCode::Ok, s.now(), Server::textOf("/a"));
+        s.respond(1, opcode::Create, ErrorCode::Ok, s.now(), Server::textOf("/a"));
         QCOMPARE(s.findings(reliability()), std::size_t{1});
     }
 
     void refusedMeansNeverDone() {
         Server s;
-        s.call(1, opcode::Create, "/a").answer(1, opcode::Create, ErrorCode::NoNode, s.now());
+        s.call(1, opcode::Create, "/a").respond(1, opcode::Create, ErrorCode::NoNode, s.now());
         s.commit(1, s.createTxn("/a"));
         QCOMPARE(s.findings(reliability()), std::size_t{1});
         Server t;
         t.call(1, opcode::Create, "/a").commit(1, t.createTxn("/a"));
-        t.answer(1, opcode::Create, ErrorCode::NoNode, t.now());
+        t.respond(1, opcode::Create, ErrorCode::NoNode, t.now());
         QCOMPARE(t.findings(reliability()), std::size_t{1});
     }
 
-    void epochsKeepWhatWasAnswered() {
+    void newEpochMustKeepAcknowledgedWrites() {
         Server s;
         s.create(1, "/a");
         const trace::TxnRef first = s.last();
@@ -348,7 +348,7 @@ private slots:
     void numbersUsedTwiceSayNothing() {
         Server s;
         s.call(1, opcode::Create, "/a").call(1, opcode::Create, "/a").commit(1, s.createTxn("/a"));
-        s.answer(1, opcode::Create, ErrorCode::NodeExists, s.now());
+        s.respond(1, opcode::Create, ErrorCode::NodeExists, s.now());
         QCOMPARE(s.findings(reliability()), std::size_t{0});
     }
 
@@ -391,13 +391,13 @@ private slots:
         Server s;
         s.create(1, "/a").set(2, "/a").call(-8, opcode::SetWatches).restored(WatchKind::DataWatch, "/a", s.at(1));
         Server told = s;
-        told.fire(WatchEventType::NodeDataChanged, "/a").answer(-8, opcode::SetWatches, ErrorCode::Ok, told.now());
+        told.fire(WatchEventType::NodeDataChanged, "/a").respond(-8, opcode::SetWatches, ErrorCode::Ok, told.now());
         QCOMPARE(told.findings(noEventLost()), std::size_t{0});
         QCOMPARE(told.premise(noEventLost()), std::uint64_t{1});
         Server setAgain = s;
-        setAgain.watch(WatchKind::DataWatch, "/a").answer(-8, opcode::SetWatches, ErrorCode::Ok, s.now());
+        setAgain.watch(WatchKind::DataWatch, "/a").respond(-8, opcode::SetWatches, ErrorCode::Ok, s.now());
         QCOMPARE(setAgain.findings(noEventLost()), std::size_t{1});
-        s.answer(-8, opcode::SetWatches, ErrorCode::Ok, s.now());
+        s.respond(-8, opcode::SetWatches, ErrorCode::Ok, s.now());
         QCOMPARE(s.findings(noEventLost()), std::size_t{1});  // SetWatches gave neither an event nor a new watch
     }
 
@@ -409,14 +409,14 @@ private slots:
         // ZooKeeper, too, loses the events of a znode that was created and deleted while the client was disconnected.
         s.restored(WatchKind::ExistsWatch, "/a/b", s.at(1)).watch(WatchKind::ExistsWatch, "/a/b");
         s.restored(WatchKind::PersistentRecursive, "/a", s.at(1)).watch(WatchKind::PersistentRecursive, "/a");
-        s.answer(-8, opcode::SetWatches, ErrorCode::Ok, s.now());
+        s.respond(-8, opcode::SetWatches, ErrorCode::Ok, s.now());
         QCOMPARE(s.findings(noEventLost()), std::size_t{2});
     }
 
     void withheldForLackOfRead() {
         Server s;
         s.create(1, "/a", only("b:x")).set(2, "/a").call(-8, opcode::SetWatches);
-        s.restored(WatchKind::DataWatch, "/a", s.at(1)).answer(-8, opcode::SetWatches, ErrorCode::Ok, s.now());
+        s.restored(WatchKind::DataWatch, "/a", s.at(1)).respond(-8, opcode::SetWatches, ErrorCode::Ok, s.now());
         QCOMPARE(s.findings(noEventLost()), std::size_t{0});
     }
 
@@ -463,13 +463,13 @@ private slots:
         Server s;
         s.create(1, "/a", only("a:x")).call(2, opcode::GetData, "/a");
         Server refused = s;
-        refused.answer(2, opcode::GetData, ErrorCode::NoAuth, s.now());
+        refused.respond(2, opcode::GetData, ErrorCode::NoAuth, s.now());
         QCOMPARE(refused.findings(accessControl()), std::size_t{0});
         QCOMPARE(refused.findings(readsOfAPrefix()), std::size_t{0});
-        s.answer(2, opcode::GetData, ErrorCode::Ok, s.now(), s.dataContent("/a"));
+        s.respond(2, opcode::GetData, ErrorCode::Ok, s.now(), s.dataContent("/a"));
         QCOMPARE(s.findings(accessControl()), std::size_t{1});
         Server open;
-        open.create(1, "/a").call(2, opcode::GetData, "/a").answer(2, opcode::GetData, ErrorCode::NoAuth, open.now());
+        open.create(1, "/a").call(2, opcode::GetData, "/a").respond(2, opcode::GetData, ErrorCode::NoAuth, open.now());
         QCOMPARE(open.findings(accessControl()), std::size_t{1});
     }
 
@@ -480,7 +480,7 @@ private slots:
             Server s;
             s.create(1, "/a", tree::makeAcl(whole)).call(2, opcode::GetAcl, "/a");
             if (admin) s.proved("a:hash");
-            s.answer(2, opcode::GetAcl, ErrorCode::Ok, s.now(), s.aclContent("/a", shown));
+            s.respond(2, opcode::GetAcl, ErrorCode::Ok, s.now(), s.aclContent("/a", shown));
             return s.findings(accessControl());
         };
         QCOMPARE(ask(true, whole), std::size_t{0});
@@ -494,7 +494,7 @@ private slots:
         s.create(1, "/a", only("a:x")).proved("", tree::SuperScheme);
         Server refused = s;
         s.set(2, "/a").fire(WatchEventType::NodeDataChanged, "/a").call(3, opcode::GetData, "/a");
-        s.answer(3, opcode::GetData, ErrorCode::Ok, s.now(), s.dataContent("/a"));
+        s.respond(3, opcode::GetData, ErrorCode::Ok, s.now(), s.dataContent("/a"));
         QCOMPARE(s.findings(accessControl()), std::size_t{0});
         QCOMPARE(s.findings(eventsNeedRead()), std::size_t{0});
         refused.call(2, opcode::SetData, "/a").commit(2, tree::ErrorTxn{ErrorCode::NoAuth});
@@ -507,18 +507,18 @@ private slots:
         s.create(1, "/a", tree::makeAcl({{tree::AllPerms, "ip", "10.0.0.0/8"}, {1, "digest", "a:x"}}));
         Server refused = s;
         s.set(2, "/a").fire(WatchEventType::NodeDataChanged, "/a").call(3, opcode::GetData, "/a");
-        s.answer(3, opcode::GetData, ErrorCode::Ok, s.now(), s.dataContent("/a"));
+        s.respond(3, opcode::GetData, ErrorCode::Ok, s.now(), s.dataContent("/a"));
         QCOMPARE(s.findings(accessControl()), std::size_t{0});
         QCOMPARE(s.findings(eventsNeedRead()), std::size_t{0});
         refused.call(2, opcode::SetData, "/a").commit(2, tree::ErrorTxn{ErrorCode::NoAuth});
-        refused.call(3, opcode::GetData, "/a").answer(3, opcode::GetData, ErrorCode::NoAuth, refused.now());
+        refused.call(3, opcode::GetData, "/a").respond(3, opcode::GetData, ErrorCode::NoAuth, refused.now());
         refused.call(-8, opcode::SetWatches).restored(WatchKind::DataWatch, "/a", refused.at(1));
-        refused.answer(-8, opcode::SetWatches, ErrorCode::Ok, refused.now());
+        refused.respond(-8, opcode::SetWatches, ErrorCode::Ok, refused.now());
         QCOMPARE(refused.findings(accessControl()), std::size_t{0});
         QCOMPARE(refused.findings(noEventLost()), std::size_t{0});
         // Another entry grants this without regard to the address.
         refused.proved("a:x").call(4, opcode::GetData, "/a");
-        refused.answer(4, opcode::GetData, ErrorCode::NoAuth, refused.now());
+        refused.respond(4, opcode::GetData, ErrorCode::NoAuth, refused.now());
         QCOMPARE(refused.findings(accessControl()), std::size_t{1});
     }
 
@@ -527,7 +527,7 @@ private slots:
     void checksMayShareATreeThatIsAhead() {
         Server s;
         s.create(1, "/a").set(2, "/a").call(3, opcode::GetData, "/a");
-        s.answer(3, opcode::GetData, ErrorCode::Ok, s.now(), s.dataContent("/a")).remove(4, "/a");
+        s.respond(3, opcode::GetData, ErrorCode::Ok, s.now(), s.dataContent("/a")).remove(4, "/a");
         const SharedTree tree = ownTree();
         QCOMPARE(s.findings(linearizableWrites(tree)), std::size_t{0});  // applies the whole trace to the tree
         QCOMPARE(s.findings(readsOfAPrefix(tree)), std::size_t{0});

@@ -44,7 +44,7 @@ public:
         m_history.say(1, trace::WatchFired{Client, Session, type, m_history.text(path)});
         return *this;
     }
-    Server& answer(std::int32_t opcode = 4) {
+    Server& respond(std::int32_t opcode = 4) {
         m_history.say(1, trace::ClientReturn{Client, Session, 1, opcode, tree::ErrorCode::Ok, {}});
         return *this;
     }
@@ -57,7 +57,7 @@ public:
     }
     /// Numbers of findings of S-10, S-11 and S-13, in this order.
     std::vector<std::size_t> all() const {
-        return {findings(watchesFireOnce()), findings(eventsBeforeAnswers()), findings(noEventWithoutCause())};
+        return {findings(watchesFireOnce()), findings(eventsBeforeResponses()), findings(noEventWithoutCause())};
     }
 
 private:
@@ -75,29 +75,29 @@ class TestWatchChecks : public QObject {
 private slots:
     void soundTrace() {
         Server s;
-        s.watch(WatchKind::DataWatch, "/x").set("/x").fire(WatchEventType::NodeDataChanged, "/x").answer();
-        s.watch(WatchKind::ChildWatch, "/").create("/y").fire(WatchEventType::NodeChildrenChanged, "/").answer();
-        s.set("/x").answer();
+        s.watch(WatchKind::DataWatch, "/x").set("/x").fire(WatchEventType::NodeDataChanged, "/x").respond();
+        s.watch(WatchKind::ChildWatch, "/").create("/y").fire(WatchEventType::NodeChildrenChanged, "/").respond();
+        s.set("/x").respond();
         QCOMPARE(s.all(), (Counts{0, 0, 0}));
     }
 
     void firesAgain() {
         Server s;
         s.watch(WatchKind::DataWatch, "/x").set("/x").fire(WatchEventType::NodeDataChanged, "/x");
-        s.set("/x").fire(WatchEventType::NodeDataChanged, "/x").answer();
+        s.set("/x").fire(WatchEventType::NodeDataChanged, "/x").respond();
         QCOMPARE(s.all(), (Counts{1, 0, 0}));
     }
 
     void setAgainMayFireAgain() {
         Server s;
         for (int i = 0; i < 2; ++i)
-            s.watch(WatchKind::DataWatch, "/x").set("/x").fire(WatchEventType::NodeDataChanged, "/x").answer();
+            s.watch(WatchKind::DataWatch, "/x").set("/x").fire(WatchEventType::NodeDataChanged, "/x").respond();
         QCOMPARE(s.all(), (Counts{0, 0, 0}));
     }
 
-    void answerComesFirst() {
+    void flagsResponseBeforeEvent() {
         Server s;
-        s.watch(WatchKind::DataWatch, "/x").set("/x").answer().fire(WatchEventType::NodeDataChanged, "/x");
+        s.watch(WatchKind::DataWatch, "/x").set("/x").respond().fire(WatchEventType::NodeDataChanged, "/x");
         QCOMPARE(s.all(), (Counts{0, 1, 0}));
     }
 
@@ -109,7 +109,7 @@ private slots:
 
     void replayNeedsNoChange() {
         Server s;
-        s.call(101).fire(WatchEventType::NodeDeleted, "/x").answer(101).fire(WatchEventType::NodeDeleted, "/x");
+        s.call(101).fire(WatchEventType::NodeDeleted, "/x").respond(101).fire(WatchEventType::NodeDeleted, "/x");
         QCOMPARE(s.all(), (Counts{0, 0, 1}));  // the second event comes after the answer to SetWatches
     }
 
@@ -117,9 +117,9 @@ private slots:
         Server s;
         s.watch(WatchKind::Persistent, "/x").watch(WatchKind::DataWatch, "/y").set("/x").set("/y");
         Server sound = s;
-        sound.fire(WatchEventType::NodeDataChanged, "/x").fire(WatchEventType::NodeDataChanged, "/y").answer();
+        sound.fire(WatchEventType::NodeDataChanged, "/x").fire(WatchEventType::NodeDataChanged, "/y").respond();
         QCOMPARE(sound.findings(eventsInOrder()), std::size_t{0});
-        s.fire(WatchEventType::NodeDataChanged, "/y").fire(WatchEventType::NodeDataChanged, "/x").answer();
+        s.fire(WatchEventType::NodeDataChanged, "/y").fire(WatchEventType::NodeDataChanged, "/x").respond();
         QCOMPARE(s.findings(eventsInOrder()), std::size_t{1});
         QCOMPARE(s.all(), (Counts{0, 0, 0}));
     }
@@ -144,35 +144,35 @@ private slots:
 
     void recursiveWatchIsOwedEveryDescendant() {
         Server s;
-        s.watch(WatchKind::PersistentRecursive, "/p").create("/p/a/b").answer();
+        s.watch(WatchKind::PersistentRecursive, "/p").create("/p/a/b").respond();
         QCOMPARE(s.all(), (Counts{0, 1, 0}));
         Server t;
-        t.watch(WatchKind::PersistentRecursive, "/p").create("/pq").answer();
+        t.watch(WatchKind::PersistentRecursive, "/p").create("/pq").respond();
         QCOMPARE(t.all(), (Counts{0, 0, 0}));
     }
 
     void ordinaryWatchTakesThePlaceOfAPersistentOne() {  // as in ZooKeeper 3.8 (ZOOKEEPER-4466)
         Server s;
         s.watch(WatchKind::Persistent, "/x").watch(WatchKind::DataWatch, "/x");
-        s.set("/x").fire(WatchEventType::NodeDataChanged, "/x").answer().set("/x").answer();
+        s.set("/x").fire(WatchEventType::NodeDataChanged, "/x").respond().set("/x").respond();
         QCOMPARE(s.all(), (Counts{0, 0, 0}));
-        s.create("/x/child").answer();  // the persistent watch is still in the table of child watches
+        s.create("/x/child").respond();  // the persistent watch is still in the table of child watches
         QCOMPARE(s.all(), (Counts{0, 1, 0}));
     }
 
     void removedWatchOwesNothing() {
         Server s;
         s.watch(WatchKind::DataWatch, "/x").watch(WatchKind::ChildWatch, "/x");
-        s.remove(tree::WatcherType::DataWatches, "/x").set("/x").answer();
+        s.remove(tree::WatcherType::DataWatches, "/x").set("/x").respond();
         QCOMPARE(s.all(), (Counts{0, 0, 0}));
-        s.create("/x/child").answer();
+        s.create("/x/child").respond();
         QCOMPARE(s.all(), (Counts{0, 1, 0}));
     }
 
     void deletedZnodeIsOneEventForBothWatches() {
         Server s;
         s.create("/x").watch(WatchKind::DataWatch, "/x").watch(WatchKind::ChildWatch, "/x");
-        s.apply(tree::DeleteTxn{"/x"}).fire(WatchEventType::NodeDeleted, "/x").answer();
+        s.apply(tree::DeleteTxn{"/x"}).fire(WatchEventType::NodeDeleted, "/x").respond();
         QCOMPARE(s.all(), (Counts{0, 0, 0}));
     }
 
@@ -180,7 +180,7 @@ private slots:
         Server s;
         const auto mine = tree::makeAcl({{31, "digest", "a:b"}});
         s.apply(tree::CreateTxn{"/x", nullptr, mine, tree::ZnodeKind::Persistent, 1});
-        s.watch(WatchKind::DataWatch, "/x").set("/x").answer();
+        s.watch(WatchKind::DataWatch, "/x").set("/x").respond();
         QCOMPARE(s.all(), (Counts{0, 0, 0}));
     }
 };

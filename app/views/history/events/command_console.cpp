@@ -71,7 +71,7 @@ CommandConsole::CommandConsole(const TraceIndex& index, CommandSink& sink, LiveS
       m_sink(sink),
       m_live(live),
       m_line(new QLineEdit(this)),
-      m_answer(new Label(this)),
+      m_response(new Label(this)),
       m_log(new LongLineEdit(this)),
       m_more(new QToolButton(this)),
       m_candidates(new QStringListModel(this)),
@@ -88,11 +88,11 @@ CommandConsole::CommandConsole(const TraceIndex& index, CommandSink& sink, LiveS
     column->setSpacing(4);
     column->addWidget(m_log);
     column->addLayout(row);
-    column->addWidget(m_answer);
+    column->addWidget(m_response);
     connect(&m_live, &LiveStatus::told, this, [this] {
         if (!m_tell.isActive()) m_tell.start();
     });
-    connect(&m_live, &LiveStatus::answered, this, [this](const QString&, bool ok, const QString& text) {
+    connect(&m_live, &LiveStatus::commandFinished, this, [this](const QString&, bool ok, const QString& text) {
         if (!ok) explain(text);
     });
     writeLines();
@@ -141,10 +141,10 @@ void CommandConsole::makeLine() {
     m_line->installEventFilter(this);
     m_completer->setWidget(m_line);
     m_completer->setCompletionMode(QCompleter::UnfilteredPopupCompletion);
-    m_answer->setObjectName(u"consoleAnswer"_s);
-    m_answer->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_answer->setWordWrap(true);
-    m_answer->hide();
+    m_response->setObjectName(u"consoleAnswer"_s);
+    m_response->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_response->setWordWrap(true);
+    m_response->hide();
     connect(m_line, &QLineEdit::returnPressed, this, &CommandConsole::run);
     connect(m_line, &QLineEdit::textEdited, this, [this] {
         if (m_completer->popup()->isVisible()) complete();
@@ -180,15 +180,15 @@ void CommandConsole::run() {
     if (!command) return explain(inWindowLanguage(command.error()));
     m_line->clear();
     m_draft.clear();
-    m_answer->hide();
+    m_response->hide();
     m_sink.submit(*command);
 }
 
-void CommandConsole::tell(const QString& answer) {
+void CommandConsole::tell(const QString& response) {
     m_line->clear();
     m_draft.clear();
-    m_answer->setText(answer);
-    m_answer->show();
+    m_response->setText(response);
+    m_response->show();
 }
 
 /// The state of every node at the moment that the window shows, a line each.
@@ -202,8 +202,8 @@ QString CommandConsole::statusText() const {
 }
 
 void CommandConsole::explain(const QString& problem) {
-    m_answer->setText(tr("Error: %1").arg(problem));
-    m_answer->setVisible(!problem.isEmpty());
+    m_response->setText(tr("Error: %1").arg(problem));
+    m_response->setVisible(!problem.isEmpty());
 }
 
 /// Appends the lines that are new since the last call, in one step: a run at full speed causes thousands a second.

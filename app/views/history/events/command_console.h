@@ -42,7 +42,7 @@ private:
     void makeLine();
     void run();
     void writeLines();
-    void tell(const QString& answer);
+    void tell(const QString& response);
     QString statusText() const;
     void explain(const QString& problem);
     bool walk(int key);
@@ -57,7 +57,7 @@ private:
     const RequestLedger* m_requests = nullptr;  ///< null: only the names that were typed are known
     QLineEdit* m_line;
     QPointer<QWidget> m_before;  ///< widget that had the focus before focusLine()
-    QLabel* m_answer;
+    QLabel* m_response;
     LongLineEdit* m_log;
     QToolButton* m_more;
     QStringListModel* m_candidates;

@@ -47,14 +47,14 @@ void KeptDialogs::takeFrom(KeptDialogs& before) {
     emit changed();
 }
 
-void KeptDialogs::answered(const command::ClientRequest& request, const QString& why, bool isKnown,
-                           const tree::Znode* present) {
+void KeptDialogs::handleResponse(const command::ClientRequest& request, const QString& why, bool isKnown,
+                                 const tree::Znode* present) {
     const auto kept = std::ranges::find_if(m_kept, [&request](const Kept& each) {
-        return !each.isAnswered && each.sent.verb == request.verb && each.sent.path == request.path;
+        return !each.hasResponse && each.sent.verb == request.verb && each.sent.path == request.path;
     });
     if (kept == m_kept.end()) return;
     RequestDialog* dialog = kept->dialog;
-    kept->isAnswered = true;
+    kept->hasResponse = true;
     if (why.isEmpty()) {
         if (dialog->request() != kept->sent) return;  // it was opened again, and holds newer text
         dialog->hide();
@@ -81,7 +81,7 @@ std::vector<std::string> KeptDialogs::paths() const {
 bool KeptDialogs::reopen(const std::string& path) {
     const auto kept = std::ranges::find_if(m_kept, [&path](const Kept& each) { return each.sent.path == path; });
     if (kept == m_kept.end()) return false;
-    if (!kept->isAnswered) kept->dialog->sayRefused(tr("no response yet"), false, nullptr);
+    if (!kept->hasResponse) kept->dialog->sayRefused(tr("no response yet"), false, nullptr);
     kept->dialog->comeBack();
     return true;
 }

@@ -42,8 +42,8 @@ public:
     void takeFrom(KeptDialogs& before);
     /// Takes the answer to a request; the arguments are those of sayRefused(). `why` is empty if it was carried out.
     /// Does nothing unless a dialog waits for that request.
-    void answered(const command::ClientRequest& request, const QString& why, bool isKnown = true,
-                  const tree::Znode* present = nullptr);
+    void handleResponse(const command::ClientRequest& request, const QString& why, bool isKnown = true,
+                        const tree::Znode* present = nullptr);
 
     /// The znodes of the dialogs that wait for an answer or for the user.
     std::vector<std::string> paths() const;
@@ -61,7 +61,7 @@ private:
     struct Kept {
         RequestDialog* dialog = nullptr;
         command::ClientRequest sent;
-        bool isAnswered = false;
+        bool hasResponse = false;
     };
 
     void forget(const RequestDialog* dialog);

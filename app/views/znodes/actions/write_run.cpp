@@ -54,13 +54,13 @@ void WriteRun::refused(const command::ClientRequest& request, const QString& why
                     .arg(m_title, QString::number(m_next), QString::number(m_requests.size()), reason));
 }
 
-void WriteRun::answered(const RequestAnswer& answer) {
-    if (!awaits(answer.request)) return;
-    if (!answer.known) {
+void WriteRun::handleResponse(const RequestOutcome& response) {
+    if (!awaits(response.request)) return;
+    if (!response.known) {
         stop(false, tr("%1: connection lost. The outcome of step %2 of %3 is unknown.")
                         .arg(m_title, QString::number(m_next), QString::number(m_requests.size())));
-    } else if (answer.error != tree::ErrorCode::Ok) {
-        refused(answer.request, errorReasonText(answer.error));
+    } else if (response.error != tree::ErrorCode::Ok) {
+        refused(response.request, errorReasonText(response.error));
     } else if (m_next == m_requests.size()) {
         stop(true, tr("%1: done.").arg(m_title));
     } else {

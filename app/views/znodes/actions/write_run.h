@@ -18,7 +18,7 @@ QString rejectionReason(const command::ClientRequest& request, tree::ErrorCode e
 class WriteRun : public QObject {
     Q_OBJECT
 public:
-    /// Sends one request; its answer comes by answered().
+    /// Sends one request; its answer comes by handleResponse().
     using Ask = std::function<void(const command::ClientRequest&)>;
 
     explicit WriteRun(Ask ask, QObject* parent = nullptr);
@@ -28,7 +28,7 @@ public:
     void start(const QString& title, std::vector<command::ClientRequest> requests);
     /// Sends no further request. The request under way may still take effect.
     void cancel();
-    void answered(const RequestAnswer& answer);
+    void handleResponse(const RequestOutcome& response);
     /// The ensemble did not take the request. `why`: the reason, as the end of a sentence.
     void refused(const command::ClientRequest& request, const QString& why);
 

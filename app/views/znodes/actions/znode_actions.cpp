@@ -191,7 +191,7 @@ void ZnodeActions::send(const RequestDialog& dialog) {
     if (const auto* access = qobject_cast<const AclDialog*>(&dialog)) {
         const tree::Znode* present = m_tree().find(request.path);
         const QString why = access->whyNotFor(present);
-        if (!why.isEmpty()) return m_dialogs.answered(request, why, true, present);
+        if (!why.isEmpty()) return m_dialogs.handleResponse(request, why, true, present);
     }
     if (request.verb == command::ClientVerb::Create && !request.sequential) emit awaited(request.path);
     m_client.ask(request);

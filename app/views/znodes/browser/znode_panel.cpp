@@ -118,8 +118,8 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientIn
     connectTree();
     connectDetails();
     connectWays();
-    connect(&clients, &ClientInfo::answered, this, [this](const RequestAnswer& answer) {
-        if (isWindowClient(answer.client)) takeAnswer(answer);
+    connect(&clients, &ClientInfo::responseReceived, this, [this](const RequestOutcome& response) {
+        if (isWindowClient(response.client)) onResponse(response);
     });
     connect(&clients, &ClientInfo::watchesFired, this, &ZnodePanel::sayFired);
     const auto refreshReadOnly = [this, &sink] { setReadOnly(sink.whyNot(command::ClientRequest{})); };
@@ -521,25 +521,25 @@ void ZnodePanel::takeVerdict(const QString& command, bool ok, const QString& tex
     const auto* request = parsed ? std::get_if<command::ClientRequest>(&*parsed) : nullptr;
     if (!request || !isWindowClient(request->client)) return;
     m_run.refused(*request, text);
-    m_editor->answered(request->path, request->data, text);
-    m_actions->dialogs().answered(*request, text);
+    m_editor->handleResponse(request->path, request->data, text);
+    m_actions->dialogs().handleResponse(*request, text);
 }
 
-void ZnodePanel::takeAnswer(const RequestAnswer& answer) {
-    const bool refused = answer.known && answer.error != tree::ErrorCode::Ok;
-    const bool isSave = answer.request.verb == command::ClientVerb::Set;
+void ZnodePanel::onResponse(const RequestOutcome& response) {
+    const bool refused = response.known && response.error != tree::ErrorCode::Ok;
+    const bool isSave = response.request.verb == command::ClientVerb::Set;
     const bool inRun = m_run.running() && !isSave;
-    m_run.answered(answer);
-    QString why = refused        ? rejectionReason(answer.request, answer.error)
-                  : answer.known ? QString()
-                                 : tr("the connection was lost");
-    if (refused && answer.error == tree::ErrorCode::NoAuth) why = tr("%1 (sign in using Znode > ACL)").arg(why);
-    const std::string& path = answer.request.path;
-    if (isSave || answer.request.verb == command::ClientVerb::Create)
-        m_editor->answered(path, answer.request.data, why, answer.known);
+    m_run.handleResponse(response);
+    QString why = refused          ? rejectionReason(response.request, response.error)
+                  : response.known ? QString()
+                                   : tr("the connection was lost");
+    if (refused && response.error == tree::ErrorCode::NoAuth) why = tr("%1 (sign in using Znode > ACL)").arg(why);
+    const std::string& path = response.request.path;
+    if (isSave || response.request.verb == command::ClientVerb::Create)
+        m_editor->handleResponse(path, response.request.data, why, response.known);
     const NodeId leader = m_index.leader();
-    m_actions->dialogs().answered(answer.request, why, answer.known,
-                                  leader ? m_index.node(leader).tree.find(path) : nullptr);
+    m_actions->dialogs().handleResponse(response.request, why, response.known,
+                                        leader ? m_index.node(leader).tree.find(path) : nullptr);
     if (why.isEmpty()) return;
     if (path == m_awaited) m_awaited.clear();
     if (inRun) return;                 // the run reports its own end
@@ -548,7 +548,7 @@ void ZnodePanel::takeAnswer(const RequestAnswer& answer) {
         const QString format = refused ? tr("%1 was not saved: %2.") : tr("%1 may not have been saved: %2.");
         return emit said(format.arg(QString::fromStdString(path), why));
     }
-    const QString what = WindowClient::text(answer.request).left(120).section(u": "_s, 1);
+    const QString what = WindowClient::text(response.request).left(120).section(u": "_s, 1);
     emit said(refused ? tr("%1 failed: %2").arg(what, why) : tr("The outcome of %1 is unknown: %2").arg(what, why));
 }
 

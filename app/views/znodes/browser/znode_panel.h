@@ -97,7 +97,7 @@ private:
     void goTo(const std::string& path);
     void showUnsaved();
     void showKeptText(const std::string& path);
-    void takeAnswer(const RequestAnswer& answer);
+    void onResponse(const RequestOutcome& response);
     void sayFired(std::size_t before);
 
     const TraceIndex& m_index;

@@ -333,7 +333,7 @@ void ZnodeEditor::releaseHeldSave() {
         held->bytes = *m_document.inFlight();
         return send(*held);
     }
-    answered(held->path, held->bytes, tr("the text has a syntax error"));
+    handleResponse(held->path, held->bytes, tr("the text has a syntax error"));
     if (!isShown)
         return emit said(
             tr("%1 was not saved because its text has a syntax error.").arg(QString::fromStdString(held->path)));
@@ -346,7 +346,8 @@ void ZnodeEditor::send(const ZnodeDocument::Save& save) {
     emit saveRequested(save.path, save.bytes, save.version, save.czxid);
 }
 
-void ZnodeEditor::answered(const std::string& path, const std::string& bytes, const QString& problem, bool isKnown) {
+void ZnodeEditor::handleResponse(const std::string& path, const std::string& bytes, const QString& problem,
+                                 bool isKnown) {
     if (const auto stored = m_drafts.find(path); stored != m_drafts.end()) {
         ZnodeDocument& document = stored->second;
         if (document.inFlight() != bytes) return;

@@ -38,7 +38,7 @@ public:
     void moveTexts(const std::string& from, const std::string& to);
     /// Handles the response to saveRequested() or createRequested(). `problem` is an error message, or an empty string
     /// on success. After an error the text counts as unsaved again. `isKnown` is false if the outcome is unknown.
-    void answered(const std::string& path, const std::string& bytes, const QString& problem, bool isKnown = true);
+    void handleResponse(const std::string& path, const std::string& bytes, const QString& problem, bool isKnown = true);
     /// Disables writing for the reason `why`. An empty string enables writing.
     void setReadOnly(const QString& why);
     /// Sets the reason that saves are delayed. An empty string means that they are sent immediately.

@@ -32,7 +32,7 @@ public:
     void stop() override {}
     void execute(const command::Command& command, trace::CommandSource) override {
         ++executed;
-        emit commandAnswered(QString::fromStdString(command::format(command)), true,
+        emit commandFinished(QString::fromStdString(command::format(command)), true,
                              "done: " + command::format(command));
     }
     void reportStatus() override { emit statusReported(QStringLiteral("idle")); }
@@ -175,11 +175,11 @@ private slots:
         QTRY_VERIFY(second.upTo == nothing.upTo);
     }
 
-    void answersGoToWhoAsked() {
+    void routesResponsesToRequester() {
         Watcher first(m_options);
         Watcher second(m_options);
-        QSignalSpy ofFirst(&first.ensemble, &Backend::commandAnswered);
-        QSignalSpy ofSecond(&second.ensemble, &Backend::commandAnswered);
+        QSignalSpy ofFirst(&first.ensemble, &Backend::commandFinished);
+        QSignalSpy ofSecond(&second.ensemble, &Backend::commandFinished);
         QSignalSpy status(&second.ensemble, &Backend::statusReported);
         happens(1);
         QTRY_COMPARE(first.records.size(), std::size_t{1});
@@ -199,10 +199,10 @@ private slots:
     /// The servers need the password, and the logs of the window must not have it.
     void aPasswordIsSentAndNotShown() {
         Watcher watcher(m_options);
-        QSignalSpy answered(&watcher.ensemble, &Backend::commandAnswered);
+        QSignalSpy answered(&watcher.ensemble, &Backend::commandFinished);
         // QSignalSpy would record the signal on the backend's thread.
         QStringList given;
-        connect(&m_handle->backend(), &Backend::commandAnswered, &watcher.ensemble,
+        connect(&m_handle->backend(), &Backend::commandFinished, &watcher.ensemble,
                 [&given](const QString& command) { given.append(command); });
         watcher.ensemble.execute(*command::parse("client a: auth digest a:secret"), trace::CommandSource::User);
         QTRY_COMPARE(answered.count(), 1);
@@ -210,10 +210,10 @@ private slots:
         QVERIFY(given.first().contains(QStringLiteral("secret")));
         QVERIFY(answered.first().first().toString().startsWith(QStringLiteral("client a: auth hashed \"a:")));
     }
-    void whoLeftGetsNoAnswer() {
+    void dropsResponseForDisconnectedClient() {
         auto first = std::make_unique<Watcher>(m_options);
         Watcher second(m_options);
-        QSignalSpy ofSecond(&second.ensemble, &Backend::commandAnswered);
+        QSignalSpy ofSecond(&second.ensemble, &Backend::commandFinished);
         happens(1);
         QTRY_COMPARE(first->records.size(), std::size_t{1});
         QTRY_COMPARE(second.records.size(), std::size_t{1});
@@ -232,7 +232,7 @@ private slots:
         QLocalServer leaving;
         QVERIFY(leaving.listen(keptSocket(m_folder.path())));
         Watcher watcher(m_options);
-        QSignalSpy answered(&watcher.ensemble, &Backend::commandAnswered);
+        QSignalSpy answered(&watcher.ensemble, &Backend::commandFinished);
         watcher.ensemble.execute(command::parse("kill 1").value(), trace::CommandSource::User);
         QVERIFY(leaving.waitForNewConnection(10'000));
         leaving.nextPendingConnection()->abort();
@@ -243,9 +243,9 @@ private slots:
         QCOMPARE(english(answered.at(0).at(2)), QStringLiteral("done: kill 1"));
         QCOMPARE(english(answered.at(1).at(2)), QStringLiteral("done: kill 2"));
     }
-    void whoStopsAnswersWhatWasAsked() {
+    void stopFailsPendingCommands() {
         Watcher watcher(m_options);
-        QSignalSpy answered(&watcher.ensemble, &Backend::commandAnswered);
+        QSignalSpy answered(&watcher.ensemble, &Backend::commandFinished);
         happens(1);
         QTRY_COMPARE(watcher.records.size(), std::size_t{1});
         watcher.ensemble.execute(command::parse("kill 1").value(), trace::CommandSource::User);
@@ -270,7 +270,7 @@ private slots:
     void itsEndIsNoticed() {
         Watcher watcher(m_options);
         QSignalSpy ended(&watcher.ensemble, &Backend::failed);
-        QSignalSpy answered(&watcher.ensemble, &Backend::commandAnswered);
+        QSignalSpy answered(&watcher.ensemble, &Backend::commandFinished);
         happens(1);
         QTRY_COMPARE(watcher.records.size(), std::size_t{1});
         m_server.reset();

@@ -25,7 +25,7 @@ const std::vector<daemon_protocol::Message>& examples() {
     static const std::vector<daemon_protocol::Message> all{
         daemon_protocol::Hello{},
         daemon_protocol::Trace{VirtualTime::ofMs(1234), QByteArray("\0QS\n", 4)},
-        daemon_protocol::Answer{false, problemsOfAllServers()},
+        daemon_protocol::Response{false, problemsOfAllServers()},
         daemon_protocol::Endpoints{{{NodeId{1}, 2181}, {NodeId{2}, 0}}},
         daemon_protocol::Leader{NodeId{3}},
         daemon_protocol::Rate{12.5},

@@ -20,7 +20,7 @@ private slots:
     }
 
     /// The answer of a leader of Apache ZooKeeper 3.8.0.
-    void theAnswerOfALeader() {
+    void parsesLeaderResponse() {
         const auto report = parseReport(
             "Zookeeper version: 3.8.0-${mvngit.commit.id}, built on 2022-12-18 22:48 UTC\n"
             "Latency min/avg/max: 0/1.25/37\nReceived: 12\nSent: 11\nConnections: 2\nOutstanding: 1\n"
@@ -52,7 +52,7 @@ private slots:
         QVERIFY(!latencyBetween(before, now));  // the mean has too few decimals for 100 of so many
     }
 
-    void otherAnswersAreNoReport() {
+    void rejectsOtherResponses() {
         QVERIFY(!parseReport("").has_value());
         QVERIFY(!parseReport("This ZooKeeper instance is not currently serving requests\n").has_value());
         QVERIFY(!parseReport("srvr is not executed because it is not in the whitelist.\n").has_value());

@@ -46,7 +46,7 @@ private slots:
     }
 
     /// Something else may answer at the port of an admin server.
-    void otherAnswers() {
+    void rejectsOtherResponses() {
         QVERIFY(parseConnections("cons is not executed because it is not in the whitelist.\n").isEmpty());
         QVERIFY(parseOwners("").empty());
         for (const char* other : {"", "<html></html>", "[]", "{}", R"({"command": "connections", "error": "no"})"})

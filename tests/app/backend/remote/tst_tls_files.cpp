@@ -89,10 +89,10 @@ private slots:
         });
         QVERIFY(server.listen(QHostAddress::LocalHost));
         const ServerPlace at{u"127.0.0.1"_s, server.serverPort()};
-        QByteArray answer;
+        QByteArray response;
         QString problem;
         const auto take = [&](const QByteArray& said, const QString& why) {
-            answer = said;
+            response = said;
             problem = why;
         };
         askWord(at, loadTls(files, {}).tls, "srvr", MaxListingBytes, this, take);
@@ -100,7 +100,7 @@ private slots:
         QVERIFY2(problem.contains(u"host name"_s), qPrintable(problem));
         files.checksNames = false;
         askWord(at, loadTls(files, {}).tls, "srvr", MaxListingBytes, this, take);
-        QTRY_COMPARE_WITH_TIMEOUT(answer, QByteArray("received srvr"), PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(response, QByteArray("received srvr"), PatienceMs);
     }
 
 private:

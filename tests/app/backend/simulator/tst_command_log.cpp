@@ -21,8 +21,8 @@ struct Live {
     void user(const std::string& text) {
         const auto command = command::parse(text);
         if (!command) qFatal("%s", text.c_str());
-        const auto answer = run.execute(*command, trace::CommandSource::User, false);
-        if (!answer) qFatal("%s: %s", text.c_str(), answer.error().message().c_str());
+        const auto response = run.execute(*command, trace::CommandSource::User, false);
+        if (!response) qFatal("%s: %s", text.c_str(), response.error().message().c_str());
     }
     void pass(int millis) { run.runUntil(run.simulator().now() + VirtualTime::ofMs(millis)); }
     std::string text() { return run.log().text({"saved"}, run.end()); }

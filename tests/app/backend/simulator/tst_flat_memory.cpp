@@ -41,7 +41,7 @@ private slots:
                     command("client a: set /x hello");
                 run.runUntil(run.simulator().now() + VirtualTime::ofMs(100));
                 QVERIFY(run.takeBatch().findings.empty());
-                for (const client::NamedAnswer& answer : run.takeAnswers())
+                for (const client::NamedResponse& answer : run.takeResponses())
                     answered += answer.error == tree::ErrorCode::Ok ? 1 : 0;
             }
         };

@@ -101,7 +101,7 @@ private slots:
         }
     }
 
-    void wordGoesInAndAnswerComesOut() {
+    void relaysFourLetterWordAndResponse() {
         Gateway gateway(Replicas);
         QSignalSpy waiting(&gateway, &Gateway::commandsWaiting);
         QTcpSocket socket;

@@ -143,7 +143,7 @@ private slots:
         QVERIFY(c.complaint().empty());
     }
 
-    void clientPingIsAnsweredHereWithTheLastZxid() {
+    void repliesToPingLocallyWithLastZxid() {
         OutsideConnection c = established();
         c.fromClient(request(1), Start);
         c.fromReplica(reply(1, 0x100000007), false, Start, {});
@@ -194,7 +194,7 @@ private slots:
         QVERIFY(passed(c) == "<ping>");
     }
 
-    void answersToInjectedPingsAreSwallowed() {
+    void discardsRepliesToInjectedPings() {
         OutsideConnection c = established();
         c.fromReplica(pingReply(9) + reply(3, 9), false, Start, {});
         QVERIFY(c.takeToClient() == reply(3, 9));
@@ -342,7 +342,7 @@ private slots:
         QVERIFY(passed(c) == request(Limit + 1));
     }
 
-    void longAnswersAreAskedForOneAtATime() {
+    void throttlesRequestsAfterLargeReplies() {
         OutsideConnection c = established();
         std::string sent;
         for (int i = 1; i <= 20; ++i)
@@ -351,9 +351,9 @@ private slots:
         std::string first;
         for (int i = 1; i <= 16; ++i)
             first += request(i);
-        QVERIFY(passed(c) == first);  // each reply is assumed to take 1/16 of AnswerBudget until the first one comes
+        QVERIFY(passed(c) == first);  // each reply is assumed to take 1/16 of ResponseBudget until the first one comes
         const std::string longReply =
-            frame(int32(1) + int64(1) + int32(0) + std::string(OutsideConnection::AnswerBudget - 100, 'x'));
+            frame(int32(1) + int64(1) + int32(0) + std::string(OutsideConnection::ResponseBudget - 100, 'x'));
         for (int i = 1; i < 16; ++i) {
             c.fromReplica(longReply, false, Start, {});
             QVERIFY(!c.hasCommands());

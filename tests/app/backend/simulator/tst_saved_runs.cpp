@@ -86,8 +86,8 @@ private slots:
         const trace::Batch all = run.takeBatch();
         std::vector<tree::ErrorCode> reads;
         for (const trace::Record& each : all.records) {
-            const auto* answer = trace::as<trace::ClientReturn>(each);
-            if (answer && answer->opcode == 4) reads.push_back(answer->error);
+            const auto* response = trace::as<trace::ClientReturn>(each);
+            if (response && response->opcode == 4) reads.push_back(response->error);
         }
         QVERIFY((reads == std::vector{tree::ErrorCode::NoAuth, tree::ErrorCode::Ok}));
         for (const Text& text : all.texts)

@@ -49,8 +49,8 @@ public:
                 sayings.append(QString::fromStdString(saying.message.text));
             if (acknowledging) handle.backend().acknowledge();
         });
-        connect(ensemble, &Backend::commandAnswered, this, [this](const QString& command, bool ok, const Text& text) {
-            answers.append(command + (ok ? QStringLiteral(" ok ") : QStringLiteral(" error ")) + english(text));
+        connect(ensemble, &Backend::commandFinished, this, [this](const QString& command, bool ok, const Text& text) {
+            responses.append(command + (ok ? QStringLiteral(" ok ") : QStringLiteral(" error ")) + english(text));
         });
         connect(ensemble, &Backend::leaderChanged, this, [this](NodeId now) { leader = now; });
         connect(ensemble, &Backend::paceChanged, this, [this](double, const Text& why) { paces.append(english(why)); });
@@ -118,7 +118,7 @@ public:
     BackendHandle handle;
     std::vector<trace::BatchPtr> batches;
     bool acknowledging = true;
-    QStringList answers;
+    QStringList responses;
     QStringList paces;
     QStringList failures;
     QStringList busy;
@@ -319,8 +319,8 @@ private slots:
             const std::string next = consumer.nextDelivery();
             if (next.empty()) break;
             consumer.user(next.c_str());
-            QTRY_COMPARE_WITH_TIMEOUT(consumer.answers.size(), delivered + 3, PatienceMs);
-            QVERIFY2(consumer.answers.last().contains(QStringLiteral(" ok ")), qPrintable(consumer.answers.last()));
+            QTRY_COMPARE_WITH_TIMEOUT(consumer.responses.size(), delivered + 3, PatienceMs);
+            QVERIFY2(consumer.responses.last().contains(QStringLiteral(" ok ")), qPrintable(consumer.responses.last()));
         }
         QCOMPARE(delivered, 7);  // a request, two proposals, acks and commits; the session opens by itself
         QVERIFY2(consumer.log.last().startsWith(QStringLiteral("x #1: ok")), qPrintable(consumer.log.last()));
@@ -375,7 +375,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(consumer.count<trace::SessionOpened>() == 1, PatienceMs);
     }
 
-    void commandsAreAnsweredInOrder() {
+    void respondsToCommandsInOrder() {
         Consumer consumer(quick());
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
         consumer.user("kill 2");
@@ -383,11 +383,11 @@ private slots:
         consumer.handle.call(&Backend::reportStatus);
         consumer.user("restart 2");
         consumer.user("conn 5 open 1");
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.answers.size(), 4, PatienceMs);
-        QVERIFY(consumer.answers[0].startsWith(QStringLiteral("kill 2 ok")));
-        QVERIFY(consumer.answers[1].startsWith(QStringLiteral("kill 2 error")));
-        QVERIFY(consumer.answers[2].startsWith(QStringLiteral("restart 2 ok")));
-        QVERIFY(consumer.answers[3].contains(QStringLiteral("error conn is reserved")));
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.responses.size(), 4, PatienceMs);
+        QVERIFY(consumer.responses[0].startsWith(QStringLiteral("kill 2 ok")));
+        QVERIFY(consumer.responses[1].startsWith(QStringLiteral("kill 2 error")));
+        QVERIFY(consumer.responses[2].startsWith(QStringLiteral("restart 2 ok")));
+        QVERIFY(consumer.responses[3].contains(QStringLiteral("error conn is reserved")));
         QCOMPARE(consumer.statuses.size(), 1);
         QVERIFY(consumer.statuses[0].contains(QStringLiteral("2 down")));
     }
@@ -423,8 +423,8 @@ private slots:
         QCOMPARE(socket.error(), QAbstractSocket::RemoteHostClosedError);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.clients.isEmpty(), PatienceMs);
         consumer.user("conn 999 close");
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.answers.size(), 2, PatienceMs);
-        QVERIFY(consumer.answers.last().contains(QStringLiteral("error that connection does not exist")));
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.responses.size(), 2, PatienceMs);
+        QVERIFY(consumer.responses.last().contains(QStringLiteral("error that connection does not exist")));
     }
 
     void killedNodeClosesItsPort() {
@@ -471,8 +471,8 @@ private slots:
         QVERIFY(report.readAll().contains("seed=4711"));
         report.remove();
         consumer.user("kill 1");
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.answers.size(), 1, PatienceMs);
-        QVERIFY(consumer.answers[0].contains(QStringLiteral(" error ")));
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.responses.size(), 1, PatienceMs);
+        QVERIFY(consumer.responses[0].contains(QStringLiteral(" error ")));
         QTRY_VERIFY_WITH_TIMEOUT(healthy.leader, PatienceMs);
         QVERIFY(healthy.failures.isEmpty());
     }
@@ -640,7 +640,7 @@ private slots:
         live.user("client x at all");
         live.user("client x: create /x \"1\"");
         live.user("kill 9");  // refused: there is no node 9
-        QTRY_COMPARE_WITH_TIMEOUT(live.answers.size(), 4, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(live.responses.size(), 4, PatienceMs);
         const VirtualTime then = live.upTo();
         QTRY_VERIFY_WITH_TIMEOUT(live.upTo() > then + VirtualTime::ofMs(3000), PatienceMs);
         live.handle.call(&TimeControl::setPace, app::Pace{true, true, 1.0});
@@ -676,7 +676,7 @@ private slots:
         QCOMPARE(repeated.upTo().us, live.upTo().us);
         QCOMPARE(repeated.paces.last(), QStringLiteral("paused"));
         QCOMPARE(repeated.hash(again), live.hash(options));
-        QTRY_COMPARE_WITH_TIMEOUT(repeated.answers.size(), 1, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(repeated.responses.size(), 1, PatienceMs);
     }
 
     /// Nodes of Paxos serve no clients, so they take no ports.

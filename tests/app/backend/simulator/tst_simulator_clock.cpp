@@ -33,8 +33,8 @@ sim::Simulator settled(int voters) {
 }
 
 void order(sim::Simulator& simulator, const char* text) {
-    const auto answer = simulator.execute(command::parse(text).value(), trace::CommandSource::User);
-    QVERIFY2(answer.ok(), text);
+    const auto response = simulator.execute(command::parse(text).value(), trace::CommandSource::User);
+    QVERIFY2(response.ok(), text);
 }
 
 /// Plays the Lab at the calm pace. Returns the wall time in seconds until `done`.

@@ -16,12 +16,12 @@ struct Bench {
     test::SmallEnsemble ensemble;
     ClientInfo clients{ensemble.index};
     const RequestLedger& ledger = clients.requests;
-    std::vector<RequestAnswer> answers;
+    std::vector<RequestOutcome> responses;
 
     Bench() {
         ensemble.observer = [this](const trace::Batch&) { clients.finishBatch(); };
-        QObject::connect(&clients, &ClientInfo::answered,
-                         [this](const RequestAnswer& each) { answers.push_back(each); });
+        QObject::connect(&clients, &ClientInfo::responseReceived,
+                         [this](const RequestOutcome& each) { responses.push_back(each); });
     }
     void run(const std::string& text) {
         ensemble.run(text);
@@ -39,16 +39,16 @@ private slots:
         Bench b;
         b.run("client ada: create /a x");
         b.run("client ada: create /a x");
-        QCOMPARE(b.answers.size(), std::size_t{2});
-        QVERIFY(b.answers[0].error == tree::ErrorCode::Ok);
-        QVERIFY(b.answers[1].error == tree::ErrorCode::NodeExists);
-        QCOMPARE(b.answers[1].client, std::string("ada"));
-        QCOMPARE(b.answers[1].request.path, std::string("/a"));
+        QCOMPARE(b.responses.size(), std::size_t{2});
+        QVERIFY(b.responses[0].error == tree::ErrorCode::Ok);
+        QVERIFY(b.responses[1].error == tree::ErrorCode::NodeExists);
+        QCOMPARE(b.responses[1].client, std::string("ada"));
+        QCOMPARE(b.responses[1].request.path, std::string("/a"));
     }
 
     void a_session_gets_the_name_of_the_only_client_that_can_be_it() {
         Bench b;
-        b.ensemble.answers = false;
+        b.ensemble.responds = false;
         b.ensemble.run("client ada: create /a x");
         b.run("client bob: create /b x");
         QCOMPARE(b.ledger.clientOf(b.ensemble.sessionOf("ada")), std::string("ada"));
@@ -78,7 +78,7 @@ private slots:
 
     void equal_requests_at_once_find_their_clients() {
         Bench b;
-        b.ensemble.answers = false;
+        b.ensemble.responds = false;
         for (const char* text :
              {"client bob at 1", "client ada at 1", "client bob: create /a x", "client ada: create /a x"})
             b.ensemble.run(text);
@@ -114,40 +114,40 @@ private slots:
         b.ensemble.record(b.ensemble.Leader, trace::VersionKept{writes[0], {}});
         b.ensemble.record(b.ensemble.Follower, trace::VersionKept{writes[2], {}});
         b.run("client ada: get /a");
-        QCOMPARE(b.answers.back().read->data, std::optional<std::string>("1"));
+        QCOMPARE(b.responses.back().read->data, std::optional<std::string>("1"));
         b.ensemble.record(b.ensemble.Leader, trace::VersionKept{writes[1], {}});
         b.run("client ada: get /a");
-        QCOMPARE(b.answers.back().read->data, std::optional<std::string>("2\n1"));
+        QCOMPARE(b.responses.back().read->data, std::optional<std::string>("2\n1"));
     }
 
     void a_refused_multi_says_what_refused_it() {
         Bench b;
         b.run("client ada: create /a x");
         b.run("client ada: multi set /a y 0; create /a z");
-        QVERIFY(b.answers.back().error == tree::ErrorCode::NodeExists);
+        QVERIFY(b.responses.back().error == tree::ErrorCode::NodeExists);
         b.run("client ada: multi set /a y 0; create /b z");
-        QVERIFY(b.answers.back().error == tree::ErrorCode::Ok);
+        QVERIFY(b.responses.back().error == tree::ErrorCode::Ok);
     }
 
     void a_lost_connection_leaves_the_outcome_unknown() {
         Bench b;
-        b.ensemble.answers = false;
+        b.ensemble.responds = false;
         b.run("client ada: set /a x");
-        QVERIFY(b.answers.empty());
+        QVERIFY(b.responses.empty());
         b.ensemble.record(b.ensemble.Leader, trace::ClientDisconnected{b.ensemble.connectionOf("ada"), {}, {}});
         b.ensemble.flush();
-        QCOMPARE(b.answers.size(), std::size_t{1});
-        QVERIFY(!b.answers[0].known);
+        QCOMPARE(b.responses.size(), std::size_t{1});
+        QVERIFY(!b.responses[0].known);
     }
 
     void so_does_a_server_that_is_killed() {
         Bench b;
-        b.ensemble.answers = false;
+        b.ensemble.responds = false;
         b.run("client ada: set /a x");
         b.ensemble.record(b.ensemble.Leader, trace::NodeKilled{1});
         b.ensemble.flush();
-        QCOMPARE(b.answers.size(), std::size_t{1});
-        QVERIFY(!b.answers[0].known);
+        QCOMPARE(b.responses.size(), std::size_t{1});
+        QVERIFY(!b.responses[0].known);
     }
 
     /// The session of a program that was killed lives on for a while, and must not pass for that of the new one.
@@ -194,12 +194,12 @@ private slots:
         const auto last = b.ledger.history().last("billing", VirtualTime::ofMs(1));
         QCOMPARE(last->request.path, std::string("/a"));
         QVERIFY(!last->at.isNever());
-        QVERIFY(b.answers.empty());
+        QVERIFY(b.responses.empty());
     }
 
     void the_history_tells_what_was_open_at_a_moment() {
         Bench b;
-        b.ensemble.answers = false;
+        b.ensemble.responds = false;
         b.run("client ada: set /a x");
         b.ensemble.pass(1000);
         b.ensemble.record(b.ensemble.Leader, trace::ClientDisconnected{b.ensemble.connectionOf("ada"), {}, {}});

@@ -87,7 +87,7 @@ private slots:
         QCOMPARE(buckets[2].committed, 1);
     }
 
-    void a_write_takes_from_its_call_to_its_answer_and_a_read_does_not_count() {
+    void measuresWriteLatencyAndIgnoresReads() {
         Fixture f;
         f.b.add(ms(0), 2, trace::ClientCall{ConnectionId{1}, {}, 1, 1, {}});
         f.b.add(ms(0), 2, trace::ClientCall{ConnectionId{1}, {}, 2, 4, {}});
@@ -105,7 +105,7 @@ private slots:
         QCOMPARE(everything(f.activity())[0].writes.count(), std::int64_t{1});
     }
 
-    void a_write_without_an_answer_has_no_latency() {
+    void writeWithoutResponseHasNoLatency() {
         Fixture f;
         f.b.add(ms(0), 2, trace::ClientCall{ConnectionId{1}, {}, 1, 1, {}});
         f.b.add(ms(10), 2, trace::ClientDisconnected{ConnectionId{1}, {}, {}});

@@ -60,7 +60,7 @@ private slots:
     }
 
     /// Views refresh when the index has changed. By hand no further batch follows that would set them right.
-    void views_find_the_answer_of_the_batch() {
+    void responsesAreVisibleWhenIndexUpdates() {
         test::SmallEnsemble ensemble;
         Run run(trace::Setting{Membership::ofSize(3, 0)});
         ensemble.observer = [&run](const trace::Batch& batch) { run.append(batch); };

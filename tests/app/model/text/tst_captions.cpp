@@ -201,7 +201,7 @@ private slots:
         QCOMPARE(f.captions().back().open + f.captions().back().dropped, 0);
     }
 
-    void what_waits_for_an_answer_is_unknown_when_the_connection_ends() {
+    void disconnectLeavesPendingWritesUnknown() {
         Fixture f;
         f.add(1, trace::ClientCall{ConnectionId{1}, {}, 1, 1, {}});
         f.add(1, trace::ClientCall{ConnectionId{1}, {}, 2, 4, {}});  // opcode 4 is a read
@@ -211,13 +211,13 @@ private slots:
         f.add(1, trace::ClientDisconnected{ConnectionId{2}, {}, {}});
         QCOMPARE(f.captions().size(), before);
         f.add(1, trace::ClientDisconnected{ConnectionId{1}, {}, {}});
-        QCOMPARE(f.kind(), CaptionKind::AnswersLost);
+        QCOMPARE(f.kind(), CaptionKind::ResponsesLost);
         QCOMPARE(f.captions().back().unanswered, 1);
         QVERIFY(f.last().why.contains(u"Read the znode to find out"_s));
         QVERIFY(!f.last().what.contains(u"failed"_s));
     }
 
-    void a_killed_replica_leaves_its_clients_without_an_answer() {
+    void crashLeavesPendingWritesUnknown() {
         Fixture f;
         f.add(1, trace::ClientCall{ConnectionId{1}, {}, 1, 1, {}});
         f.add(1, trace::NodeKilled{1});

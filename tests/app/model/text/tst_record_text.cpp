@@ -279,7 +279,7 @@ private:
         trace::Authenticated authenticated{};
         authenticated.connection = Connection;
         add(authenticated);
-        add(trace::AnswerArrived{Session, tree::ErrorCode::Ok, At});
+        add(trace::ResponseReceived{Session, tree::ErrorCode::Ok, At});
         using enum trace::GivenUp;
         for (const auto outcome : {Unknown, NoServer, NoQuorum, NoLeader})
             add(trace::RequestGivenUp{text("ada"), 2, outcome});

@@ -386,11 +386,11 @@ private slots:
         QVERIFY(b.narrator->notice().isEmpty());
         noticed(b);
         QTest::qWait(600);
-        b.live.answer(u"kill leader"_s, true, u"killed 3"_s);
+        b.live.reportResult(u"kill leader"_s, true, u"killed 3"_s);
         QVERIFY(b.narrator->notice().isEmpty());
         // Of two commands that are given together, one is refused: the other does not hide that.
         noticed(b);
-        b.live.answer(u"heal all"_s, true, u"healed"_s);
+        b.live.reportResult(u"heal all"_s, true, u"healed"_s);
         QVERIFY(!b.narrator->notice().isEmpty());
     }
 

@@ -50,13 +50,13 @@ private slots:
     }
 
     /// The server ends, and the client sends a write before it hears of that: no server ever has the request.
-    void a_write_to_a_server_that_has_just_ended_has_no_answer() {
+    void writeToJustCrashedServerHasUnknownOutcome() {
         RunBench b;
         b.writer.writeNext();
         b.pass(1000);
         std::vector<bool> known;
-        connect(&b.run.clients, &ClientInfo::answered, &b.window,
-                [&](const RequestAnswer& answer) { known.push_back(answer.known); });
+        connect(&b.run.clients, &ClientInfo::responseReceived, &b.window,
+                [&](const RequestOutcome& response) { known.push_back(response.known); });
         b.order("kill 1");  // the writer connects to node 1
         b.writer.writeNext();
         b.pass(3000);

@@ -14,14 +14,14 @@ namespace {
 constexpr VirtualTime Now = VirtualTime::ofMs(20'000);
 
 /// A client at node 4 that has written /hello, and got its answer at `answered`.
-PlacedClient client(const std::string& name, VirtualTime answered = Now) {
-    RequestAnswer last;
+PlacedClient client(const std::string& name, VirtualTime respondedAt = Now) {
+    RequestOutcome last;
     last.client = name;
     last.request.verb = command::ClientVerb::Set;
     last.request.path = "/hello";
     last.request.data = "c";
     last.askedAt = VirtualTime::ofMs(1000);
-    last.at = answered;
+    last.at = respondedAt;
     PlacedClient out{NodeId{4}, name, ConnectionId{2}};
     out.last = last;
     return out;
@@ -61,22 +61,22 @@ private slots:
         QTest::addColumn<int>("what");
         QTest::addColumn<QString>("text");
         QTest::addColumn<int>("sign");
-        const auto row = [](int what, const QString& text, AnswerSign sign) {
+        const auto row = [](int what, const QString& text, ResponseStatus sign) {
             QTest::addRow("%s", qPrintable(text)) << what << text << static_cast<int>(sign);
         };
-        row(0, u"committed"_s, AnswerSign::Good);
-        row(1, u"pending"_s, AnswerSign::Waits);
-        row(2, u"outcome unknown"_s, AnswerSign::Unknown);
-        row(3, u"refused: no quorum"_s, AnswerSign::Bad);
-        row(4, u"refused: node unreachable"_s, AnswerSign::Bad);
-        row(5, u"read \"a\": 2 write(s) behind"_s, AnswerSign::Good);
+        row(0, u"committed"_s, ResponseStatus::Good);
+        row(1, u"pending"_s, ResponseStatus::Waits);
+        row(2, u"outcome unknown"_s, ResponseStatus::Unknown);
+        row(3, u"refused: no quorum"_s, ResponseStatus::Bad);
+        row(4, u"refused: node unreachable"_s, ResponseStatus::Bad);
+        row(5, u"read \"a\": 2 write(s) behind"_s, ResponseStatus::Good);
     }
     void describesResponses() {
         QFETCH(int, what);
         QFETCH(QString, text);
         QFETCH(int, sign);
         PlacedClient ada = client("ada");
-        RequestAnswer& last = *ada.last;
+        RequestOutcome& last = *ada.last;
         if (what == 1) last.at = VirtualTime::never();
         if (what == 2) last.known = false;
         if (what == 3) last.withdrawn = trace::GivenUp::NoQuorum;
@@ -85,7 +85,7 @@ private slots:
         const ClientCard card = cardsOf({ada}).at(0);
         QCOMPARE(card.client, u"client ada, on node 4"_s);
         QCOMPARE(card.request, u"set /hello \"c\""_s);
-        QCOMPARE(card.answer, text);
+        QCOMPARE(card.response, text);
         QCOMPARE(static_cast<int>(card.sign), sign);
     }
 
@@ -99,19 +99,19 @@ private slots:
     void a_write_from_before_a_cut_says_so() {
         const VirtualTime cutAt = Now - VirtualTime::ofMs(500);
         std::vector before{client("ada", Now - VirtualTime::ofMs(1000))};
-        QCOMPARE(takeCards(before, {Now, false, {}, cutAt}, {}).at(0).answer, u"committed before cut"_s);
+        QCOMPARE(takeCards(before, {Now, false, {}, cutAt}, {}).at(0).response, u"committed before cut"_s);
         std::vector after{client("ada")};
-        QCOMPARE(takeCards(after, {Now, false, {}, cutAt}, {}).at(0).answer, u"committed"_s);
+        QCOMPARE(takeCards(after, {Now, false, {}, cutAt}, {}).at(0).response, u"committed"_s);
     }
 
     void a_refusal_is_news_until_the_client_is_served_again() {
         PlacedClient amy = client("amy", VirtualTime::ofMs(2000));
         amy.last->withdrawn = trace::GivenUp::NoQuorum;
         QCOMPARE(cardsOf({amy}).size(), std::size_t{1});
-        QCOMPARE(cardsOf({amy}).at(0).answer, u"refused: no quorum"_s);
+        QCOMPARE(cardsOf({amy}).at(0).response, u"refused: no quorum"_s);
         amy.since = VirtualTime::ofMs(13'000);
         QCOMPARE(cardsOf({amy}).size(), std::size_t{1});
-        QCOMPARE(cardsOf({amy}).at(0).answer, u"was refused: no quorum"_s);
+        QCOMPARE(cardsOf({amy}).at(0).response, u"was refused: no quorum"_s);
         amy.since = VirtualTime::ofMs(11'000);
         QVERIFY(cardsOf({amy}).empty());
         amy.last->withdrawn.reset();
@@ -128,8 +128,8 @@ private slots:
         QVERIFY(cardsOf({ada}).empty());
         ada.lostAt = VirtualTime::ofMs(8000);
         const ClientCard card = cardsOf({ada}).at(0);
-        QCOMPARE(card.answer, u"committed; session lost"_s);
-        QCOMPARE(static_cast<int>(card.sign), static_cast<int>(AnswerSign::Bad));
+        QCOMPARE(card.response, u"committed; session lost"_s);
+        QCOMPARE(static_cast<int>(card.sign), static_cast<int>(ResponseStatus::Bad));
         ada.since = VirtualTime::ofMs(11'000);
         QVERIFY(cardsOf({ada}).empty());
     }

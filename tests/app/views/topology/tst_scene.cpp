@@ -95,19 +95,21 @@ private slots:
     void aLostWriteIsNotCalledWritten() {
         sim::Simulator simulator{sim::SimulatorConfig{}};
         Run run(simulator.setting());
-        const auto answerAfter = [&](const QStringList& orders, int millis) {
+        const auto responseAfter = [&](const QStringList& orders, int millis) {
             for (const QString& order : orders)
                 if (!simulator.execute(command::parse(order.toStdString()).value(), trace::CommandSource::User).ok())
                     qFatal("%s", qPrintable(order));
             simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis));
             run.append(simulator.takeBatch());
             const auto cards = sceneOf(run.index, run.state, {}, run.clients.requests).cards;
-            return cards.empty() ? QString() : cards.front().answer;
+            return cards.empty() ? QString() : cards.front().response;
         };
-        answerAfter({}, 3000);
-        QCOMPARE(answerAfter({u"client ada at leader"_s, u"hold PROPOSAL 3->2"_s, u"client ada: create /paid"_s}, 500),
-                 u"committed"_s);
-        QCOMPARE(answerAfter({u"kill all"_s, u"disk 1 wipe"_s, u"restart 1,2"_s}, 2000), u"acknowledged, then lost"_s);
+        responseAfter({}, 3000);
+        QCOMPARE(
+            responseAfter({u"client ada at leader"_s, u"hold PROPOSAL 3->2"_s, u"client ada: create /paid"_s}, 500),
+            u"committed"_s);
+        QCOMPARE(responseAfter({u"kill all"_s, u"disk 1 wipe"_s, u"restart 1,2"_s}, 2000),
+                 u"acknowledged, then lost"_s);
     }
 
     /// However many faults a link has, each can be read, in a level link as in a steep one.

@@ -87,7 +87,7 @@ struct Bench {
 QString figuresOf(const compare::Availability& available, compare::Consistency consistency,
                   const compare::OldReads& old, std::size_t atRisk, const compare::Lost& lost,
                   const compare::Latency& writes, const compare::Latency& reads) {
-    return u"%1 of %2, %3, %4 stale by %5, %6 at risk, %7 lost, %8 writes in %9, "_s.arg(available.together.answered)
+    return u"%1 of %2, %3, %4 stale by %5, %6 at risk, %7 lost, %8 writes in %9, "_s.arg(available.together.succeeded)
                .arg(available.together.due)
                .arg(QLatin1String(toString(consistency).data()))
                .arg(old.count)
@@ -144,8 +144,8 @@ private slots:
         QCOMPARE(meterLinesOf(store, *last).front().value, u"100%"_s);
         QCOMPARE(zab.meters.atRisk, std::size_t{0});
         QVERIFY(store.meters.atRisk > 0);
-        QCOMPARE(availabilityText(zab.answers.back(), 5), u"3 of 5 nodes available"_s);
-        QCOMPARE(availabilityText(store.answers.back(), 5), u"all nodes respond"_s);
+        QCOMPARE(availabilityText(zab.availability.back(), 5), u"3 of 5 nodes available"_s);
+        QCOMPARE(availabilityText(store.availability.back(), 5), u"all nodes respond"_s);
         QVERIFY(!zab.values.at(0)->isEmpty() && zab.values.at(1)->isEmpty());
         QVERIFY(!store.values.at(0)->isEmpty() && !store.values.at(1)->isEmpty());
     }
@@ -242,7 +242,7 @@ private slots:
 
     /// The side of a leader that was cut off shows a write that nobody confirmed. Why? ends with such an answer, and
     /// not with one of the side that goes on.
-    void a_proof_ends_with_the_answer_that_is_wrong() {
+    void counterexampleEndsWithStaleRead() {
         KeptComparison kept;
         compare::Plan plan = kept.run().thread.plan();
         plan.systems[0].config.readOnly = true;
@@ -468,7 +468,7 @@ private slots:
         QVERIFY(lostWriteText(store.lost.front()).contains(u"overwritten by the earlier write"_s));
     }
 
-    void stopped_nodes_are_not_said_to_answer() {
+    void stoppedNodesAreNotReportedAsAvailable() {
         for (const std::string fault : {"kill", "freeze"}) {
             KeptComparison kept;
             FollowedRun run(kept.run().thread.plan());
@@ -505,8 +505,8 @@ private slots:
             const ComparedMomentPtr moment = run.moment();
             QVERIFY2(conclusionOf(*moment).startsWith(u"CAP, partition 3 | 2 with nodes 1 and 5 down: ZAB"_s),
                      qPrintable(conclusionOf(*moment)));
-            QCOMPARE(availabilityText(moment->systems[0].answers.back(), 5), u"no node responds"_s);
-            QCOMPARE(availabilityText(moment->systems[1].answers.back(), 5), u"all running nodes respond"_s);
+            QCOMPARE(availabilityText(moment->systems[0].availability.back(), 5), u"no node responds"_s);
+            QCOMPARE(availabilityText(moment->systems[1].availability.back(), 5), u"all running nodes respond"_s);
             CompareBand band;
             band.resize(1000, 90);
             band.showMoment(moment);
@@ -572,9 +572,9 @@ private slots:
         const ComparedMomentPtr moment = run.moment();
         const ComparedSystem& store = moment->systems[1];
         QVERIFY(meterLinesOf(store, *moment).back().details.endsWith(u"no successful reads"_s));
-        QCOMPARE(availabilityText(store.answers.back(), 5), u"all running nodes respond"_s);
-        QCOMPARE(shortAvailabilityText(store.answers.back(), 5), u"4 of 5"_s);
-        QCOMPARE(store.answers.size(), std::size_t{1});
+        QCOMPARE(availabilityText(store.availability.back(), 5), u"all running nodes respond"_s);
+        QCOMPARE(shortAvailabilityText(store.availability.back(), 5), u"4 of 5"_s);
+        QCOMPARE(store.availability.size(), std::size_t{1});
     }
 
     void the_conclusion_follows_the_run_data() {
@@ -770,7 +770,7 @@ private slots:
         QCOMPARE(meters.shortened(), QStringList{u"a value that is too wide for any column"_s});
     }
 
-    void spans_name_the_servers_that_do_not_answer() {
+    void availabilitySpansDescribeFailingNodes() {
         compare::History history;
         const auto ask = [&history](int ms, int node, bool isWrite, bool isDone) {
             compare::Operation op;
@@ -791,7 +791,7 @@ private slots:
         }
         const VirtualTime second = VirtualTime::ofMs(1000);
         QStringList spans;
-        for (const AnswerSpan& span : answersOf(history, {}, second, VirtualTime::ofMs(2600)))
+        for (const AvailabilitySpan& span : availabilitySpans(history, {}, second, VirtualTime::ofMs(2600)))
             spans << u"%1 to %2: %3"_s.arg(span.from.ms()).arg(span.until.ms()).arg(availabilityText(span, 2));
         QCOMPARE(spans, (QStringList{u"0 to 1000: all nodes respond"_s, u"1000 to 1500: node 2 read-only"_s,
                                      u"1500 to 2000: 1 of 2 nodes available"_s}));

@@ -50,7 +50,7 @@ struct Bench : RunFixture {
     QString last() const { return rowAt(requests->model()->rowCount() - 1); }
     QString rowAt(int row) const {
         QStringList out;
-        for (const int column : {RequestModel::Client, RequestModel::Request, RequestModel::Answer})
+        for (const int column : {RequestModel::Client, RequestModel::Request, RequestModel::Result})
             out << requests->model()->index(row, column).data().toString();
         return out.join(u" | "_s);
     }
@@ -76,7 +76,7 @@ class TstDebug : public QObject {
     Q_OBJECT
 
 private slots:
-    void requests_stand_with_their_answers() {
+    void listsRequestsWithResults() {
         Bench b;
         const QAbstractItemModelTester tester(b.requests->model(),
                                               QAbstractItemModelTester::FailureReportingMode::QtTest);
@@ -110,7 +110,7 @@ private slots:
         QCOMPARE(b.session("you", SessionModel::What), u"you"_s);
     }
 
-    void a_request_without_an_answer_says_how_long_it_waits() {
+    void pendingRequestShowsElapsedTime() {
         Bench b;
         b.order("client billing at 1");
         b.order("client billing: create /a");
@@ -123,19 +123,19 @@ private slots:
         const VirtualTime then = b.run.index.now();
         b.after(60'000);
         const auto* model = b.requests->model();
-        QStringList answers;
+        QStringList results;
         for (int row = 0; row < model->rowCount(); ++row)
-            answers << model->index(row, RequestModel::Answer).data().toString();
-        QVERIFY2(answers.contains(u"connection loss: unknown"_s), qPrintable(answers.join(u'\n')));
+            results << model->index(row, RequestModel::Result).data().toString();
+        QVERIFY2(results.contains(u"connection loss: unknown"_s), qPrintable(results.join(u'\n')));
         b.run.index.showMoment(then);  // in the past it waits again, and nothing later is there
         QCOMPARE(b.last(), u"billing | set /a | pending"_s);
         b.run.index.showMoment(VirtualTime::ofMs(1));
         QCOMPARE(model->rowCount(), 0);
         b.run.index.showLive();
-        QCOMPARE(model->rowCount(), answers.size());
+        QCOMPARE(model->rowCount(), results.size());
     }
 
-    void a_delayed_answer_is_on_its_way() {
+    void delayedResponseIsShownInFlight() {
         Bench b;
         b.order("client billing at 1");
         b.order("client billing: create /a");
@@ -285,7 +285,7 @@ private slots:
         QStringList ends;
         for (int row = 0; row < b.requests->model()->rowCount(); ++row)
             if (b.requests->model()->index(row, RequestModel::Request).data().toString() == u"disconnect node 1"_s)
-                ends << b.requests->model()->index(row, RequestModel::Answer).data().toString();
+                ends << b.requests->model()->index(row, RequestModel::Result).data().toString();
         QVERIFY2(ends.size() == 2 && ends[0] == u"dropped by you"_s && ends[1] != ends[0],
                  qPrintable(ends.join(u'\n')));
     }
@@ -388,10 +388,10 @@ private slots:
         constexpr int Many = 100'000;
         for (int i = 0; i < Many; ++i) {
             const trace::ClientCall call{session.connection, session.session, 1000 + i, i == Many / 2 ? 2 : 4, {}};
-            const trace::ClientReturn answer{
+            const trace::ClientReturn response{
                 session.connection, session.session, 1000 + i, call.opcode, tree::ErrorCode::NoNode, {}, 0};
             batch.records.push_back({++seq, batch.upTo, 0, session.node, trace::Event{call}});
-            batch.records.push_back({++seq, batch.upTo, 0, session.node, trace::Event{answer}});
+            batch.records.push_back({++seq, batch.upTo, 0, session.node, trace::Event{response}});
         }
         b.run.append(batch);
         emit b.live.refreshAsked();
@@ -401,7 +401,7 @@ private slots:
         model->setFilter(u"DELETE"_s);
         QVERIFY2(model->rowCount() < 2, "the search blocked until it had scanned all rows");
         QTRY_COMPARE_WITH_TIMEOUT(model->rowCount(), 1, 60'000);
-        QCOMPARE(model->index(0, RequestModel::Answer).data().toString(), u"no such znode"_s);
+        QCOMPARE(model->index(0, RequestModel::Result).data().toString(), u"no such znode"_s);
         model->setFilter({});
         QVERIFY(model->rowCount() > Many);
     }

@@ -30,7 +30,7 @@ struct Bench : RunBench {
     QStringList cards(bool stands = false) const {
         QStringList out;
         for (const ClientCard& card : scene(stands).cards)
-            out << card.client + u": "_s + card.answer;
+            out << card.client + u": "_s + card.response;
         return out;
     }
     NodeId outcast() const { return simulator.nodes(command::parseSelection("minority").value()).front(); }

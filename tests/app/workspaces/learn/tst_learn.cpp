@@ -196,7 +196,7 @@ private slots:
         QCOMPARE(chosen.at(1), QVariantList({u"new.scenario"_s, 1}));
     }
 
-    void a_worksheet_has_its_answers_behind_all_questions() {
+    void worksheetPutsAnswerKeyAfterQuestions() {
         const QString paper = worksheetOf(Desk().state.lesson());
         const qsizetype answers = paper.indexOf(u"Answer key: Two"_s);
         QVERIFY(paper.indexOf(u"second"_s) < answers);
@@ -204,7 +204,7 @@ private slots:
             QVERIFY(paper.indexOf(told) > answers);
     }
 
-    void a_low_column_keeps_the_right_answer_and_the_own_one() {
+    void shortPanelKeepsCorrectAndSelectedAnswers() {
         Desk d;
         d.column.resize(d.column.width(), 360);
         d.state.choose(0);

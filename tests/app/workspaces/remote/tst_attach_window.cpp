@@ -247,8 +247,8 @@ private slots:
                 [&server] { server.nextPendingConnection()->write(QByteArray(16 * MaxStatusBytes, '\n')); });
         std::optional<QString> result;
         askWord({u"127.0.0.1"_s, server.serverPort()}, {}, "srvr", MaxStatusBytes, &server,
-                [&result](const QByteArray& answer, const QString& problem) {
-                    result = QString::fromLatin1(answer) + problem;
+                [&result](const QByteArray& response, const QString& problem) {
+                    result = QString::fromLatin1(response) + problem;
                 });
         QTRY_VERIFY_WITH_TIMEOUT(result, PatienceMs);
         QCOMPARE(*result, u"the response exceeds the limit of 64 KiB"_s);
@@ -268,7 +268,7 @@ private slots:
         server.setNames({"a"});
         RemoteClient remote(client::parseConnectString(server.address().toStdString()).value(), {});
         int events = 0;
-        int answers = 0;
+        int responses = 0;
         connect(&remote, &RemoteClient::changed, this, [&events] { ++events; });
         client::Request list;
         list.verb = client::Verb::List;
@@ -276,8 +276,8 @@ private slots:
         // The server fires after every listing, although only the first one sets a watch.
         for (int round = 1; round <= 4; ++round) {
             list.watch = round == 1;
-            remote.ask(list, this, [&answers](const client::Answer&) { ++answers; });
-            QTRY_COMPARE_WITH_TIMEOUT(answers, round, PatienceMs);
+            remote.ask(list, this, [&responses](const client::Response&) { ++responses; });
+            QTRY_COMPARE_WITH_TIMEOUT(responses, round, PatienceMs);
             server.setNames({"a"});
         }
         QCOMPARE(events, 1);
@@ -437,7 +437,7 @@ private slots:
         QCOMPARE(part<QLineEdit>("attachPath")->text(), u"/app"_s);
     }
 
-    void unsavedTextIsShownWhileNoServerAnswers() {
+    void showsUnsavedTextWhileDisconnected() {
         allow();
         type(u"/app/child"_s);
         QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), PatienceMs);

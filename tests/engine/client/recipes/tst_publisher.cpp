@@ -14,20 +14,20 @@ namespace {
 struct Bench {
     Publisher publisher{"ada", "/config"};
     Actions actions;
-    std::uint64_t answered = 0;
+    std::uint64_t completed = 0;
 
     Bench() { publisher.step(client::SessionEstablished{SessionId{1}, false, {}}, actions); }
     client::Request last() const { return std::get<Ask>(actions.back()).request; }
-    void answer(const std::string& data = {}, std::int32_t version = 0) {
-        client::Answer out;
-        out.request = ++answered;
+    void respond(const std::string& data = {}, std::int32_t version = 0) {
+        client::Response out;
+        out.request = ++completed;
         out.data = data;
         out.stat.version = version;
         publisher.step(out, actions);
     }
     void lose() {
-        client::Answer out;
-        out.request = ++answered;
+        client::Response out;
+        out.request = ++completed;
         out.connectionLoss = true;
         publisher.step(out, actions);
     }
@@ -40,30 +40,30 @@ class TestPublisher : public QObject {
 
 private slots:
     /// The answer is lost, and the value was written: it is not written again.
-    void aLostAnswerIsNoReasonToWriteTwice() {
+    void doesNotRepeatAppliedWriteAfterConnectionLoss() {
         Bench b;
-        b.answer("v0", 1);
+        b.respond("v0", 1);
         b.publisher.publish("v1", b.actions);
         b.lose();
-        b.answer();  // to the sync
+        b.respond();  // to the sync
         const std::size_t asked = b.actions.size();
-        b.answer("v1", 2);
+        b.respond("v1", 2);
         QCOMPARE(b.actions.size(), asked);
     }
 
     /// The client counts the version from a leader that has been deposed, and then sees its own earlier value there.
     void anEarlierValueOfItsOwnIsReplaced() {
         Bench b;
-        b.answer("v0", 1);
+        b.respond("v0", 1);
         b.publisher.publish("v1", b.actions);
         b.lose();
-        b.answer();
+        b.respond();
         b.publisher.publish("v2", b.actions);
-        b.answer("v0", 1);  // from the server that is behind
+        b.respond("v0", 1);  // from the server that is behind
         QCOMPARE(b.last().data, std::string("v2"));
         b.lose();
-        b.answer();
-        b.answer("v1", 2);
+        b.respond();
+        b.respond("v1", 2);
         QCOMPARE(b.last().verb, client::Verb::Set);
         QCOMPARE(b.last().data, std::string("v2"));
         QCOMPARE(b.last().version, 2);

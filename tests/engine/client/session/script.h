@@ -139,7 +139,7 @@ private:
         return "send connect " + toString(r.session) + " seen " + toString(r.lastZxidSeen) + " timeout " +
                std::to_string(r.timeoutMs) + (right ? "" : " WRONG PASSWORD");
     }
-    static std::string answer(const client::Answer& e) {
+    static std::string describeResponse(const client::Response& e) {
         std::string out = "response " + std::to_string(e.request);
         if (e.connectionLoss) return out + " connection loss";
         if (e.withdrawn) return out + " withdrawn at " + toString(e.server);
@@ -158,7 +158,7 @@ private:
                                   [&](const client::SendBytes& e) { return sent(e.bytes); },
                                   [](const client::Close&) { return std::string("close"); },
                                   [](const client::SetTimer& e) { return "timer " + std::to_string(e.due.ms()); },
-                                  [](const client::Answer& e) { return answer(e); },
+                                  [](const client::Response& e) { return describeResponse(e); },
                                   [](const client::WatchEvent& e) {
                                       return "event " + std::string(tree::toString(e.type)) + " " + e.path;
                                   },

@@ -136,7 +136,7 @@ private slots:
 
     // --- Requests
 
-    void everyVerbAndItsAnswer() {
+    void sendsEveryVerbAndParsesItsResponse() {
         Script s;
         s.bringUp();
         client::Request create = request(Verb::Create, "/a-", "x");
@@ -202,7 +202,7 @@ private slots:
         STEP(s.received(frame.substr(frame.size() - 1)), "response 1 ok 0:5 data d");
     }
 
-    void answersLongerThanAnyRequest() {
+    void acceptsResponsesLargerThanRequestLimit() {
         Script s;
         s.bringUp();
         s.submit(get("/a"));

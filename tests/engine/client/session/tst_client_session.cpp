@@ -120,9 +120,9 @@ private slots:
         client::Client machine = s.machine();  // steps of the copy do not change the original
         client::Effects out;
         machine.step(client::Disconnected{}, {}, out);
-        const auto& answer = std::get<client::Answer>(out.at(0));
-        QVERIFY(answer.connectionLoss);
-        QVERIFY(answer.error == client::ConnectionLoss);
+        const auto& response = std::get<client::Response>(out.at(0));
+        QVERIFY(response.connectionLoss);
+        QVERIFY(response.error == client::ConnectionLoss);
         QCOMPARE(s.machine().pending(), 1);
     }
 

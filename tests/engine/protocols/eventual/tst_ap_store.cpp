@@ -102,7 +102,7 @@ public:
     /// Number of writes that were answered ok, and were not on the disk of their server.
     int unwritten() const { return m_unwritten; }
     /// Greatest stamp of a write of the path that a client was told is done.
-    Stamp answered(const std::string& path) { return m_answered[path]; }
+    Stamp acknowledged(const std::string& path) { return m_acknowledged[path]; }
 
 private:
     struct Server {
@@ -145,14 +145,15 @@ private:
     }
     /// An answered write is on the disk of its server, with its stamp or a later one.
     void note(NodeId node, const trace::Emitted& event) {
-        const auto* answer = std::get_if<trace::ClientReturn>(&event.event);
-        const bool isWrite = answer && codec::isWriteOpcode(answer->opcode) && answer->error == tree::ErrorCode::Ok;
+        const auto* response = std::get_if<trace::ClientReturn>(&event.event);
+        const bool isWrite =
+            response && codec::isWriteOpcode(response->opcode) && response->error == tree::ErrorCode::Ok;
         if (!isWrite) return;
-        if (m_written.erase({node, answer->session, answer->xid}) == 0) ++m_unwritten;
+        if (m_written.erase({node, response->session, response->xid}) == 0) ++m_unwritten;
         m_servers[node].disk.versions.forEach([&](const Known& known) {
-            Stamp& latest = m_answered[std::string(tree::pathOf(known.newest()->body))];
+            Stamp& latest = m_acknowledged[std::string(tree::pathOf(known.newest()->body))];
             for (const tree::TxnPtr& version : known.versions)
-                if (version->session == answer->session && version->cxid == answer->xid)
+                if (version->session == response->session && version->cxid == response->xid)
                     latest = std::max(latest, stampOf(*version));
         });
     }
@@ -161,7 +162,7 @@ private:
     VirtualTime m_now;
     std::map<NodeId, Server> m_servers;
     std::vector<Flight> m_flights;
-    std::map<std::string, Stamp> m_answered;
+    std::map<std::string, Stamp> m_acknowledged;
     std::set<std::tuple<NodeId, SessionId, std::int32_t>> m_written;  ///< writes on disk without an answer
     int m_unwritten = 0;
 };
@@ -210,9 +211,9 @@ private slots:
         ensemble.ask(NodeId{2}, create("/a", "x"));
         ensemble.sync(NodeId{2});
         QCOMPARE(dataAt(ensemble, 2, "/a"), std::string("x"));
-        QVERIFY(!ensemble.answered("/a").node);
+        QVERIFY(!ensemble.acknowledged("/a").node);
         ensemble.calm(VirtualTime::ofMs(50));
-        QVERIFY(ensemble.answered("/a").node);
+        QVERIFY(ensemble.acknowledged("/a").node);
     }
 
     /// The latest stamp need not have the greatest counter. A server that starts again goes on behind both, so that no
@@ -311,7 +312,7 @@ private slots:
             if (siblings) continue;  // an older write may outlive a later one that did not know of it
             for (const char* path : {"/a", "/b", "/c"}) {
                 const Stamp last = first.stampAt(path);
-                QVERIFY2(!last.node || last >= ensemble.answered(path), qPrintable(QString::number(seed)));
+                QVERIFY2(!last.node || last >= ensemble.acknowledged(path), qPrintable(QString::number(seed)));
             }
         }
     }

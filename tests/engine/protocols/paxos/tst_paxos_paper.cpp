@@ -119,7 +119,7 @@ private:
                 [](const Reject& m) { return "REJECT " + toString(m.ballot) + " promised " + toString(m.promised); },
                 [](const Accept& m) { return "ACCEPT " + textOf(m.proposal); },
                 [](const Accepted& m) { return "ACCEPTED" + (m.proposal ? " " + textOf(*m.proposal) : ""); },
-                [](const Chosen& m) { return "CHOSEN " + textOf(m.proposal) + (m.isAnswer ? " answer" : ""); },
+                [](const Chosen& m) { return "CHOSEN " + textOf(m.proposal) + (m.isResponse ? " answer" : ""); },
                 [](const Ask& m) { return std::string(m.newBallot ? "ASK for-a-ballot" : "ASK"); },
             },
             message);

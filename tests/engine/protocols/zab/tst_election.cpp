@@ -95,7 +95,7 @@ private slots:
 
     /// Server 1 had a leader when it got our vote, and only answered. It needs our vote again once it looks for a
     /// leader.
-    void whoAnsweredAsAFollowerHearsTheVoteAgain() {
+    void resendsVoteToFormerFollower() {
         Fixture f;
         const Vote own{NodeId{2}, {}, {}};
         const auto votesTo = [&f](NodeId to) {

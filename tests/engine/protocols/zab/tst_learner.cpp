@@ -79,7 +79,7 @@ class TestLearner : public QObject {
 private slots:
     /// Apache's leader sends PINGs as soon as it has sent NEWLEADER. A learner that saves a large snapshot gets them
     /// before it has acknowledged NEWLEADER. An answer would make the leader drop the learner.
-    void aPingBeforeUpToDateIsNotAnswered() {
+    void ignoresPingBeforeUpToDate() {
         Fixture f;
         f.hear(LeaderInfo{First});
         f.hear(Diff{});

@@ -115,7 +115,7 @@ public:
         return first ? codec::decodeConnectResponse(*first).value().session : SessionId{};
     }
     /// The answers on the connection as text: "XID ERROR", with the path for a create that succeeded.
-    std::vector<std::string> answers(ConnectionId id) {
+    std::vector<std::string> responses(ConnectionId id) {
         codec::FrameReader frames;
         frames.feed(m_sent[id]);
         frames.next();

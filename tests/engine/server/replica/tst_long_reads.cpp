@@ -70,7 +70,7 @@ struct Listed : Server {
     }
     /// The payload of the last frame that the client has got.
     std::string last(ConnectionId id) {
-        codec::FrameReader frames(codec::MaxAnswer);
+        codec::FrameReader frames(codec::MaxReply);
         frames.feed(received(id));
         std::string out;
         while (auto payload = frames.next())
@@ -118,7 +118,7 @@ private slots:
     }
 
     /// The expected frames come from the encoder of whole replies, which the golden bytes test.
-    void theAnswersAreThoseOfTheCodec() {
+    void responsesMatchCodec() {
         Listed server;
         const tree::Tree tree = server.replica().tree();
         const auto check = [&](const codec::Request& read, codec::Opcode opcode, const codec::ReplyBody& body) {
@@ -160,7 +160,7 @@ private slots:
         QVERIFY(server.finish(server.reader) >= 5);
     }
 
-    void aLongAnswerLeavesInPieces() {
+    void sendsLargeResponseInChunks() {
         Listed server;
         server.write(tree::SetDataRequest{"/p", tree::Data(std::string(4 * Turn, 'x'))});
         server.finish(server.reader);
@@ -184,7 +184,7 @@ private slots:
     }
 
     /// The second read begins after the write, so it sees the new child and its watch has not fired.
-    void oneAnswerIsMadeAtATime() {
+    void buildsOneResponseAtATime() {
         Listed server;
         const ConnectionId second = server.client(10000);
         server.finish(server.reader);
@@ -228,12 +228,12 @@ private slots:
         QVERIFY(!server.closed(server.reader));
     }
 
-    void listsOfLongNamesBetweenTwoWritesAreAnswered_data() {
+    void servesLargeListsBetweenTwoWrites_data() {
         QTest::addColumn<bool>("grows");
         QTest::newRow("the second write waits") << false;
         QTest::newRow("the names are created while it is in flight") << true;
     }
-    void listsOfLongNamesBetweenTwoWritesAreAnswered() {
+    void servesLargeListsBetweenTwoWrites() {
         QFETCH(bool, grows);
         Listed server(16 * Turn);
         server.write(create("/long"));
@@ -270,7 +270,7 @@ private slots:
         QVERIFY(server.replica().outstanding() >= 18);
     }
 
-    void aReadThatTheTraceRecordsIsAnsweredAtOnce() {
+    void tracedReadIsNotTimeSliced() {
         Listed server(Turn, trace::Level::Protocol);
         server.finish(server.reader);
         server.ask(server.reader, 2, watchedList);
@@ -309,7 +309,7 @@ private slots:
 private:
     /// Number of the answers with xid 2 that list a child for each event before them, and those of the beginning.
     static int trueLists(const std::string& received) {
-        codec::FrameReader frames(codec::MaxAnswer);
+        codec::FrameReader frames(codec::MaxReply);
         frames.feed(received);
         frames.next();  // the answer to the connect request
         std::size_t children = Children;

@@ -7,7 +7,7 @@ namespace tst_returning_clients {
 
 using namespace qs;
 using namespace qs::node;
-using Answers = std::vector<std::string>;
+using Responses = std::vector<std::string>;
 
 constexpr NodeId First{1};
 constexpr NodeId Second{2};
@@ -16,7 +16,7 @@ constexpr NodeId Leader{5};
 class TestReturningClients : public QObject {
     Q_OBJECT
 private slots:
-    void eachWriteGetsItsOwnAnswer_data() {
+    void eachWriteGetsItsOwnResponse_data() {
         QTest::addColumn<NodeId>("before");
         QTest::addColumn<NodeId>("after");
         QTest::newRow("at the same follower") << First << First;
@@ -26,7 +26,7 @@ private slots:
         QTest::newRow("at the leader") << Leader << Leader;
     }
     /// The write of the earlier connection is committed while one of the new connection with the same xid waits.
-    void eachWriteGetsItsOwnAnswer() {
+    void eachWriteGetsItsOwnResponse() {
         QFETCH(NodeId, before);
         QFETCH(NodeId, after);
         for (const bool saysGoodbye : {true, false}) {
@@ -44,10 +44,10 @@ private slots:
             ensemble.create(second, 1, "/old");
             ensemble.create(second, 2, "/fresh");
             ensemble.release();
-            QCOMPARE(ensemble.answers(second), (Answers{"1 -110", "2 0 /fresh"}));
+            QCOMPARE(ensemble.responses(second), (Responses{"1 -110", "2 0 /fresh"}));
             // Another server does not know that the first connection is left, and answers what came on it.
             const bool open = !saysGoodbye && before != after;
-            QCOMPARE(ensemble.answers(first), open ? Answers{"1 0 /new"} : Answers{});
+            QCOMPARE(ensemble.responses(first), open ? Responses{"1 0 /new"} : Responses{});
             QVERIFY(ensemble.at(after).tree().find("/new"));
         }
     }
@@ -70,7 +70,7 @@ private slots:
         ensemble.ask(second, 1, codec::SyncRequest{"/"});
         ensemble.ask(second, 2, codec::GetDataRequest{"/two", false});
         ensemble.release();
-        QCOMPARE(ensemble.answers(second), (Answers{"1 0 /", "2 0 x"}));
+        QCOMPARE(ensemble.responses(second), (Responses{"1 0 /", "2 0 x"}));
     }
 
     /// A session that comes back twice before the leader has answered keeps only its newest connection.
@@ -88,7 +88,7 @@ private slots:
         ensemble.release();
         QVERIFY(ensemble.closed(second));
         QVERIFY(ensemble.session(third) == session);
-        QCOMPARE(ensemble.answers(third), Answers{"1 0 /third"});
+        QCOMPARE(ensemble.responses(third), Responses{"1 0 /third"});
         QVERIFY(!ensemble.at(First).tree().find("/second"));
         QCOMPARE(ensemble.at(First).outstanding(), std::size_t{0});
     }
@@ -107,7 +107,7 @@ private slots:
         ensemble.leave(slow);
         const ConnectionId last = ensemble.client(Second, session);
         ensemble.ask(last, 2, tree::SetDataRequest{"/", tree::Data("later")});
-        QCOMPARE(ensemble.answers(last).size(), std::size_t{1});
+        QCOMPARE(ensemble.responses(last).size(), std::size_t{1});
         ensemble.release();
         QCOMPARE(std::string(*ensemble.at(leader).tree().find("/")->data), std::string("later"));
     }
@@ -122,10 +122,10 @@ private slots:
         const ConnectionId robbed = ensemble.client(Second, session);
         ensemble.release();
         ensemble.create(robbed, 1, "/refused");
-        QVERIFY(ensemble.closed(robbed) && ensemble.answers(robbed).empty());
+        QVERIFY(ensemble.closed(robbed) && ensemble.responses(robbed).empty());
         const ConnectionId again = ensemble.client(Second, session);
         ensemble.create(again, 1, "/refused");
-        QCOMPARE(ensemble.answers(again), Answers{"1 0 /refused"});
+        QCOMPARE(ensemble.responses(again), Responses{"1 0 /refused"});
     }
 
     /// A write from the server that the session has left reaches the leader late and is refused. The newer write with
@@ -143,7 +143,7 @@ private slots:
         ensemble.release(Second, ensemble.leader());
         ensemble.release();
         QVERIFY(!ensemble.closed(second));
-        QCOMPARE(ensemble.answers(second), Answers{"1 0 /mine"});
+        QCOMPARE(ensemble.responses(second), Responses{"1 0 /mine"});
         QVERIFY(ensemble.closed(first));
         QVERIFY(!ensemble.at(First).tree().find("/late"));
     }
@@ -159,7 +159,7 @@ private slots:
         ensemble.send(stranger, codec::encodeConnectRequest(request));
         QVERIFY(ensemble.closed(stranger));
         ensemble.create(first, 1, "/mine");
-        QCOMPARE(ensemble.answers(first), Answers{"1 0 /mine"});
+        QCOMPARE(ensemble.responses(first), Responses{"1 0 /mine"});
     }
 };
 

@@ -57,8 +57,8 @@ struct Turns {
         server.send(greedy, packet);
     }
     /// Headers of all answers that the client has got.
-    std::vector<codec::ReplyHeader> answers(ConnectionId client) {
-        codec::FrameReader frames(codec::MaxAnswer);
+    std::vector<codec::ReplyHeader> responses(ConnectionId client) {
+        codec::FrameReader frames(codec::MaxReply);
         frames.feed(server.received(client));
         frames.next();  // the answer to the connect request
         std::vector<codec::ReplyHeader> out;
@@ -66,7 +66,7 @@ struct Turns {
             out.push_back(codec::decodeReplyHeader(*payload).value());
         return out;
     }
-    std::size_t answered(ConnectionId client) { return answers(client).size(); }
+    std::size_t responseCount(ConnectionId client) { return responses(client).size(); }
 };
 
 tree::MultiRequest sequentials(std::uint64_t count, bool ephemeral) {
@@ -80,26 +80,26 @@ class TestTurns : public QObject {
     Q_OBJECT
 
 private slots:
-    void largeAnswersAreMadeOneByOne() {
+    void buildsLargeResponsesOneAtATime() {
         Turns t;
         t.ask(50, codec::GetDataRequest{"/large"});
-        QCOMPARE(t.answered(t.greedy), std::size_t{1});
+        QCOMPARE(t.responseCount(t.greedy), std::size_t{1});
         QCOMPARE(t.server.replica().turnsOver(), std::vector<ConnectionId>{t.greedy});
         t.server.ask(t.other, 2, codec::ExistsRequest{"/large"});
-        QCOMPARE(t.answered(t.other), std::size_t{2});
+        QCOMPARE(t.responseCount(t.other), std::size_t{2});
         for (std::size_t turn = 2; turn <= 50; ++turn) {
             t.goOn(t.greedy);
-            QCOMPARE(t.answered(t.greedy), turn);
+            QCOMPARE(t.responseCount(t.greedy), turn);
         }
         std::int32_t xid = 0;
-        for (const codec::ReplyHeader& each : t.answers(t.greedy))
+        for (const codec::ReplyHeader& each : t.responses(t.greedy))
             QCOMPARE(each.xid, ++xid);
     }
 
     void smallRequestsAreWork() {
         Turns t;
         t.ask(1000, codec::ExistsRequest{"/"});
-        const std::size_t first = t.answered(t.greedy);
+        const std::size_t first = t.responseCount(t.greedy);
         QVERIFY2(first > 10 && first <= Turn / 512, qPrintable(QString::number(first)));
     }
 
@@ -108,7 +108,7 @@ private slots:
         t.server.ask(t.other, 2, Turns::creates(2000));
         t.doChores();
         t.ask(10, codec::GetChildrenRequest{"/"});
-        QCOMPARE(t.answered(t.greedy), std::size_t{1});
+        QCOMPARE(t.responseCount(t.greedy), std::size_t{1});
     }
 
     /// The end of a write lets the reads behind it go on, but not beyond the turn of their client.
@@ -119,39 +119,39 @@ private slots:
         for (int xid = 2; xid <= 40; ++xid)
             packet += codec::encodeRequest(xid, codec::GetDataRequest{"/large"});
         t.server.send(t.greedy, packet);
-        QCOMPARE(t.answered(t.greedy), std::size_t{0});
+        QCOMPARE(t.responseCount(t.greedy), std::size_t{0});
         t.server.holdDisk(false);
-        QCOMPARE(t.answered(t.greedy), std::size_t{2});
+        QCOMPARE(t.responseCount(t.greedy), std::size_t{2});
         t.server.ask(t.other, 2, tree::SetDataRequest{"/", tree::Data("y")});
-        QCOMPARE(t.answered(t.greedy), std::size_t{2});
+        QCOMPARE(t.responseCount(t.greedy), std::size_t{2});
         t.goOn(t.greedy);
-        QCOMPARE(t.answered(t.greedy), std::size_t{3});
+        QCOMPARE(t.responseCount(t.greedy), std::size_t{3});
     }
 
-    void anAnswerThatNamesAZnodeTooOftenIsRefused_data() {
+    void rejectsOversizedMultiRead_data() {
         QTest::addColumn<int>("times");
         QTest::addColumn<int>("error");
         QTest::newRow("at the limit") << 16 << 0;
         QTest::newRow("over the limit") << 17 << static_cast<int>(tree::ErrorCode::MarshallingError);
     }
-    void anAnswerThatNamesAZnodeTooOftenIsRefused() {
+    void rejectsOversizedMultiRead() {
         QFETCH(int, times);
         QFETCH(int, error);
         Turns t(Large + 512);
         const std::vector<codec::MultiReadRequest::Part> parts(static_cast<std::size_t>(times),
                                                                codec::GetDataRequest{"/large"});
         t.ask(1, codec::MultiReadRequest{parts});
-        QCOMPARE(t.answered(t.greedy), std::size_t{1});
-        QCOMPARE(static_cast<int>(t.answers(t.greedy).front().error), error);
+        QCOMPARE(t.responseCount(t.greedy), std::size_t{1});
+        QCOMPARE(static_cast<int>(t.responses(t.greedy).front().error), error);
     }
 
-    void anAnswerWithTooLongNamesIsRefused_data() {
+    void rejectsResponseWithTooManyLongNames_data() {
         QTest::addColumn<int>("children");
         QTest::addColumn<int>("error");
         QTest::newRow("at the limit") << 82 << 0;
         QTest::newRow("over the limit") << 83 << static_cast<int>(tree::ErrorCode::MarshallingError);
     }
-    void anAnswerWithTooLongNamesIsRefused() {
+    void rejectsResponseWithTooManyLongNames() {
         QFETCH(int, children);
         QFETCH(int, error);
         Turns t(Large + 512);
@@ -167,16 +167,16 @@ private slots:
         for (const codec::Request& each : lists) {
             t.server.ask(t.greedy, 1, each);
             t.goOn(t.greedy);
-            QCOMPARE(static_cast<int>(t.answers(t.greedy).back().error), error);
+            QCOMPARE(static_cast<int>(t.responses(t.greedy).back().error), error);
         }
     }
 
-    void anAnswerWithTooManyShortNamesIsRefused() {
+    void rejectsResponseWithTooManyShortNames() {
         Turns t(Large + 512);
         t.server.ask(t.other, 2, Turns::creates(1000));
         t.doChores();
         t.ask(1, codec::MultiReadRequest{{100, codec::GetChildrenRequest{"/"}}});
-        QVERIFY(t.answers(t.greedy).back().error == tree::ErrorCode::MarshallingError);
+        QVERIFY(t.responses(t.greedy).back().error == tree::ErrorCode::MarshallingError);
     }
 
     void ephemeralsThatAreLeftOutAreNotLookedAt() {
@@ -186,7 +186,7 @@ private slots:
             t.server.ask(t.greedy, 1,
                          tree::CreateRequest{"/" + std::string(16'000, name), {}, *tree::openAcl(), ephemeral});
         t.ask(10, codec::GetEphemeralsRequest{"/none"});
-        QCOMPARE(t.answered(t.greedy), std::size_t{5 + 10});
+        QCOMPARE(t.responseCount(t.greedy), std::size_t{5 + 10});
     }
 
     void shortWritesCountAsWhatTheyBecome() {
@@ -227,7 +227,7 @@ private slots:
         t.server.ask(t.other, 2, tree::SetDataRequest{"/", {}});
         t.ask(1, codec::ExistsRequest{std::string(100'000, '/')});
         t.goOn(t.greedy);
-        QCOMPARE(t.answered(t.greedy), std::size_t{1});
+        QCOMPARE(t.responseCount(t.greedy), std::size_t{1});
         QCOMPARE(t.server.replica().outstanding(), std::size_t{9 + 1});
         QVERIFY(!t.server.replica().hasChores() && t.server.replica().awaitsChores(crowd.back()));
         t.server.feed(ClientClosed{crowd[20]});
@@ -236,7 +236,7 @@ private slots:
         QCOMPARE(t.doChores(), 20);
         QVERIFY(std::is_sorted(t.server.logged().begin() + static_cast<std::ptrdiff_t>(first), t.server.logged().end(),
                                [](const auto& a, const auto& b) { return a->cxid < b->cxid; }));
-        QCOMPARE(t.answered(crowd.back()), std::size_t{1});
+        QCOMPARE(t.responseCount(crowd.back()), std::size_t{1});
     }
 
     /// It is validated, applied to the leader's own tree, and applied in advance of its commit.
@@ -248,13 +248,13 @@ private slots:
         int turns = 0;
         for (; t.server.replica().hasChores(); ++turns) {
             t.server.ask(t.other, 2, codec::ExistsRequest{"/0"});
-            QVERIFY(t.answers(t.other).back().error == tree::ErrorCode::NoNode);
+            QVERIFY(t.responses(t.other).back().error == tree::ErrorCode::NoNode);
             t.goOn({});
         }
         QCOMPARE(turns, 30);
-        QCOMPARE(t.answered(t.greedy), std::size_t{0});
+        QCOMPARE(t.responseCount(t.greedy), std::size_t{0});
         t.server.holdDisk(false);
-        QCOMPARE(t.answered(t.greedy), std::size_t{1});
+        QCOMPARE(t.responseCount(t.greedy), std::size_t{1});
         QVERIFY(t.server.replica().tree().find("/2559"));
     }
 
@@ -320,7 +320,7 @@ private slots:
         };
         takesTurns(sequentials(40, true), before);
         takesTurns(tree::CloseSessionRequest{}, before + 40);
-        QCOMPARE(e.answers(greedy).size(), std::size_t{2});
+        QCOMPARE(e.responses(greedy).size(), std::size_t{2});
     }
 
     void noPacketOvertakesALongTransactionAtAnObserver() {
@@ -330,7 +330,7 @@ private slots:
         while (e.doChore(e.leader())) {
         }
         e.ask(reader, 1, codec::SyncRequest{"/"});
-        QCOMPARE(e.answers(reader).size(), std::size_t{1});
+        QCOMPARE(e.responses(reader).size(), std::size_t{1});
         QCOMPARE(e.at(NodeId{4}).tree().digest(), e.at(e.leader()).tree().digest());
     }
 
@@ -350,11 +350,11 @@ private slots:
         if (what == 1) t.server.ask(t.other, 2, codec::SyncRequest{"/"});
         if (what == 2) t.server.feed(ExpireSession{t.server.logged().front()->session});
         if (what == 3) t.server.feed(zab::Input{zab::TimerFired{TimerKind::ContainerTick}});
-        QCOMPARE(t.answered(t.other), std::size_t{1});
+        QCOMPARE(t.responseCount(t.other), std::size_t{1});
         t.doChores();
         QVERIFY(std::holds_alternative<tree::MultiTxn>(t.server.logged().at(before)->body));
-        QVERIFY(what != 0 || t.answers(t.other).back().error == tree::ErrorCode::NodeExists);
-        QCOMPARE(t.answered(t.other), std::size_t{what < 2 ? 2U : 1U});
+        QVERIFY(what != 0 || t.responses(t.other).back().error == tree::ErrorCode::NodeExists);
+        QCOMPARE(t.responseCount(t.other), std::size_t{what < 2 ? 2U : 1U});
     }
 
     /// A turn has four changes. Chores are done in any order, commits come in the middle of them, and links break.
@@ -410,11 +410,11 @@ private slots:
         t.server.ask(t.greedy, 3, tree::DeleteRequest{"/large"});
         t.server.ask(t.greedy, 4, codec::SyncRequest{"/"});
         t.server.holdDisk(false);
-        QVERIFY(t.answered(t.greedy) < 10);
+        QVERIFY(t.responseCount(t.greedy) < 10);
         for (int i = 0; i < reads; ++i)
             t.goOn(t.greedy);
-        QCOMPARE(t.answered(t.greedy), static_cast<std::size_t>(reads + 3));
-        for (const codec::ReplyHeader& each : t.answers(t.greedy))
+        QCOMPARE(t.responseCount(t.greedy), static_cast<std::size_t>(reads + 3));
+        for (const codec::ReplyHeader& each : t.responses(t.greedy))
             QVERIFY(each.error == tree::ErrorCode::Ok);
     }
 
@@ -428,7 +428,7 @@ private slots:
         t.server.ask(t.greedy, 3, tree::DeleteRequest{"/large"});
         t.server.holdDisk(false);
         QVERIFY(t.server.closed(t.greedy));
-        QVERIFY(t.answered(t.greedy) < 20);
+        QVERIFY(t.responseCount(t.greedy) < 20);
     }
 
     /// The sync has its outcome before the reads have their turns.
@@ -440,13 +440,13 @@ private slots:
             t.server.ask(t.greedy, 2, codec::GetDataRequest{"/large"});
         t.server.ask(t.greedy, 3, codec::SyncRequest{"/"});
         t.server.holdDisk(false);
-        QCOMPARE(t.answered(t.greedy), std::size_t{2});
+        QCOMPARE(t.responseCount(t.greedy), std::size_t{2});
         t.server.ask(t.other, 2, tree::SetDataRequest{"/", {}});
         for (int i = 0; i < 4; ++i)
             t.goOn(t.greedy);
-        const auto answers = t.answers(t.greedy);
-        QCOMPARE(answers.back().xid, 3);
-        QVERIFY(std::ranges::is_sorted(answers, {}, &codec::ReplyHeader::zxid));
+        const auto responses = t.responses(t.greedy);
+        QCOMPARE(responses.back().xid, 3);
+        QVERIFY(std::ranges::is_sorted(responses, {}, &codec::ReplyHeader::zxid));
     }
 
     void largeSyncsBehindReadsTakeNoRoomOfWrites() {
@@ -461,7 +461,7 @@ private slots:
             t.server.holdDisk(false);
         }
         t.server.ask(t.other, 2, tree::SetDataRequest{"/", tree::Data(std::string(Large, 'x'))});
-        QCOMPARE(t.answered(t.other), std::size_t{2});
+        QCOMPARE(t.responseCount(t.other), std::size_t{2});
     }
 
     void readsThatGrowWhileAWriteIsHeldAreEstimatedAnew() {
@@ -478,7 +478,7 @@ private slots:
         t.server.ask(t.other, 2, tree::SetDataRequest{"/zookeeper", tree::Data(std::string(1'000'000, 'x'))});
         for (int i = 0; i < 40; ++i)
             t.goOn(t.greedy);
-        QCOMPARE(t.answered(t.greedy), std::size_t{31});
+        QCOMPARE(t.responseCount(t.greedy), std::size_t{31});
     }
 
     /// A turn of 1 KB leaves room for 128 KB of them.
@@ -501,7 +501,7 @@ private slots:
         e.release();
         while (e.doChore(follower) || e.doChore(e.leader())) {
         }
-        QCOMPARE(e.answers(clients[2]), std::vector<std::string>{"1 0 /new"});
+        QCOMPARE(e.responses(clients[2]), std::vector<std::string>{"1 0 /new"});
     }
 
     void aShortWriteWaitsForOneLongWriteAtMost() {
@@ -542,7 +542,7 @@ private slots:
         e.create(last, 1, "/new");
         while (e.doChore(e.leader())) {
         }
-        QCOMPARE(e.answers(last), std::vector<std::string>{"1 0 /new"});
+        QCOMPARE(e.responses(last), std::vector<std::string>{"1 0 /new"});
     }
 
     void aQueuedRequestIsLostWithItsLink() {
@@ -567,10 +567,10 @@ private slots:
         t.ask(1, all);
         t.server.ask(t.other, 2, tree::CreateRequest{"/4999", {}, *tree::openAcl()});
         int turns = 0;
-        for (; t.answered(t.greedy) < 2; ++turns)
+        for (; t.responseCount(t.greedy) < 2; ++turns)
             t.goOn(t.greedy);
         QVERIFY(turns > 20);
-        QCOMPARE(t.answers(t.greedy).front().xid, -1);
+        QCOMPARE(t.responses(t.greedy).front().xid, -1);
         QCOMPARE(t.server.word("wchs"), std::string("1 connections watching 4999 paths\nTotal watches:4999\n"));
         t.server.feed(ClientClosed{t.greedy});
         QVERIFY(t.doChores() > 20);
@@ -586,7 +586,7 @@ private slots:
         for (int i = 0; i < 20; ++i) {
             const ConnectionId id = t.server.client(10000);
             t.server.ask(id, 1, all);
-            while (t.answered(id) == 0)
+            while (t.responseCount(id) == 0)
                 t.goOn(id);
             t.server.feed(ClientClosed{id});
         }
@@ -633,7 +633,7 @@ private slots:
         QCOMPARE(t.server.replica().tree().sessions().size(), std::size_t{0});
     }
 
-    void theEventsOfALongWriteLeaveTogetherAndBeforeItsAnswer() {
+    void batchesEventsOfLongWriteBeforeResponse() {
         Turns t;
         t.server.ask(t.greedy, 1, codec::AddWatchRequest{"/", 1});
         const std::size_t before = t.server.sends();
@@ -641,8 +641,8 @@ private slots:
         t.doChores();
         t.goOn(t.greedy);
         QCOMPARE(t.server.sends(), before + 2);
-        QCOMPARE(t.answered(t.greedy), std::size_t{2002});
-        QCOMPARE(t.answers(t.greedy).back().xid, 2);
+        QCOMPARE(t.responseCount(t.greedy), std::size_t{2002});
+        QCOMPARE(t.responses(t.greedy).back().xid, 2);
     }
 
     void eventsOfOneStepAreLimited_data() {
@@ -692,7 +692,7 @@ private slots:
         QVERIFY(!t.server.closed(t.greedy));
         authenticate(30'000, 'c');
         QVERIFY(t.server.closed(t.greedy));
-        QVERIFY(t.answers(t.greedy).back().error == tree::ErrorCode::AuthFailed);
+        QVERIFY(t.responses(t.greedy).back().error == tree::ErrorCode::AuthFailed);
     }
 };
 

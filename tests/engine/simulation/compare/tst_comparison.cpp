@@ -60,7 +60,7 @@ private slots:
         }
     }
 
-    void zabAnswersWhereItHasAQuorum() {
+    void zabAcceptsWritesOnlyWithQuorum() {
         int writes = 0;
         for (const Operation& op : zab().history()) {
             if (!op.isWrite || op.asked < CutAt || op.asked >= HealedAt) continue;
@@ -70,11 +70,11 @@ private slots:
         QVERIFY(writes > 200);
     }
 
-    void theStoreAnswersEverything() {
+    void apStoreIsAlwaysAvailable() {
         for (const Operation& op : store().history())
             QVERIFY(op.outcome == Outcome::Ok);
         const Availability all = availabilityOf(store().history(), m_comparison->plan().load.deadline, {}, HealedAt);
-        QCOMPARE(all.together.answered, all.together.due);
+        QCOMPARE(all.together.succeeded, all.together.due);
         QVERIFY(all.together.due > 1000);
     }
 
@@ -329,7 +329,7 @@ private slots:
 
     /// The servers of the small side become read-only, and take no session of the ensemble: the readers there open
     /// sessions of their own.
-    void aReadOnlyServerAnswersReads() {
+    void readOnlyServerServesReads() {
         Plan plan = planOf("one_cut_two_answers");
         plan.systems[1] = plan.systems[0];
         plan.systems[1].config.readOnly = true;
@@ -455,7 +455,7 @@ private slots:
         QVERIFY2(!system.firstFinding(), system.firstFinding() ? system.firstFinding()->text.english.c_str() : "");
         QVERIFY(system.refusals().empty());
         const Availability all = availabilityOf(system.history(), read->load.deadline, {}, HealedAt);
-        QCOMPARE(all.together.answered, all.together.due);
+        QCOMPARE(all.together.succeeded, all.together.due);
         QCOMPARE(system.atRisk(), 0U);
         QCOMPARE(lostIn(system.history(), system.lineage(), system.cuts()).count(), 0U);
         QVERIFY(system.lineage().settled() > 0);

@@ -139,7 +139,7 @@ private slots:
         QCOMPARE(reached(h, 21), std::uint64_t{1});
     }
 
-    void anAnswerIsLostOnlyForWrites() {
+    void detectsLostResponsesOnlyForWrites() {
         const auto lost = [](std::int32_t opcode, bool committed) {
             History h;
             start(h, 3);

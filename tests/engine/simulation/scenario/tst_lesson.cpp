@@ -35,8 +35,8 @@ Runner taught(const std::string& text, std::size_t page = 1) {
 void give(Runner& runner, const std::string& text) {
     const auto command = command::parse(text);
     const command::Command meant = withNumbers(*command, runner.simulator());
-    const auto answer = runner.simulator().execute(*command, trace::CommandSource::User);
-    if (!answer) qFatal("%s", answer.error().message().c_str());
+    const auto response = runner.simulator().execute(*command, trace::CommandSource::User);
+    if (!response) qFatal("%s", response.error().message().c_str());
     runner.collect();
     runner.noteDeed(meant);
 }

@@ -36,19 +36,19 @@ struct Bench {
     void send(std::int32_t xid, const codec::Request& request) {
         outside(command::ConnectionSend{connection, codec::encodeRequest(xid, request)});
     }
-    QString answer(const std::string& text) {
+    QString execute(const std::string& text) {
         const auto said = simulator.execute(command::parse(text).value(), trace::CommandSource::User);
         return QString::fromStdString(said ? "ok " + said->english : said.error().text.english);
     }
     void run(std::initializer_list<std::string> commands) {
         for (const std::string& each : commands) {
-            const QString said = answer(each);
+            const QString said = execute(each);
             QVERIFY2(said.startsWith("ok "), qPrintable(said));
         }
     }
     void pass(std::int64_t ms) { simulator.runUntil(simulator.now() + VirtualTime::ofMs(ms)); }
     /// The numbers of the requests whose answers have reached the program, in order.
-    QList<int> answered() {
+    QList<int> receivedXids() {
         codec::FrameReader frames;
         for (const ClientOutput& each : simulator.takeClientOutput())
             frames.feed(each.bytes);
@@ -60,7 +60,7 @@ struct Bench {
     /// For each answer to a simulated client, whether it says ok.
     QList<bool> successes() {
         QList<bool> out;
-        for (const client::NamedAnswer& each : simulator.takeClientAnswers())
+        for (const client::NamedResponse& each : simulator.takeClientResponses())
             out << (each.error == tree::ErrorCode::Ok && !each.connectionLoss);
         return out;
     }
@@ -71,15 +71,15 @@ struct Bench {
 class TestClientFaults : public QObject {
     Q_OBJECT
 private slots:
-    void aHealKeepsTheOrderOfAnswers() {
+    void healPreservesResponseOrder() {
         Bench b;
         b.send(1, tree::CreateRequest{"/y", tree::Data(""), *tree::openAcl()});
         b.run({"cut client billing"});
         b.send(2, codec::GetDataRequest{"/y"});
         b.pass(500);
-        QCOMPARE(b.answered(), QList<int>());
-        QCOMPARE(b.answer("heal all"), "ok healed");
-        QCOMPARE(b.answered(), (QList{1, 2}));
+        QCOMPARE(b.receivedXids(), QList<int>());
+        QCOMPARE(b.execute("heal all"), "ok healed");
+        QCOMPARE(b.receivedXids(), (QList{1, 2}));
     }
 
     void aCutAndAFrozenNodeKeepTheOrderOfWrites() {
@@ -96,7 +96,7 @@ private slots:
         QVERIFY(!b.simulator.activity().any());
     }
 
-    void aCutAndAFrozenClientKeepTheOrderOfAnswers() {
+    void cutAndFrozenClientPreserveResponseOrder() {
         Bench b;
         b.run({"client ada at 1"});
         b.pass(500);
@@ -117,7 +117,7 @@ private slots:
         b.send(2, codec::GetDataRequest{"/"});
         b.run({"delay client billing ok"});
         b.send(3, codec::GetDataRequest{"/"});
-        QCOMPARE(b.answered(), (QList{1, 2, 3}));
+        QCOMPARE(b.receivedXids(), (QList{1, 2, 3}));
     }
 
     void aShorterDelayConcernsWhatIsUnderWay() {
@@ -133,15 +133,15 @@ private slots:
         Bench b;
         b.run({"drop client billing"});
         QVERIFY(!b.simulator.hasClient("billing"));
-        QCOMPARE(b.answer("drop client billing"), "client billing is not connected");
-        QVERIFY(b.answer("kill client billing").startsWith("billing is an external client"));
-        QVERIFY(b.answer("client billing: get /").startsWith("billing is an external client"));
-        QCOMPARE(b.answer("client billing at 1"), "a different client named billing already exists");
+        QCOMPARE(b.execute("drop client billing"), "client billing is not connected");
+        QVERIFY(b.execute("kill client billing").startsWith("billing is an external client"));
+        QVERIFY(b.execute("client billing: get /").startsWith("billing is an external client"));
+        QCOMPARE(b.execute("client billing at 1"), "a different client named billing already exists");
         b.connect(ConnectionId{3}, "other");
-        QCOMPARE(b.answer("name conn 3 billing"), "a different client named billing already exists");
+        QCOMPARE(b.execute("name conn 3 billing"), "a different client named billing already exists");
         b.run({"expire client billing"});
         b.pass(200);
-        QCOMPARE(b.answer("expire client billing"), "client billing does not exist");
+        QCOMPARE(b.execute("expire client billing"), "client billing does not exist");
     }
 
     void aNewSessionTakesTheNameFromAnOlderOne() {
@@ -157,7 +157,7 @@ private slots:
     void aConnectionThatHasEndedIsForgotten() {
         Bench b;
         b.run({"kill 1"});
-        QCOMPARE(b.answer("name conn 1 ghost"), b.answer("name conn 99 ghost"));
+        QCOMPARE(b.execute("name conn 1 ghost"), b.execute("name conn 99 ghost"));
         b.pass(1);
         b.run({"conn 3 open 2", "conn 1 open 2"});
     }

@@ -19,8 +19,8 @@ Result<Text> attempt(Simulator& simulator, const std::string& text) {
 
 /// Executes a command. Requires: it is possible at this point.
 void run(Simulator& simulator, const std::string& text) {
-    const auto answer = attempt(simulator, text);
-    if (!answer) qFatal("refused: %s: %s", text.c_str(), answer.error().message().c_str());
+    const auto response = attempt(simulator, text);
+    if (!response) qFatal("refused: %s: %s", text.c_str(), response.error().message().c_str());
 }
 
 void pass(Simulator& simulator, std::int64_t millis) {
@@ -241,7 +241,7 @@ private slots:
             pass(simulator, 10000);
             run(simulator, then);
             pass(simulator, 1000);
-            [[maybe_unused]] const auto answer = attempt(simulator, "restart all");  // refused if none has died
+            [[maybe_unused]] const auto response = attempt(simulator, "restart all");  // refused if none has died
             QVERIFY2(attempt(simulator, "conn 2 open 3").ok(), then);
         }
     }

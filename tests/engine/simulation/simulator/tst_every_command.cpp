@@ -126,14 +126,14 @@ private slots:
         QVERIFY(simulator.leader() == NodeId{3} && order(simulator, "client a at 2").ok());
         simulator.runUntil(VirtualTime::ofMs(3000));
         for (const QString& line : before.split(u'\n', Qt::SkipEmptyParts)) {
-            const auto answer = order(simulator, line.toStdString());
-            QVERIFY2(answer.ok(), answer ? "" : answer.error().message().c_str());
+            const auto response = order(simulator, line.toStdString());
+            QVERIFY2(response.ok(), response ? "" : response.error().message().c_str());
             simulator.runUntil(simulator.now() + VirtualTime::ofMs(100));
         }
         // A write shows what becomes of messages and disks from here on.
         Simulator without(simulator);
-        const auto answer = order(simulator, words.toStdString());
-        QVERIFY2(answer.ok(), answer ? "" : answer.error().message().c_str());
+        const auto response = order(simulator, words.toStdString());
+        QVERIFY2(response.ok(), response ? "" : response.error().message().c_str());
         for (Simulator* each : {&simulator, &without})
             QVERIFY(order(*each, "client a: create /a").ok());
         const VirtualTime end = simulator.now() + VirtualTime::ofMs(5000);

@@ -157,7 +157,7 @@ private slots:
     }
 
     /// The connection of a client breaks after any number of bytes, in each step of its recipe.
-    void a_lost_answer_leaves_nothing_behind_data() {
+    void lostResponseLeavesNoOrphan_data() {
         QTest::addColumn<QString>("recipe");
         QTest::addColumn<QString>("client");
         QTest::newRow("registry") << "registry /services"
@@ -167,7 +167,7 @@ private slots:
         QTest::newRow("names") << "names /names each=3"
                                << "ada";
     }
-    void a_lost_answer_leaves_nothing_behind() {
+    void lostResponseLeavesNoOrphan() {
         QFETCH(QString, recipe);
         QFETCH(QString, client);
         for (int bytes = 1; bytes < 900; bytes += 9) {

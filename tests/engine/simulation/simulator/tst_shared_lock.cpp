@@ -141,7 +141,7 @@ private slots:
 
     /// The connection of the first client breaks after any number of bytes, in each step of the recipe. In the end each
     /// client has one place, and the lock passes through all of them.
-    void a_lost_answer_leaves_no_place_behind() {
+    void lostResponseLeavesNoOrphan() {
         for (int bytes = 1; bytes < 900; bytes += 9) {
             Bench b;
             b.order("recipe lock /lock clients=3");

@@ -120,7 +120,7 @@ private slots:
         pass(simulator, 500);
         QStringList created;
         int refused = 0;
-        for (const client::NamedAnswer& each : simulator.takeClientAnswers()) {
+        for (const client::NamedResponse& each : simulator.takeClientResponses()) {
             if (each.client != "a") continue;
             if (each.error == tree::ErrorCode::Ok) created << QString::fromStdString(each.path);
             refused += each.error != tree::ErrorCode::Ok ? 1 : 0;
@@ -130,22 +130,22 @@ private slots:
         QVERIFY(simulator.treeOf(NodeId{1})->find("/app/0000000000") && !simulator.treeOf(NodeId{1})->find("/appx"));
     }
 
-    void whatADelayedClientAsksIsAnsweredLater() {
+    void clientDelayAppliesInBothDirections() {
         Simulator simulator = settled();
         run(simulator, "client x at 1");
         pass(simulator, 500);
-        const auto answeredAfter = [&simulator] {
+        const auto latency = [&simulator] {
             run(simulator, "client x: exists /");
             const VirtualTime begin = simulator.now();
-            while (simulator.takeClientAnswers().empty())
+            while (simulator.takeClientResponses().empty())
                 simulator.step();
             return simulator.now() - begin;
         };
-        const VirtualTime usual = answeredAfter();
+        const VirtualTime usual = latency();
         run(simulator, "delay client x 200ms");
-        QCOMPARE((answeredAfter() - usual).us, VirtualTime::ofMs(400).us);
+        QCOMPARE((latency() - usual).us, VirtualTime::ofMs(400).us);
         run(simulator, "delay client x ok");
-        QCOMPARE(answeredAfter().us, usual.us);
+        QCOMPARE(latency().us, usual.us);
     }
 
     void anySizeElects_data() {
@@ -251,10 +251,11 @@ private slots:
             pass(simulator, 500);
             run(simulator, "kill 2");
             run(simulator, "disk 2 rot");
-            const auto answer = simulator.execute(*command::parse("restart 2"), trace::CommandSource::Campaign);
-            if (answer.ok()) continue;  // rot in the last record looks like a torn write
+            const auto response = simulator.execute(*command::parse("restart 2"), trace::CommandSource::Campaign);
+            if (response.ok()) continue;  // rot in the last record looks like a torn write
             ++refused;
-            QVERIFY(QString::fromStdString(answer.error().message()).startsWith("2 cannot start from its disk: log.1"));
+            QVERIFY(
+                QString::fromStdString(response.error().message()).startsWith("2 cannot start from its disk: log.1"));
             run(simulator, "kill 1");
             run(simulator, "restart all");
             QVERIFY(simulator.alive(NodeId{1}) && !simulator.alive(NodeId{2}));
@@ -314,7 +315,7 @@ private slots:
         QVERIFY(simulator.serving(leader));
     }
 
-    void frozenNodeAnswersAfterThaw() {
+    void frozenLeaderRejoinsAfterThaw() {
         Simulator simulator = settled();
         const NodeId leader = simulator.leader();
         run(simulator, "freeze leader");
@@ -617,9 +618,9 @@ private slots:
         run(simulator, "client x: create /a");
         pass(simulator, 10);
         run(simulator, shorter.toStdString());
-        simulator.takeClientAnswers();
+        simulator.takeClientResponses();
         pass(simulator, 200);
-        QCOMPARE(simulator.takeClientAnswers().size(), std::size_t{1});
+        QCOMPARE(simulator.takeClientResponses().size(), std::size_t{1});
     }
 
     void theSlowestSyncTakesItsTime() {
@@ -655,7 +656,7 @@ private slots:
         QVERIFY(!attempt(simulator, "drop PROPOSAL leader->followers"));
         run(simulator, "release all");
         pass(simulator, 500);
-        for (const client::NamedAnswer& a : simulator.takeClientAnswers())
+        for (const client::NamedResponse& a : simulator.takeClientResponses())
             QVERIFY(a.path != "/a");
     }
 
@@ -746,9 +747,9 @@ private slots:
             run(simulator, "client x: create /a");
             run(simulator, "client x: create /b");
             pass(simulator, 8000);
-            const auto answers = simulator.takeClientAnswers();
-            QCOMPARE(answers.size(), std::size_t{2});
-            QVERIFY(answers[0].connectionLoss || simulator.treeOf(simulator.leader())->find("/a"));
+            const auto responses = simulator.takeClientResponses();
+            QCOMPARE(responses.size(), std::size_t{2});
+            QVERIFY(responses[0].connectionLoss || simulator.treeOf(simulator.leader())->find("/a"));
             run(simulator, "client x: create /last");
             pass(simulator, 1000);
             QVERIFY(simulator.treeOf(simulator.leader())->find("/last"));

@@ -12,8 +12,8 @@ using namespace qs::sim;
 namespace {
 
 void order(Simulator& simulator, const char* line) {
-    const auto answer = simulator.execute(command::parse(line).value(), trace::CommandSource::Scenario);
-    if (!answer) qFatal("%s: %s", line, answer.error().message().c_str());
+    const auto response = simulator.execute(command::parse(line).value(), trace::CommandSource::Scenario);
+    if (!response) qFatal("%s: %s", line, response.error().message().c_str());
 }
 
 bool isClosed(Simulator& simulator) {
@@ -61,7 +61,7 @@ private slots:
         order(simulator, "kill 1");
         order(simulator, "client a: create /a");
         simulator.runUntil(VirtualTime::ofMs(2600));
-        QCOMPARE(simulator.takeClientAnswers().size(), std::size_t{1});
+        QCOMPARE(simulator.takeClientResponses().size(), std::size_t{1});
     }
 };
 

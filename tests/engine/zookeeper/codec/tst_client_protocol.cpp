@@ -22,7 +22,7 @@ T decoded(const char* name) {
     throw std::logic_error(name);
 }
 
-ReplyBody answered(const char* name) {
+ReplyBody decodedReply(const char* name) {
     for (const auto& e : captured::exchanges()) {
         if (std::string_view(e.name) == name) return decodeReplyBody(bytes(e.reply), e.opcode).value();
     }
@@ -87,7 +87,7 @@ private slots:
         QCOMPARE(hex(encodeConnectResponse(r)), hex(captured::frame(bytes(captured::ConnectResponse))));
     }
 
-    void oldClientsAreAnsweredWithoutTheFlag() {
+    void responseToOldClientOmitsReadOnlyFlag() {
         const auto r = decodeConnectResponse(bytes(captured::OldConnectResponse)).value();
         QVERIFY(!r.hasReadOnlyByte);
         QCOMPARE(hex(r.password), hex(sessionPassword(r.session)));
@@ -224,7 +224,7 @@ private slots:
     }
 
     /// The bytes of Apache's answer where no login is configured. A client that gets none connects again for ever.
-    void saslIsAnsweredWithANullToken() {
+    void saslResponseHasNullToken() {
         const auto frame = decodeRequest(bytes("00000001 00000066 0000000178")).value();
         QVERIFY(std::holds_alternative<SaslRequest>(frame.request));
         QCOMPARE(hex(encodeReply({1, {}, tree::ErrorCode::Ok}, frame.opcode, {})),
@@ -248,17 +248,17 @@ private slots:
         QCOMPARE(header.xid, 9);
         QVERIFY(header.zxid == Zxid{6});
         QVERIFY(header.error == tree::ErrorCode::BadVersion);
-        QCOMPARE(answered("create ephemeral sequential").path, std::string("/t/e-0000000000"));
-        QCOMPARE(*answered("getData").data, std::string("d"));
-        QVERIFY(answered("getData of empty data").data == tree::Data(""));
-        QVERIFY(answered("getData of null data").data == nullptr);
-        QCOMPARE(answered("setData").stat.version, 1);
-        QVERIFY(answered("setData").stat.mzxid == Zxid{5});
-        QCOMPARE(answered("setData").stat.mtimeMs, 0x1a20bbc4a91);
-        QCOMPARE(answered("setData").stat.numChildren, 1);
-        QVERIFY(answered("getACL").acl == *tree::openAcl());
-        QVERIFY((answered("getChildren2").children == std::vector<std::string>{"e-0000000000"}));
-        QVERIFY(answered("getChildren2").stat.pzxid == Zxid{4});
+        QCOMPARE(decodedReply("create ephemeral sequential").path, std::string("/t/e-0000000000"));
+        QCOMPARE(*decodedReply("getData").data, std::string("d"));
+        QVERIFY(decodedReply("getData of empty data").data == tree::Data(""));
+        QVERIFY(decodedReply("getData of null data").data == nullptr);
+        QCOMPARE(decodedReply("setData").stat.version, 1);
+        QVERIFY(decodedReply("setData").stat.mzxid == Zxid{5});
+        QCOMPARE(decodedReply("setData").stat.mtimeMs, 0x1a20bbc4a91);
+        QCOMPARE(decodedReply("setData").stat.numChildren, 1);
+        QVERIFY(decodedReply("getACL").acl == *tree::openAcl());
+        QVERIFY((decodedReply("getChildren2").children == std::vector<std::string>{"e-0000000000"}));
+        QVERIFY(decodedReply("getChildren2").stat.pzxid == Zxid{4});
     }
 
     void headerAloneWhenThereIsAnError() {

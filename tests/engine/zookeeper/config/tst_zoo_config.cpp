@@ -26,10 +26,10 @@ std::string textOf(const ZooConfig& c, const std::string& key) {
     const auto flag = [](bool on) { return std::string(on ? "true" : "false"); };
     const std::int64_t tick = c.tick.ms();
     const std::string client = c.client ? c.client->host + ":" + std::to_string(c.client->port) : "none";
-    std::string answered;
+    std::string enabledWords;
     for (const char* word : {"conf", "ruok", "srvr", "stat"})
         if (!c.fourLetterWords || c.fourLetterWords->contains(word))
-            answered += (answered.empty() ? "" : " ") + std::string(word);
+            enabledWords += (enabledWords.empty() ? "" : " ") + std::string(word);
     const std::map<std::string, std::string> all{
         {"skipACL", flag(c.skipAcl)},
         {"forceSync", flag(c.forceSync)},
@@ -52,7 +52,7 @@ std::string textOf(const ZooConfig& c, const std::string& key) {
         {"globalOutstandingLimit", std::to_string(c.globalOutstandingLimit)},
         {"preAllocSize", std::to_string(c.preAllocBytes)},
         {"jute.maxbuffer", std::to_string(c.maxBuffer)},
-        {"4lw.commands.whitelist", answered},
+        {"4lw.commands.whitelist", enabledWords},
     };
     return all.at(key);
 }

@@ -32,7 +32,7 @@ struct Bench {
     QPlainTextEdit* log = console.findChild<QPlainTextEdit*>(u"consoleLog"_s);
     QAbstractItemView* popup = console.findChild<QCompleter*>()->popup();
     QLineEdit* line = console.findChild<QLineEdit*>(u"console"_s);
-    QLabel* answer = console.findChild<QLabel*>(u"consoleAnswer"_s);
+    QLabel* response = console.findChild<QLabel*>(u"consoleAnswer"_s);
 
     Bench() { console.show(); }
     void type(const QString& text) {
@@ -55,7 +55,7 @@ private slots:
         b.type(u"  kill leader "_s);
         QCOMPARE(b.sink.lines, QStringList{u"kill leader"_s});
         QVERIFY(b.line->text().isEmpty());
-        QVERIFY(!b.answer->isVisible());
+        QVERIFY(!b.response->isVisible());
     }
 
     void keepsInvalidCommandAndReportsColumn() {
@@ -63,8 +63,8 @@ private slots:
         b.type(u"kill nobody"_s);
         QVERIFY(b.sink.lines.isEmpty());
         QCOMPARE(b.line->text(), u"kill nobody"_s);
-        QVERIFY(b.answer->isVisible());
-        QVERIFY2(b.answer->text().contains(u"column 6"_s), qPrintable(b.answer->text()));
+        QVERIFY(b.response->isVisible());
+        QVERIFY2(b.response->text().contains(u"column 6"_s), qPrintable(b.response->text()));
     }
 
     /// A sentence for the audience is no command of the ensemble, but part of the run.
@@ -77,13 +77,13 @@ private slots:
         QVERIFY(b.sink.lines.isEmpty() && b.line->text().isEmpty());
     }
 
-    void help_and_status_are_answered_here() {
+    void handlesHelpAndStatusLocally() {
         Bench b;
         b.type(u"help"_s);
-        QVERIFY(b.answer->isVisible() && b.line->text().isEmpty());
-        QVERIFY2(b.answer->text().contains(u"kill, restart"_s), qPrintable(b.answer->text()));
+        QVERIFY(b.response->isVisible() && b.line->text().isEmpty());
+        QVERIFY2(b.response->text().contains(u"kill, restart"_s), qPrintable(b.response->text()));
         b.type(u"status"_s);
-        QCOMPARE(b.answer->text(), u"1 down\n2 down\n3 down"_s);
+        QCOMPARE(b.response->text(), u"1 down\n2 down\n3 down"_s);
         QVERIFY(b.sink.lines.isEmpty());
     }
 
@@ -91,7 +91,7 @@ private slots:
         Bench b;
         b.type(u"   "_s);
         QVERIFY(b.sink.lines.isEmpty());
-        QVERIFY(!b.answer->isVisible());
+        QVERIFY(!b.response->isVisible());
     }
 
     void arrows_walk_the_history_and_come_back_to_the_draft() {
@@ -109,13 +109,13 @@ private slots:
         QCOMPARE(b.line->text(), u"hea"_s);
     }
 
-    void every_command_is_listed_with_its_answer() {
+    void logsEveryCommandWithItsResponse() {
         Bench b;
         QVERIFY(!b.log->isVisible());
-        b.live.answer(u"cut 1<->2"_s, true, u"cut"_s);
-        QVERIFY(!b.answer->isVisible());
-        b.live.answer(u"kill 3"_s, false, u"3 is already down"_s);
-        QVERIFY(b.answer->text().contains(u"3 is already down"_s));
+        b.live.reportResult(u"cut 1<->2"_s, true, u"cut"_s);
+        QVERIFY(!b.response->isVisible());
+        b.live.reportResult(u"kill 3"_s, false, u"3 is already down"_s);
+        QVERIFY(b.response->text().contains(u"3 is already down"_s));
         b.live.tell(u"ann #1: connection loss, outcome unknown"_s);
         QTest::mouseClick(b.console.findChild<QToolButton*>(u"consoleMore"_s), Qt::LeftButton);
         QVERIFY(b.log->isVisible());
@@ -128,7 +128,7 @@ private slots:
     }
 
     /// A console that is made late shows what was answered before.
-    void what_was_answered_before_stands_in_the_log() {
+    void showsEarlierResponsesWhenCreatedLate() {
         RecordingSink sink;
         const TraceIndex index{{Membership::ofSize(3, 0)}};
         LiveStatus live;

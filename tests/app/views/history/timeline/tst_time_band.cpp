@@ -58,8 +58,8 @@ struct Bench {
         index.append(simulator.takeBatch());
     }
     void order(const std::string& text) {
-        const auto answer = simulator.execute(command::parse(text).value(), trace::CommandSource::User);
-        if (!answer) qFatal("%s", text.c_str());
+        const auto result = simulator.execute(command::parse(text).value(), trace::CommandSource::User);
+        if (!result) qFatal("%s", text.c_str());
         pass(300);
     }
     const std::vector<BandStop>& stops() const { return band.band().stops(); }

@@ -34,9 +34,10 @@ namespace {
 /// An ensemble that refuses what is impossible at the moment, as it does behind a window.
 struct Ensemble : RunFixture {
     void submit(const command::Command& command) override {
-        const auto answer = simulator.execute(command, trace::CommandSource::User);
+        const auto result = simulator.execute(command, trace::CommandSource::User);
         const QString text = QString::fromStdString(command::recordText(command));
-        live.answer(text, answer.ok(), QString::fromStdString(answer ? answer->english : answer.error().text.english));
+        live.reportResult(text, result.ok(),
+                          QString::fromStdString(result ? result->english : result.error().text.english));
     }
     QString whyNot(const command::Command&) const override {
         return run.index.isLive() ? QString() : u"You are viewing history."_s;
@@ -188,7 +189,7 @@ private:
         auto next = std::make_unique<ZnodePanel>(m_ensemble.run.index, m_ensemble.run.state, m_ensemble.run.clients,
                                                  m_ensemble);
         next->resize(500, 760);
-        QObject::connect(&m_ensemble.live, &LiveStatus::answered, next.get(), &ZnodePanel::takeVerdict);
+        QObject::connect(&m_ensemble.live, &LiveStatus::commandFinished, next.get(), &ZnodePanel::takeVerdict);
         if (m_panel) next->takeTextsOf(*m_panel);
         m_panel = std::move(next);
         m_panel->show();

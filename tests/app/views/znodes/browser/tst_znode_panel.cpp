@@ -158,12 +158,12 @@ private slots:
         QVERIFY(!again->isVisible());
     }
 
-    void a_late_answer_leaves_the_user_at_the_text_data() {
+    void lateResponseDoesNotInterruptEditing_data() {
         QTest::addColumn<bool>("isRefused");
         QTest::newRow("created") << false;
         QTest::newRow("refused") << true;
     }
-    void a_late_answer_leaves_the_user_at_the_text() {
+    void lateResponseDoesNotInterruptEditing() {
         QFETCH(bool, isRefused);
         Bench b;
         b.e.create("/a");
@@ -636,7 +636,7 @@ private slots:
             b.e.create("/a/n" + std::to_string(i));
         b.settle();
         b.choose("/a");
-        b.e.answers = false;
+        b.e.responds = false;
         b.inDialog("znodeDelete", [](QWidget& d) {
             QTest::keyClicks(in<QLineEdit>(d, "deleteCount"), u"1101"_s);
             QTest::mouseClick(in<QPushButton>(d, "deleteConfirm"), Qt::LeftButton);

@@ -212,7 +212,7 @@ private slots:
             QTest::mouseClick(merge.findChild<QPushButton*>(u"mergeSave"_s), Qt::LeftButton);
         });
         const std::string merged = b.savedBytes();
-        b.editor.answered("/a", merged, u"the version changed"_s);
+        b.editor.handleResponse("/a", merged, u"the version changed"_s);
         b.editor.save();
         QCOMPARE(b.savedBytes(), merged);
     }
@@ -309,11 +309,11 @@ private slots:
         QTest::keyClicks(b.text, u"half"_s);
         const tree::Znode other = znode("words", 0);
         b.editor.setZnode("/b", &other);
-        b.editor.answered("/a", "aold", {});
+        b.editor.handleResponse("/a", "aold", {});
         QCOMPARE(b.saved.size(), 2);
         QCOMPARE(b.savedBytes(), std::string("abold"));
         QCOMPARE(b.savedVersion(), 1);
-        b.editor.answered("/a", "abold", {});
+        b.editor.handleResponse("/a", "abold", {});
         b.open("abold", 2);
         QCOMPARE(b.text->toPlainText(), u"abhalfold"_s);
         QVERIFY(b.save->isEnabled());
@@ -448,7 +448,7 @@ private slots:
         QTest::keyClicks(b.text, u"abc"_s);
         const tree::Znode other = znode("words", 0);
         b.editor.setZnode("/b", &other);
-        b.editor.answered("/a", "", {});
+        b.editor.handleResponse("/a", "", {});
         QCOMPARE(b.editor.unsaved(), std::vector<std::string>{"/a"});
     }
 
@@ -471,7 +471,7 @@ private slots:
         b.open("old", 0);
         QTest::keyClicks(b.text, u"my "_s);
         b.editor.save();
-        b.editor.answered("/a", "my old", u"unknown"_s);
+        b.editor.handleResponse("/a", "my old", u"unknown"_s);
         b.open("my old", 1);
         QVERIFY(!b.editor.isDirty());
         QCOMPARE(b.notice->text(), u"Saved as version 1."_s);
@@ -664,7 +664,7 @@ private slots:
         b.open("old", 0);
         QTest::keyClicks(b.text, u"my "_s);
         b.editor.save();
-        b.editor.answered("/a", "my old", u"the version changed"_s);
+        b.editor.handleResponse("/a", "my old", u"the version changed"_s);
         QCOMPARE(b.text->toPlainText(), u"my old"_s);
         QVERIFY(b.notice->text().contains(u"the version changed"_s));
         QVERIFY(b.save->isEnabled());
@@ -677,7 +677,7 @@ private slots:
         b.editor.save();
         const tree::Znode other = znode("words", 0);
         b.editor.setZnode("/b", &other);
-        b.editor.answered("/a", "my old", u"the version changed"_s);
+        b.editor.handleResponse("/a", "my old", u"the version changed"_s);
         QCOMPARE(b.text->toPlainText(), u"words"_s);
         b.open("old", 0);
         QCOMPARE(b.text->toPlainText(), u"my old"_s);
@@ -707,7 +707,7 @@ private slots:
         b.editor.save();
         const tree::Znode other = znode("words", 0);
         b.editor.setZnode("/b", &other);
-        b.editor.answered("/a", "my old", {});
+        b.editor.handleResponse("/a", "my old", {});
         b.open("theirs", 2);
         QCOMPARE(b.text->toPlainText(), u"theirs"_s);
         QVERIFY(!b.notice->isVisible());

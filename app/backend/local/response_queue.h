@@ -13,10 +13,10 @@
 
 namespace qs::app {
 
-class AnswersInTurn {
+class ResponseQueue {
 public:
     /// `patience`: the longest time that an answer waits for processes.
-    explicit AnswersInTurn(std::chrono::milliseconds patience) : m_patience(patience) {}
+    explicit ResponseQueue(std::chrono::milliseconds patience) : m_patience(patience) {}
 
     /// Makes the next answer wait until `process` has carried out its orders up to number `order`.
     void ordered(NodeId process, std::uint64_t order) { m_ordered[process] = order; }

@@ -1,16 +1,16 @@
-#include "app/backend/local/answers_in_turn.h"
+#include "app/backend/local/response_queue.h"
 
 #include <utility>
 
 namespace qs::app {
 
-void AnswersInTurn::say(std::function<void()> say, std::function<void(NodeId)> sayLate) {
+void ResponseQueue::say(std::function<void()> say, std::function<void(NodeId)> sayLate) {
     m_waiting.push_back({std::exchange(m_ordered, {}), QDeadlineTimer(m_patience), std::move(say), std::move(sayLate)});
     sayWhatIsDone();
 }
 
 /// Also forgets orders that no answer waits for yet: the process may have carried them out before the next command.
-void AnswersInTurn::obeyed(NodeId process, std::uint64_t orders) {
+void ResponseQueue::obeyed(NodeId process, std::uint64_t orders) {
     const auto forgetDone = [&](Orders& awaited) {
         const auto it = awaited.find(process);
         if (it != awaited.end() && it->second <= orders) awaited.erase(it);
@@ -21,14 +21,14 @@ void AnswersInTurn::obeyed(NodeId process, std::uint64_t orders) {
     sayWhatIsDone();
 }
 
-void AnswersInTurn::awaitNothingOf(NodeId process) {
+void ResponseQueue::awaitNothingOf(NodeId process) {
     m_ordered.erase(process);
     for (Waiting& each : m_waiting)
         each.awaited.erase(process);
     sayWhatIsDone();
 }
 
-void AnswersInTurn::sayWhatIsDone() {
+void ResponseQueue::sayWhatIsDone() {
     while (!m_waiting.empty() && (m_waiting.front().awaited.empty() || m_waiting.front().until.hasExpired())) {
         const Waiting next = std::move(m_waiting.front());
         m_waiting.pop_front();

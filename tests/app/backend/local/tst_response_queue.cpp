@@ -1,10 +1,10 @@
-// Tests AnswersInTurn: an answer waits for the answers to earlier commands, and until the processes have carried out
+// Tests ResponseQueue: an answer waits for the answers to earlier commands, and until the processes have carried out
 // the orders of its command.
 #include <QTest>
 
-#include "app/backend/local/answers_in_turn.h"
+#include "app/backend/local/response_queue.h"
 
-namespace tst_answers_in_turn {
+namespace tst_response_queue {
 
 using namespace qs;
 using namespace qs::app;
@@ -15,21 +15,20 @@ namespace {
 using Texts = std::vector<std::string>;
 
 struct Bench {
-    AnswersInTurn answers;
+    ResponseQueue queue;
     Texts said;
 
-    explicit Bench(std::chrono::milliseconds patience) : answers(patience) {}
+    explicit Bench(std::chrono::milliseconds patience) : queue(patience) {}
     void say(const std::string& text) {
-        answers.say(
-            [this, text] { said.push_back(text); },
-            [this, text](NodeId late) { said.push_back(text + ": " + std::to_string(late.value) + " is late"); });
+        queue.say([this, text] { said.push_back(text); },
+                  [this, text](NodeId late) { said.push_back(text + ": " + std::to_string(late.value) + " is late"); });
     }
     Texts taken() { return std::exchange(said, {}); }
 };
 
 }  // namespace
 
-class TstAnswersInTurn : public QObject {
+class TstResponseQueue : public QObject {
     Q_OBJECT
 private slots:
     void atOnceWhereNothingIsToBeDone() {
@@ -40,78 +39,78 @@ private slots:
 
     void whenAllHaveObeyed() {
         Bench b(1h);
-        b.answers.ordered(NodeId{1}, 1);
-        b.answers.ordered(NodeId{1}, 2);
-        b.answers.ordered(NodeId{2}, 1);
+        b.queue.ordered(NodeId{1}, 1);
+        b.queue.ordered(NodeId{1}, 2);
+        b.queue.ordered(NodeId{2}, 1);
         b.say("a");
-        b.answers.obeyed(NodeId{1}, 1);
-        b.answers.obeyed(NodeId{2}, 1);
+        b.queue.obeyed(NodeId{1}, 1);
+        b.queue.obeyed(NodeId{2}, 1);
         QCOMPARE(b.taken(), Texts());
-        b.answers.obeyed(NodeId{1}, 2);
+        b.queue.obeyed(NodeId{1}, 2);
         QCOMPARE(b.taken(), Texts{"a"});
     }
 
     void inTheOrderOfTheCommands() {
         Bench b(1h);
-        b.answers.ordered(NodeId{1}, 1);
+        b.queue.ordered(NodeId{1}, 1);
         b.say("a");
-        b.answers.ordered(NodeId{2}, 1);
+        b.queue.ordered(NodeId{2}, 1);
         b.say("b");
         b.say("c");
-        b.answers.obeyed(NodeId{2}, 1);
+        b.queue.obeyed(NodeId{2}, 1);
         QCOMPARE(b.taken(), Texts());
-        b.answers.obeyed(NodeId{1}, 1);
+        b.queue.obeyed(NodeId{1}, 1);
         QCOMPARE(b.taken(), (Texts{"a", "b", "c"}));
     }
 
     void nothingIsAwaitedOfTheDead() {
         Bench b(1h);
-        b.answers.ordered(NodeId{1}, 1);
-        b.answers.ordered(NodeId{2}, 1);
+        b.queue.ordered(NodeId{1}, 1);
+        b.queue.ordered(NodeId{2}, 1);
         b.say("a");
-        b.answers.awaitNothingOf(NodeId{1});
+        b.queue.awaitNothingOf(NodeId{1});
         QCOMPARE(b.taken(), Texts());
-        b.answers.awaitNothingOf(NodeId{2});
+        b.queue.awaitNothingOf(NodeId{2});
         QCOMPARE(b.taken(), Texts{"a"});
     }
 
     /// Orders may go out between two commands. The next command does not wait for processes that have obeyed or died.
     void nothingIsAwaitedThatWasDoneBefore() {
         Bench b(0ms);
-        b.answers.ordered(NodeId{1}, 1);
-        b.answers.ordered(NodeId{2}, 1);
-        b.answers.obeyed(NodeId{1}, 1);
-        b.answers.awaitNothingOf(NodeId{2});
+        b.queue.ordered(NodeId{1}, 1);
+        b.queue.ordered(NodeId{2}, 1);
+        b.queue.obeyed(NodeId{1}, 1);
+        b.queue.awaitNothingOf(NodeId{2});
         b.say("a");
         QCOMPARE(b.taken(), Texts{"a"});
     }
 
     void whoIsLateIsNamed() {
         Bench b(0ms);
-        b.answers.ordered(NodeId{3}, 1);
+        b.queue.ordered(NodeId{3}, 1);
         b.say("a");
         QCOMPARE(b.taken(), Texts{"a: 3 is late"});
-        b.answers.obeyed(NodeId{3}, 1);
+        b.queue.obeyed(NodeId{3}, 1);
         b.say("b");
         QCOMPARE(b.taken(), Texts{"b"});
     }
 
     /// The callback of an answer may call say() again. The new answer comes after those that wait already.
-    void anAnswerCallsForTheNext() {
+    void callbackCanEnqueueResponse() {
         Bench b(1h);
-        b.answers.ordered(NodeId{1}, 1);
-        b.answers.say([&b] {
+        b.queue.ordered(NodeId{1}, 1);
+        b.queue.say([&b] {
             b.said.push_back("a");
             b.say("c");
         });
         b.say("b");
-        b.answers.obeyed(NodeId{1}, 1);
+        b.queue.obeyed(NodeId{1}, 1);
         QCOMPARE(b.taken(), (Texts{"a", "b", "c"}));
     }
 };
 
-QTEST_APPLESS_MAIN(TstAnswersInTurn)
+QTEST_APPLESS_MAIN(TstResponseQueue)
 
-}  // namespace tst_answers_in_turn
+}  // namespace tst_response_queue
 
-#include "tst_answers_in_turn.moc"
+#include "tst_response_queue.moc"

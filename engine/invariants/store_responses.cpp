@@ -18,9 +18,9 @@ bool changesZnode(std::int32_t code) {
     return code == opcode::Create || code == opcode::Create2 || code == opcode::SetData || code == opcode::Delete;
 }
 
-class AnsweredIsOnDisk : public Check {
+class DurableWrites : public Check {
 public:
-    AnsweredIsOnDisk()
+    DurableWrites()
         : Check("A-05", "Durable writes",
                 "An acknowledged write is on its server's disk, and stays there until a later write replaces it.",
                 StoreGhost::kinds() | trace::Kinds::of<trace::ClientReturn, trace::VersionsRead, trace::NodeKilled>()) {
@@ -31,8 +31,8 @@ public:
         if (const auto* kept = trace::as<trace::VersionKept>(r)) {
             const tree::Txn& txn = *tables.txn(kept->txn);
             if (txn.zxid.epoch().value == r.node.value) m_written.insert({r.node, txn.session, txn.cxid});
-        } else if (const auto* answer = trace::as<trace::ClientReturn>(r)) {
-            if (answer->error == tree::ErrorCode::Ok && changesZnode(answer->opcode)) judge(r, *answer);
+        } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
+            if (response->error == tree::ErrorCode::Ok && changesZnode(response->opcode)) judge(r, *response);
         } else if (const auto* read = trace::as<trace::VersionsRead>(r)) {
             evaluated(read->count > 0);
             if (read->digest != m_ghost.of(r.node).digest) violated(r, say<Phrase::RestartLosesVersions>(r.node));
@@ -45,10 +45,10 @@ private:
     /// Server, session and xid.
     using Request = std::tuple<NodeId, SessionId, std::int32_t>;
 
-    void judge(const trace::Record& r, const trace::ClientReturn& answer) {
+    void judge(const trace::Record& r, const trace::ClientReturn& response) {
         evaluated(true);
-        if (m_written.erase({r.node, answer.session, answer.xid}) > 0) return;
-        violated(r, say<Phrase::AnsweredUnwritten>(r.node, trace::opcodeName(answer.opcode), answer.session));
+        if (m_written.erase({r.node, response.session, response.xid}) > 0) return;
+        violated(r, say<Phrase::AckedUnpersistedWrite>(r.node, trace::opcodeName(response.opcode), response.session));
     }
 
     StoreGhost m_ghost;
@@ -69,11 +69,11 @@ public:
         m_ghost.observe(r, tables);
         if (const auto* call = trace::as<trace::ClientCall>(r)) {
             if (call->opcode == opcode::GetData) m_asked[call->connection][call->xid] = call->path;
-        } else if (const auto* answer = trace::as<trace::ClientReturn>(r)) {
-            const auto asked = m_asked.find(answer->connection);
-            if (asked == m_asked.end() || answer->opcode != opcode::GetData) return;
-            if (const auto path = asked->second.extract(answer->xid))
-                judge(r, *answer, tables.text(path.mapped()), tables);
+        } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
+            const auto asked = m_asked.find(response->connection);
+            if (asked == m_asked.end() || response->opcode != opcode::GetData) return;
+            if (const auto path = asked->second.extract(response->xid))
+                judge(r, *response, tables.text(path.mapped()), tables);
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
             m_asked.erase(gone->connection);
         }
@@ -100,9 +100,9 @@ private:
         return hash.value();
     }
 
-    void judge(const trace::Record& r, const trace::ClientReturn& answer, const std::string& path,
+    void judge(const trace::Record& r, const trace::ClientReturn& response, const std::string& path,
                const trace::Tables& tables) {
-        if (answer.error != tree::ErrorCode::Ok && answer.error != tree::ErrorCode::NoNode) return;
+        if (response.error != tree::ErrorCode::Ok && response.error != tree::ErrorCode::NoNode) return;
         const auto& znodes = m_ghost.of(r.node).znodes;
         const auto below = znodes.lower_bound(path + "/");
         const bool isAlone = below == znodes.end() || !below->first.starts_with(path + "/");
@@ -111,8 +111,8 @@ private:
         if (!isAlone || !newest) return;
         StoreGhost::Versions shown = m_ghost.versions(r.node, path);
         std::erase_if(shown, [](const StoreGhost::Version& version) { return version.isDeletion; });
-        const bool exists = answer.error == tree::ErrorCode::Ok;
-        const bool right = exists ? !shown.empty() && answer.content == contentOf(shown, tables) : shown.empty();
+        const bool exists = response.error == tree::ErrorCode::Ok;
+        const bool right = exists ? !shown.empty() && response.content == contentOf(shown, tables) : shown.empty();
         if (!right) violated(r, say<Phrase::ReadsAnotherVersion>(r.node, path, newest->zxid));
     }
 
@@ -120,9 +120,9 @@ private:
     std::map<ConnectionId, std::map<std::int32_t, trace::TextRef>> m_asked;  ///< paths of the reads without an answer
 };
 
-class EveryServerAnswers : public Check {
+class Availability : public Check {
 public:
-    explicit EveryServerAnswers(const trace::Setting& setting)
+    explicit Availability(const trace::Setting& setting)
         : Check("A-07", "Availability",
                 "A running server responds promptly to every request, even if it cannot reach any other server."),
           m_faults(setting.membership),
@@ -132,8 +132,8 @@ public:
         m_faults.observe(r, tables);
         if (const auto* call = trace::as<trace::ClientCall>(r)) {
             m_open[r.node][{call->connection, call->xid}] = r.at;
-        } else if (const auto* answer = trace::as<trace::ClientReturn>(r)) {
-            if (m_open[r.node].erase({answer->connection, answer->xid}) > 0) evaluated(m_faults.isHealthy(r.node));
+        } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
+            if (m_open[r.node].erase({response->connection, response->xid}) > 0) evaluated(m_faults.isHealthy(r.node));
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
             std::erase_if(m_open[r.node], [&](const auto& c) { return c.first.first == gone->connection; });
         } else if (trace::as<trace::NodeKilled>(r)) {
@@ -154,7 +154,7 @@ private:
                 ++it;
                 continue;
             }
-            violated(r, say<Phrase::AnswersTooLate>(r.node, toString(it->second)));
+            violated(r, say<Phrase::ResponseOverdue>(r.node, toString(it->second)));
             it = open->second.erase(it);
         }
     }
@@ -187,9 +187,9 @@ public:
             m_lost.insert(r.node);
         } else if (const auto* call = trace::as<trace::ClientCall>(r)) {
             if (m_rules.reads > 1 && isRead(call->opcode)) onRead(*call, tables);
-        } else if (const auto* answer = trace::as<trace::ClientReturn>(r)) {
-            if (changesZnode(answer->opcode)) judgeWrite(r, *answer);
-            if (isRead(answer->opcode)) judgeRead(r, *answer);
+        } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
+            if (changesZnode(response->opcode)) judgeWrite(r, *response);
+            if (isRead(response->opcode)) judgeRead(r, *response);
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
             m_asked.erase(gone->connection);
             forget(r.node, gone->session);
@@ -227,23 +227,23 @@ private:
     }
 
     /// A disk that is lost takes its part with it, which is no fault of the servers.
-    void judgeWrite(const trace::Record& r, const trace::ClientReturn& answer) {
-        const auto written = m_written.extract({r.node, answer.session, answer.xid});
-        evaluated(!written.empty() && answer.error == tree::ErrorCode::Ok);
-        if (written.empty() || answer.error != tree::ErrorCode::Ok) return;
+    void judgeWrite(const trace::Record& r, const trace::ClientReturn& response) {
+        const auto written = m_written.extract({r.node, response.session, response.xid});
+        evaluated(!written.empty() && response.error == tree::ErrorCode::Ok);
+        if (written.empty() || response.error != tree::ErrorCode::Ok) return;
         const auto& [path, version] = written.mapped();
         const auto covers = [&v = version](const StoreGhost::Version* own) { return own && !own->isBefore(v); };
         const auto holders = std::ranges::count_if(m_servers, [&, &p = path](NodeId server) {
             return m_lost.contains(server) || covers(m_ghost.find(server, p)) || covers(m_ghost.forgotten(server, p));
         });
         if (holders < m_rules.writes)
-            violated(r, say<Phrase::AnsweredByTooFew>(r.node, version.zxid, path, static_cast<int>(holders)));
+            violated(r, say<Phrase::WriteQuorumNotMet>(r.node, version.zxid, path, static_cast<int>(holders)));
     }
 
-    void judgeRead(const trace::Record& r, const trace::ClientReturn& answer) {
-        const auto connection = m_asked.find(answer.connection);
+    void judgeRead(const trace::Record& r, const trace::ClientReturn& response) {
+        const auto connection = m_asked.find(response.connection);
         if (connection == m_asked.end()) return;
-        const auto asked = connection->second.extract(answer.xid);
+        const auto asked = connection->second.extract(response.xid);
         if (asked.empty()) return;
         const auto& [path, newest] = asked.mapped();
         const StoreGhost::Version* shown = m_ghost.find(r.node, path);
@@ -290,10 +290,10 @@ public:
                 violated(r, say<Phrase::DropsUnread>(r.node, kept->replaced, path));
         } else if (const auto* call = trace::as<trace::ClientCall>(r)) {
             if (call->opcode == opcode::GetData) m_asked[{call->connection, call->xid}] = tables.text(call->path);
-        } else if (const auto* answer = trace::as<trace::ClientReturn>(r)) {
-            const auto asked = m_asked.extract({answer->connection, answer->xid});
-            if (asked && answer->error == tree::ErrorCode::Ok)
-                m_read[{r.node, answer->session, asked.mapped()}] = zxidsAt(r.node, asked.mapped());
+        } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
+            const auto asked = m_asked.extract({response->connection, response->xid});
+            if (asked && response->error == tree::ErrorCode::Ok)
+                m_read[{r.node, response->session, asked.mapped()}] = zxidsAt(r.node, asked.mapped());
         }
     }
 
@@ -343,14 +343,14 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> answeredIsOnDisk() {
-    return makeCheck<AnsweredIsOnDisk>();
+std::unique_ptr<Check> durableWrites() {
+    return makeCheck<DurableWrites>();
 }
 std::unique_ptr<Check> readsTheNewest() {
     return makeCheck<ReadsTheNewest>();
 }
-std::unique_ptr<Check> everyServerAnswers(const trace::Setting& setting) {
-    return makeCheck<EveryServerAnswers>(setting);
+std::unique_ptr<Check> availability(const trace::Setting& setting) {
+    return makeCheck<Availability>(setting);
 }
 std::unique_ptr<Check> unreadStays(const trace::Setting& setting) {
     return makeCheck<UnreadStays>(setting);
