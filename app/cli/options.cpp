@@ -56,9 +56,9 @@ OptionValue integer(Out& out, sim::Bounds<Number> bounds) {
         bool ok = false;
         const quint64 value = text.toULongLong(&ok);
         out = static_cast<Number>(value);
-        return ok && value >= static_cast<quint64>(bounds.least) && value <= static_cast<quint64>(bounds.most);
+        return ok && value >= static_cast<quint64>(bounds.min) && value <= static_cast<quint64>(bounds.max);
     };
-    return {store, u"an integer from %1 to %2"_s.arg(bounds.least).arg(bounds.most)};
+    return {store, u"an integer from %1 to %2"_s.arg(bounds.min).arg(bounds.max)};
 }
 
 /// `parse` returns nullopt for an invalid value.

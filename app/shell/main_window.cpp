@@ -45,7 +45,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr QSize UsualSize{1440, 900};
-constexpr QSize LeastSize{1024, 640};
+constexpr QSize MinSize{1024, 640};
 constexpr int RowMargin = 16;
 
 /// Creates a row for the bottom of the window, with `buttons` to the left of `view`.
@@ -93,7 +93,7 @@ MainWindow::MainWindow(const WindowInfo& info, const Context& context, ThemeChoi
     setObjectName(u"mainWindow"_s);
     const QString title = inWindowLanguage(info.title);
     setWindowTitle(title.isEmpty() ? tr("Quorumscope") : tr("%1 - Quorumscope").arg(abbreviated(title)));
-    setMinimumSize(LeastSize.boundedTo(roomOnScreen(*this)));
+    setMinimumSize(MinSize.boundedTo(roomOnScreen(*this)));
     resize(UsualSize.boundedTo(roomOnScreen(*this)));
     m_timeline->setClients(m_run.clients);
     m_live.setCapabilities(info.capabilities);

@@ -13,7 +13,7 @@ namespace qs::app {
 namespace {
 
 constexpr qreal UsualHeight = 720;  ///< height of a screen on which the type needs not be larger than at a desk
-constexpr qreal LeastFactor = 1.25;
+constexpr qreal MinScale = 1.25;
 
 }  // namespace
 
@@ -44,7 +44,7 @@ void PresenterMode::enter() {
     m_before = m_window.window()->windowState();
     m_focus = m_window.focusWidget();
     m_lanesHeight = m_frame.lanesHeight();
-    m_type = std::make_unique<LargeType>(std::max(LeastFactor, m_window.screen()->size().height() / UsualHeight));
+    m_type = std::make_unique<LargeType>(std::max(MinScale, m_window.screen()->size().height() / UsualHeight));
     m_window.menuBar()->hide();
     m_frame.setOnStage(true);
     m_window.window()->showFullScreen();

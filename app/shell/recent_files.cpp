@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 
 RecentFiles::RecentFiles() {
     QSettings settings;
-    const int count = std::min(settings.beginReadArray(u"recentFiles"_s), Most);
+    const int count = std::min(settings.beginReadArray(u"recentFiles"_s), MaxFiles);
     for (int i = 0; i < count; ++i) {
         settings.setArrayIndex(i);
         m_files.append({settings.value(u"path"_s).toString(), settings.value(u"repeat"_s).toBool(),
@@ -37,7 +37,7 @@ void RecentFiles::add(const QString& path, bool repeat, qint64 seconds) {
         if (each.path == absolute && seconds == 0) seconds = each.seconds;
     m_files.removeIf([&](const RecentFile& each) { return each.path == absolute; });
     m_files.prepend({absolute, repeat, seconds});
-    if (m_files.size() > Most) m_files.resize(Most);
+    if (m_files.size() > MaxFiles) m_files.resize(MaxFiles);
     store();
 }
 

@@ -16,7 +16,7 @@ struct RecentFile {
 
 class RecentFiles {
 public:
-    static constexpr int Most = 10;
+    static constexpr int MaxFiles = 10;
 
     RecentFiles();
 

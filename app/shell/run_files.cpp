@@ -376,11 +376,11 @@ QStringList RunFiles::programsLeftBehind() const {
 }
 
 void RunFiles::leavePrograms(std::function<void()> then) {
-    constexpr int MostNamed = 5;
+    constexpr int MaxListed = 5;
     const QStringList programs = programsLeftBehind();
     if (programs.isEmpty() || !m_preferences.askBeforeEnding()) return then();
-    QString names = programs.mid(0, MostNamed).join(tr(", "));
-    if (programs.size() > MostNamed) names += u" ..."_s;
+    QString names = programs.mid(0, MaxListed).join(tr(", "));
+    if (programs.size() > MaxListed) names += u" ..."_s;
     const QString text = tr("%n client(s) still connected: %1.", nullptr, static_cast<int>(programs.size())).arg(names);
     m_confirmStop.ask(tr("Stop the cluster?"), text, tr("&Stop cluster"), std::move(then));
 }

@@ -8,7 +8,7 @@
 namespace qs {
 
 namespace {
-constexpr VirtualTime Longest = VirtualTime::ofMs(1000LL * 24 * 3600 * 1000);
+constexpr VirtualTime MaxDuration = VirtualTime::ofMs(1000LL * 24 * 3600 * 1000);
 }
 
 std::string toString(VirtualTime t) {
@@ -23,7 +23,7 @@ std::optional<VirtualTime> parseDuration(std::string_view text) {
     if (std::from_chars(text.data(), text.data() + digits, n).ec != std::errc{}) return std::nullopt;
     const std::string_view unit = text.substr(digits);
     const std::int64_t us = unit == "us" ? 1 : unit == "ms" ? 1000 : unit == "s" ? 1000000 : 0;
-    if (us == 0 || n > Longest.us / us) return std::nullopt;
+    if (us == 0 || n > MaxDuration.us / us) return std::nullopt;
     return VirtualTime{n * us};
 }
 

@@ -88,8 +88,8 @@ const CommittedTree::Step* CommittedTree::step(trace::TxnRef txn, const trace::T
 
 void CommittedTree::forgetBefore(Zxid served) {
     constexpr std::size_t AtOnce = 1'024;
-    if (m_steps.size() < LeastSteps + AtOnce) return;
-    const std::size_t count = std::min(m_steps.size() - LeastSteps, stepsBefore(served));
+    if (m_steps.size() < MinSteps + AtOnce) return;
+    const std::size_t count = std::min(m_steps.size() - MinSteps, stepsBefore(served));
     if (count < AtOnce) return;
     m_oldest = m_steps[count - 1].zxid;
     m_stepsGone += count;

@@ -44,9 +44,9 @@ public:
     void advance(const trace::Record& record, const trace::Tables& tables);
 
     /// Forgets states that no server can show any more: those before the transaction `served`, unless one of the newest
-    /// LeastSteps transactions led to them. `served`: the lowest zxid at which a server stands that has clients.
+    /// MinSteps transactions led to them. `served`: the lowest zxid at which a server stands that has clients.
     void forgetBefore(Zxid served);
-    static constexpr std::size_t LeastSteps = 4'096;
+    static constexpr std::size_t MinSteps = 4'096;
 
     /// Calls f(step) for each committed transaction from number `from` on, in their order, until f returns false.
     /// Returns the number of the one at which it stopped. The first transaction of all has the number 0; those that are

@@ -36,7 +36,7 @@ public:
         if (disturbed) {
             m_core = m_faults.nodes();
             m_second = false;
-            m_longestWay = m_longestWrite = {};
+            m_maxLatency = m_maxWriteLatency = {};
             m_measured = 0;
             m_due = m_faults.quietSince() + m_limits.electionBound();
             m_done = m_core.empty();
@@ -94,7 +94,7 @@ private:
             m_sentAt = r.at;
         } else if (const auto* received = trace::as<trace::MessageReceived>(r)) {
             if (received->sent != m_measured) return;
-            m_longestWay = std::max(m_longestWay, r.at - m_sentAt);
+            m_maxLatency = std::max(m_maxLatency, r.at - m_sentAt);
             m_measured = 0;
         } else if (const auto* dropped = trace::as<trace::MessageDropped>(r)) {
             if (dropped->sent == m_measured) m_measured = 0;
@@ -107,14 +107,14 @@ private:
         m_times[r.seq % Remembered] = r.at;
         if (!trace::as<trace::Persisted>(r) || r.cause == 0 || !m_core.contains(r.node)) return;
         const VirtualTime begun = m_times[(r.seq - r.cause < Remembered ? r.cause : r.seq + 1) % Remembered];
-        if (begun >= m_faults.quietSince()) m_longestWrite = std::max(m_longestWrite, r.at - begun);
+        if (begun >= m_faults.quietSince()) m_maxWriteLatency = std::max(m_maxWriteLatency, r.at - begun);
     }
     /// Whether the time limits leave room for the messages and writes that they are for. A follower needs eight
     /// messages, one after the other, to join a leader, and both write twice meanwhile. A ping waits for up to half a
     /// tick, and then it and its answer are under way. A request needs four messages and a write.
     bool canKeepLeader() const {
         const auto takes = [this](std::int64_t ways, std::int64_t writes) {
-            return VirtualTime{m_longestWay.us * ways + m_longestWrite.us * writes};
+            return VirtualTime{m_maxLatency.us * ways + m_maxWriteLatency.us * writes};
         };
         return takes(8, 4) < m_limits.initTimeout() && takes(2, 0) + m_limits.tick < m_limits.syncTimeout() &&
                takes(4, 1) < m_limits.syncTimeout();
@@ -215,10 +215,10 @@ private:
 
     HealthyCore m_faults;
     TimeLimits m_limits;
-    std::uint64_t m_measured = 0;  ///< seq of the MessageSent record of the message that is measured; 0: none is
-    VirtualTime m_sentAt;          ///< time at which that message was sent
-    VirtualTime m_longestWay;      ///< longest measured way of a message since the last disturbance
-    VirtualTime m_longestWrite;    ///< longest measured time of a write since the last disturbance
+    std::uint64_t m_measured = 0;   ///< seq of the MessageSent record of the message that is measured; 0: none is
+    VirtualTime m_sentAt;           ///< time at which that message was sent
+    VirtualTime m_maxLatency;       ///< longest measured way of a message since the last disturbance
+    VirtualTime m_maxWriteLatency;  ///< longest measured time of a write since the last disturbance
     static constexpr std::size_t Remembered = 4096;
     std::vector<VirtualTime> m_times;  ///< times of the newest records, by seq modulo Remembered
     std::map<NodeId, Node> m_nodes;

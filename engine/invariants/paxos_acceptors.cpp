@@ -49,11 +49,11 @@ public:
 
     void observe(const trace::Record& r, const trace::Tables&) override {
         const PaxosVotes::Acceptor& before = m_votes.of(r.node);
-        const Ballot least = std::max(before.promised, before.lastAccepted());
+        const Ballot minBallot = std::max(before.promised, before.lastAccepted());
         if (const auto* accepted = trace::as<trace::ValueAccepted>(r)) {
-            evaluated(static_cast<bool>(least));
-            if (accepted->ballot < least)
-                violated(r, say<Phrase::AcceptsLower>(m_rules.nameOf(r.node), accepted->ballot, least));
+            evaluated(static_cast<bool>(minBallot));
+            if (accepted->ballot < minBallot)
+                violated(r, say<Phrase::AcceptsLower>(m_rules.nameOf(r.node), accepted->ballot, minBallot));
         } else if (const auto* promised = trace::as<trace::BallotPromised>(r)) {
             evaluated(static_cast<bool>(before.lastAccepted()));
             if (promised->ballot < before.lastAccepted())

@@ -78,7 +78,7 @@ public:
             (m.isReturn ? m_returns : m_calls)[m.op] = m_entries.size();
             m_entries.push_back({m.op, !m.isReturn});
             open = m.isReturn ? open - 1 : open + 1;
-            m_mostOpen = std::max(m_mostOpen, open);
+            m_maxOpen = std::max(m_maxOpen, open);
         }
         for (std::size_t i = 0; i < m_entries.size(); ++i) {
             m_next.push_back(i + 1);
@@ -86,7 +86,7 @@ public:
         }
     }
 
-    std::size_t mostOpen() const { return m_mostOpen; }
+    std::size_t maxOpen() const { return m_maxOpen; }
     const Entry& operator[](std::size_t entry) const { return m_entries[entry]; }
     bool atEnd(std::size_t entry) const { return entry == m_entries.size(); }
     std::size_t next(std::size_t entry) const { return m_next[entry]; }
@@ -117,7 +117,7 @@ private:
     std::vector<std::size_t> m_previous;
     std::vector<std::size_t> m_calls;
     std::vector<std::size_t> m_returns;  ///< entry of each operation's return; Head: the operation has none
-    std::size_t m_mostOpen = 0;
+    std::size_t m_maxOpen = 0;
 };
 
 class Search {
@@ -127,7 +127,7 @@ public:
         for (const RegisterOp& op : ops)
             m_left += op.result != Result::Unknown ? 1U : 0U;
     }
-    std::size_t mostOpen() const { return m_timeline.mostOpen(); }
+    std::size_t maxOpen() const { return m_timeline.maxOpen(); }
 
     Linearizability run() {
         std::size_t entry = m_timeline.next(Timeline::Head);
@@ -190,7 +190,7 @@ private:
 
 Linearizability judgeRegister(const std::vector<RegisterOp>& ops, const SearchBudget& budget) {
     Search search(ops, budget.steps);
-    if (search.mostOpen() > budget.concurrent) return Linearizability::Undecided;
+    if (search.maxOpen() > budget.concurrent) return Linearizability::Undecided;
     return search.run();
 }
 

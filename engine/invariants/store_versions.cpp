@@ -109,10 +109,10 @@ private:
     /// same version at a time.
     VirtualTime patience() const {
         constexpr std::int64_t ZnodesATick = 32;
-        std::size_t most = 0;
+        std::size_t maxZnodes = 0;
         for (const NodeId node : m_all.nodes())
-            most = std::max(most, m_ghost.of(node).znodes.size());
-        const std::int64_t ticks = 8 + static_cast<std::int64_t>(most) / ZnodesATick;
+            maxZnodes = std::max(maxZnodes, m_ghost.of(node).znodes.size());
+        const std::int64_t ticks = 8 + static_cast<std::int64_t>(maxZnodes) / ZnodesATick;
         return VirtualTime{ticks * m_limits.tick.us + 20 * m_limits.connectTimeout.us};
     }
 

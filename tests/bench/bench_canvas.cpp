@@ -70,7 +70,7 @@ private slots:
     void aFrame() {
         QFETCH(int, messages);
         QFETCH(bool, changes);
-        QFETCH(int, mostAllocations);
+        QFETCH(int, maxAllocations);
         const Membership membership = Membership::ofSize(9, 0);
         TraceIndex index({membership});
         ViewState state;
@@ -101,7 +101,7 @@ private slots:
               QTest::currentDataTag(), times[times.size() / 2], times[times.size() * 99 / 100],
               static_cast<unsigned long long>(allocations[allocations.size() / 2]),
               static_cast<unsigned long long>(p99));
-        QVERIFY2(p99 <= static_cast<std::uint64_t>(mostAllocations), "a frame exceeds the allocation limit");
+        QVERIFY2(p99 <= static_cast<std::uint64_t>(maxAllocations), "a frame exceeds the allocation limit");
     }
 };
 

@@ -129,7 +129,7 @@ private slots:
     }
 
 private:
-    static constexpr std::uint64_t MostAllocations = 4000;
+    static constexpr std::uint64_t MaxAllocations = 4000;
 
     void paint(Frames& frames) {
         const auto before = test::allocated;
@@ -145,7 +145,7 @@ private:
             "log grid 1200x300, 5 replicas, 1,000,000 transactions, %s: median %.2f ms, worst %.2f ms; allocations "
             "%llu",
             what, frames.ms[frames.ms.size() / 2], frames.ms.back(), static_cast<unsigned long long>(worst));
-        QVERIFY2(worst <= MostAllocations, what);
+        QVERIFY2(worst <= MaxAllocations, what);
     }
 
     TraceIndex m_index{trace::Setting{Membership::ofSize(Replicas, 0)}};

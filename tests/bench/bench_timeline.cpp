@@ -92,14 +92,14 @@ private slots:
                 m_view->zoomBy(1.3);
             }
         }
-        report("redraw", redraws, MostPerRedraw);
-        report("scroll", scrolls, MostPerScroll);
+        report("redraw", redraws, MaxPerRedraw);
+        report("scroll", scrolls, MaxPerScroll);
     }
 
 private:
     static constexpr int Scrolls = 10;
-    static constexpr std::uint64_t MostPerRedraw = 5000;
-    static constexpr std::uint64_t MostPerScroll = 2500;
+    static constexpr std::uint64_t MaxPerRedraw = 5000;
+    static constexpr std::uint64_t MaxPerScroll = 2500;
 
     void paint(QImage& frame, Frames& frames) {
         const auto before = test::allocated;
@@ -109,13 +109,13 @@ private:
         frames.allocations.push_back((test::allocated - before).blocks);
     }
 
-    static void report(const char* what, const Frames& frames, std::uint64_t mostAllocations) {
+    static void report(const char* what, const Frames& frames, std::uint64_t maxAllocations) {
         const std::uint64_t worst = percentile(frames.allocations, 100);
         qInfo("timeline 1200x400, a million records, %s: median %.2f ms, worst %.2f ms; allocations %llu and %llu",
               what, percentile(frames.ms, 50), percentile(frames.ms, 100),
               static_cast<unsigned long long>(percentile(frames.allocations, 50)),
               static_cast<unsigned long long>(worst));
-        QVERIFY2(worst <= mostAllocations, "a frame exceeds the allocation limit");
+        QVERIFY2(worst <= maxAllocations, "a frame exceeds the allocation limit");
     }
 
     TraceIndex m_index{trace::Setting{Membership::ofSize(5, 0)}};

@@ -71,7 +71,7 @@ scenario::Scenario busyRun() {
 /// Costs of turns of the event loop, in this thread's CPU time and allocated bytes.
 struct Turns {
     double longestMs = 0;
-    double mostBytes = 0;
+    double maxBytes = 0;
 };
 
 /// Measures `deed` as the first turn, and further ones until `isDone`.
@@ -83,7 +83,7 @@ Turns turnsOf(const std::function<void()>& deed, const std::function<bool()>& is
         turn();
         const double ms = test::cpuMs() - begin;
         out = {std::max(out.longestMs, ms),
-               std::max(out.mostBytes, static_cast<double>((test::allocated - before).bytes))};
+               std::max(out.maxBytes, static_cast<double>((test::allocated - before).bytes))};
     };
     measure(deed);
     for (const QDeadlineTimer end(60'000); !isDone() && !end.hasExpired(); QThread::msleep(1))
@@ -166,7 +166,7 @@ private slots:
         double longestCpu = 0;
         qint64 longestNs = 0;
         std::uint64_t seenAtTurn = 0;
-        std::uint64_t mostAtOnce = 0;
+        std::uint64_t maxAtOnce = 0;
         qint64 turns = 0;
         QTimer everyTurn;
         connect(&everyTurn, &QTimer::timeout, this, [&] {
@@ -174,7 +174,7 @@ private slots:
             const double cpu = test::cpuMs();
             longestCpu = std::max(longestCpu, cpu - std::exchange(cpuAtTurn, cpu));
             const std::uint64_t size = session.run().index.records().size();
-            mostAtOnce = std::max(mostAtOnce, size - std::exchange(seenAtTurn, size));
+            maxAtOnce = std::max(maxAtOnce, size - std::exchange(seenAtTurn, size));
             sinceTurn.start();
             ++turns;
         });
@@ -195,11 +195,11 @@ private slots:
             "%llu records, %.0f per second: longest event loop iteration %.1f ms (%.1f ms CPU); %lld iterations with "
             "at most %llu records each; %.0f MB",
             static_cast<unsigned long long>(seen), rate, static_cast<double>(longestNs) / 1e6, longestCpu,
-            static_cast<long long>(turns), static_cast<unsigned long long>(mostAtOnce), full);
+            static_cast<long long>(turns), static_cast<unsigned long long>(maxAtOnce), full);
         QVERIFY(seen >= Records);
         QVERIFY(session.run().index.live().leader());
         // The ensemble waits while nine batches wait for the window; a batch has some 10,000 records.
-        QVERIFY2(mostAtOnce <= 150'000, "the backend runs too far ahead of the GUI");
+        QVERIFY2(maxAtOnce <= 150'000, "the backend runs too far ahead of the GUI");
         QVERIFY2(full < 250, "one million records must use less than 250 MB");
     }
 
@@ -224,8 +224,8 @@ private slots:
         const Turns told = turnsOf([] {}, after(500));
         const Turns later = turnsOf([&] { session.window().update(); }, after(500));
         qInfo("longest iteration while saving %.1f ms CPU, just after %.1f ms, later %.1f ms with %.2f MB allocated",
-              saving.longestMs, told.longestMs, later.longestMs, later.mostBytes / 1e6);
-        QVERIFY2(later.mostBytes < 2 * ValueBytes, "frame cost must not grow with the size of the value");
+              saving.longestMs, told.longestMs, later.longestMs, later.maxBytes / 1e6);
+        QVERIFY2(later.maxBytes < 2 * ValueBytes, "frame cost must not grow with the size of the value");
     }
 
     void keysAmongThreeHundredThousandChildren_data() { addPlacesOfZnodes({"events"}); }

@@ -113,7 +113,7 @@ public:
     }
 
     /// The most allocations of one deed or one turn since the last call.
-    std::uint64_t takeMostBlocks() { return std::exchange(m_mostBlocks, 0); }
+    std::uint64_t takeMaxBlocks() { return std::exchange(m_maxBlocks, 0); }
 
     /// Prints the longest time in which the index took the records of one deed's writes.
     void printRecords() const { qInfo("indexing the writes: %.1f (%.1f) ms", m_records.ms, m_records.wallMs); }
@@ -123,22 +123,22 @@ public:
 
 private:
     static constexpr int KeyMs = 150;  ///< longer than the panel waits with an update
-    struct Most {
+    struct Peak {
         double ms = 0;
         double wallMs = 0;
         std::uint64_t blocks = 0;
     };
 
     /// Returns the CPU time of `work` in milliseconds.
-    static double measure(Most& most, const std::function<void()>& work) {
+    static double measure(Peak& peak, const std::function<void()>& work) {
         const auto before = test::allocated;
         QElapsedTimer wall;
         wall.start();
         const double begin = test::cpuMs();
         work();
         const double ms = test::cpuMs() - begin;
-        most = {std::max(most.ms, ms), std::max(most.wallMs, static_cast<double>(wall.nsecsElapsed()) / 1e6),
-                std::max(most.blocks, (test::allocated - before).blocks)};
+        peak = {std::max(peak.ms, ms), std::max(peak.wallMs, static_cast<double>(wall.nsecsElapsed()) / 1e6),
+                std::max(peak.blocks, (test::allocated - before).blocks)};
         return ms;
     }
 
@@ -156,7 +156,7 @@ private:
         qInfo("%-38s action %6.1f (%6.1f) ms, %7llu allocations; afterward %6.1f (%6.1f) ms, %7llu allocations", title,
               m_deed.ms, m_deed.wallMs, static_cast<unsigned long long>(m_deed.blocks), m_between.ms, m_between.wallMs,
               static_cast<unsigned long long>(m_between.blocks));
-        m_mostBlocks = std::max({m_mostBlocks, m_deed.blocks, m_between.blocks});
+        m_maxBlocks = std::max({m_maxBlocks, m_deed.blocks, m_between.blocks});
     }
 
     /// `isIdle`: the time counts from the last work of the window.
@@ -182,10 +182,10 @@ private:
 
     Bench* m_bench;
     const DataEdit* m_text;
-    Most m_deed;
-    Most m_between;
-    Most m_records;
-    std::uint64_t m_mostBlocks = 0;
+    Peak m_deed;
+    Peak m_between;
+    Peak m_records;
+    std::uint64_t m_maxBlocks = 0;
     int m_written = 0;
 };
 
@@ -243,14 +243,14 @@ private slots:
         const double opened = test::residentMb() - closedMb;
 
         std::vector<double> frames;
-        std::uint64_t mostPerFrame = 0;
+        std::uint64_t maxPerFrame = 0;
         for (int i = 0; i < 200; ++i) {
             const int row = static_cast<int>((static_cast<qint64>(i) * 7919) % Children);
             timer.start();
             const auto before = test::allocated;
             b.view->scrollTo(b.view->model()->index(row, 0, b.folder()), QAbstractItemView::PositionAtCenter);
             b.view->grab();
-            mostPerFrame = std::max(mostPerFrame, (test::allocated - before).blocks);
+            maxPerFrame = std::max(maxPerFrame, (test::allocated - before).blocks);
             frames.push_back(static_cast<double>(timer.nsecsElapsed()) / 1e6);
         }
         std::sort(frames.begin(), frames.end());
@@ -268,10 +268,10 @@ private slots:
             "%d children: rows on screen %lld ms, all listed %lld ms, %llu allocations; scroll anywhere median %.1f "
             "ms, longest %.1f ms, %llu allocations; update %lld ms, %llu allocations; %.1f MB more when expanded",
             Children, openMs, allMs, static_cast<unsigned long long>(opening.blocks), frames[frames.size() / 2],
-            frames.back(), static_cast<unsigned long long>(mostPerFrame), updateMs,
+            frames.back(), static_cast<unsigned long long>(maxPerFrame), updateMs,
             static_cast<unsigned long long>(updating.blocks), opened);
         QVERIFY2(opening.blocks <= Children * 3 / 2, "expanding must allocate only about once per child");
-        QVERIFY2(mostPerFrame <= 6000, "scrolling cost must depend only on the visible rows");
+        QVERIFY2(maxPerFrame <= 6000, "scrolling cost must depend only on the visible rows");
         QVERIFY2(updating.blocks <= 200, "update cost must depend only on what changed");
         QVERIFY2(opened < 30, "an expanded znode must use less than 30 MB");
     }
@@ -298,7 +298,7 @@ private slots:
         typist.writesPerKey = 300;
         typist.press("arrows during 900 writes per key", b.view, std::vector<int>(12, Key_Down));
         typist.printRecords();
-        QVERIFY2(typist.takeMostBlocks() <= 40'000, "step cost must not grow with the number of children");
+        QVERIFY2(typist.takeMaxBlocks() <= 40'000, "step cost must not grow with the number of children");
     }
 
     void keysAmongThreeHundredThousandChildrenOfOthers() {
@@ -336,9 +336,9 @@ private slots:
         query->setText(u"订单"_s);
         typist.act(
             "searching", [query] { send(query, Key_Return); }, [search] { return !search->running(); });
-        QCOMPARE(search->rowCount(), ZnodeSearch::MostMatches);
+        QCOMPARE(search->rowCount(), ZnodeSearch::MaxMatches);
         list("all but two are deleted", {"a", "订单"}, [] {});
-        QVERIFY2(typist.takeMostBlocks() <= 40'000, "step cost must not grow with the number of children");
+        QVERIFY2(typist.takeMaxBlocks() <= 40'000, "step cost must not grow with the number of children");
     }
 
     void keysInLargeValues_data() {
@@ -366,7 +366,7 @@ private slots:
         b.view->setFocus();
         b.panel.expandTo("/值0");
         typist.press("arrows between values", b.view, {Key_Down, Key_Down, Key_Up});
-        QVERIFY2(typist.takeMostBlocks() <= 40'000, "arrow key cost must not grow with the size of the value");
+        QVERIFY2(typist.takeMaxBlocks() <= 40'000, "arrow key cost must not grow with the size of the value");
         auto* text = b.panel.findChild<DataEdit*>(u"znodeData"_s);
         auto* editor = b.panel.findChild<ZnodeEditor*>();
         auto* beginning = b.panel.findChild<QWidget*>(u"znodePrettyData"_s);
@@ -433,7 +433,7 @@ private slots:
             compareValues(u"/值1"_s, {{}, value.toStdString()}, {{}, theirs}, &b.panel);
         });
         stepThrough("to the next of 200 differences", b.panel);
-        QVERIFY2(typist.takeMostBlocks() <= 40'000, "action cost must not grow with the number of lines");
+        QVERIFY2(typist.takeMaxBlocks() <= 40'000, "action cost must not grow with the number of lines");
     }
 
     void keysInPackedValues() {
@@ -454,7 +454,7 @@ private slots:
         typist.act(
             "entering the value", [text] { text->setFocus(); }, [text] { return text->blockCount() > 1000; });
         QVERIFY(text->toPlainText().endsWith(u"}\n]"_s));
-        QVERIFY2(typist.takeMostBlocks() <= 40'000, "action cost must not grow with the number of lines");
+        QVERIFY2(typist.takeMaxBlocks() <= 40'000, "action cost must not grow with the number of lines");
     }
 
     /// Each deed opens its dialogs, which run event loops of their own, so a timer measures the turns.
@@ -464,11 +464,11 @@ private slots:
             double last = test::cpuMs();
             double longest = 0;
             auto blocks = test::allocated;
-            std::uint64_t most = 0;
+            std::uint64_t peak = 0;
             int keys = 0;
             const auto note = [&] {
                 longest = std::max(longest, test::cpuMs() - std::exchange(last, test::cpuMs()));
-                most = std::max(most, (test::allocated - blocks).blocks);
+                peak = std::max(peak, (test::allocated - blocks).blocks);
                 blocks = test::allocated;
             };
             QTimer turns;
@@ -485,8 +485,8 @@ private slots:
             deed();
             note();
             qInfo("%-12s longest iteration %.1f ms, %llu allocations", title, longest,
-                  static_cast<unsigned long long>(most));
-            QVERIFY2(most <= 40'000, "iteration cost must not grow with the number of children");
+                  static_cast<unsigned long long>(peak));
+            QVERIFY2(peak <= 40'000, "iteration cost must not grow with the number of children");
             QVERIFY(keys > 3 || *field == 0);
         };
         const auto trigger = [&b](const char* name) {
@@ -528,7 +528,7 @@ private slots:
         choose("ending the comparison", u"znodeOther"_s, 0);
         choose("showing another node", u"znodeReplica"_s, 2);
         choose("showing the empty node", u"znodeReplica"_s, 3);
-        QVERIFY2(typist.takeMostBlocks() <= 40'000, "step cost must not grow with the number of children");
+        QVERIFY2(typist.takeMaxBlocks() <= 40'000, "step cost must not grow with the number of children");
     }
 };
 

@@ -25,15 +25,15 @@ int main(int argc, char** argv) {
     trace::StreamReader reader = std::move(opened).value();
     Run run(reader.setting());
     LockState lock;
-    std::ptrdiff_t most = 0;
+    std::ptrdiff_t peak = 0;
     for (auto batch = reader.next(1); batch && !batch->records.empty(); batch = reader.next(1)) {
         run.append(*batch);
         LockState now = lockStateOf(argv[2], run.index, run.clients);
         const auto watches =
             std::ranges::count_if(now.queue, [](const LockPlace& place) { return place.watches.has_value(); });
         const std::ptrdiff_t size = std::ssize(now.queue) + watches;
-        if (size < most) continue;
-        most = size;
+        if (size < peak) continue;
+        peak = size;
         lock = std::move(now);
     }
     for (const LockPlace& place : lock.queue) {

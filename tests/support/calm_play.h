@@ -17,10 +17,10 @@ struct CalmPlay {
     template <class Done, class Take>
     double secondsUntil(Done done, Take take) {
         constexpr qint64 TickUs = 5000;
-        constexpr qint64 MostUs = 100'000'000;
+        constexpr qint64 MaxUs = 100'000'000;
         clock.setPace(app::Pace{});
         const qint64 begin = wallUs;
-        for (; !done() && wallUs - begin < MostUs; wallUs += TickUs) {
+        for (; !done() && wallUs - begin < MaxUs; wallUs += TickUs) {
             clock.grant(TickUs);
             while (!done()) {
                 const VirtualTime now = simulator.now();

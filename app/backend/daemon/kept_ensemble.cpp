@@ -24,15 +24,15 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int AgainMs = 16;
-constexpr qint64 MostTries = 20'000 / AgainMs;  ///< most connection attempts while a new keeper starts
+constexpr qint64 MaxAttempts = 20'000 / AgainMs;  ///< most connection attempts while a new keeper starts
 /// Most connection attempts after the new keeper has ended. It ends if another keeper runs the ensemble, and that one
 /// may still accept.
 constexpr qint64 TriesAfterAll = 4'000 / AgainMs;
 constexpr int SilentMs = 2'000;  ///< silence of the keeper after which the log mentions it
-constexpr qint64 LongestKeeperLog = qint64{1} << 20;
+constexpr qint64 MaxDaemonLogBytes = qint64{1} << 20;
 constexpr int ServersEndMs = 5'000;  ///< time for all servers to shut down by themselves
 constexpr qint64 ReadAtOnce = qint64{1} << 20;
-constexpr qint64 MostUnread = 4 * ReadAtOnce;
+constexpr qint64 ReadBufferBytes = 4 * ReadAtOnce;
 constexpr std::size_t RecordsAtOnce = 4096;
 
 /// The command line of the keeper.
@@ -62,7 +62,7 @@ QString KeptEnsemble::keeperLog() const {
 
 void KeptEnsemble::start() {
     m_socket = std::make_unique<QLocalSocket>();
-    m_socket->setReadBufferSize(MostUnread);
+    m_socket->setReadBufferSize(ReadBufferBytes);
     m_again = std::make_unique<QTimer>();
     m_again->setSingleShot(true);
     connect(m_socket.get(), &QLocalSocket::connected, this, &KeptEnsemble::onConnected);
@@ -103,7 +103,7 @@ void KeptEnsemble::beginKeeper() {
     keeper.setArguments(argumentsFor(m_options));
     keeper.setStandardInputFile(QProcess::nullDevice());
     keeper.setStandardOutputFile(QProcess::nullDevice());
-    if (QFileInfo(keeperLog()).size() > LongestKeeperLog) QFile::remove(keeperLog());
+    if (QFileInfo(keeperLog()).size() > MaxDaemonLogBytes) QFile::remove(keeperLog());
     m_logBegin = QFileInfo(keeperLog()).size();
     keeper.setStandardErrorFile(keeperLog(), QIODevice::Append);
     if (!keeper.startDetached(&m_keeper)) giveUp(keeper.errorString().toStdString());
@@ -117,7 +117,7 @@ void KeptEnsemble::onRefused() {
     const bool gone = m_keeper != 0 && ::kill(static_cast<pid_t>(m_keeper), 0) != 0;
     if (gone) ++m_triesAfterAll;
     if (m_stage == Stage::Ended) return;  // the keeper could not be started
-    if (++m_tries < MostTries && m_triesAfterAll < TriesAfterAll) return m_again->start(AgainMs);
+    if (++m_tries < MaxAttempts && m_triesAfterAll < TriesAfterAll) return m_again->start(AgainMs);
     QFile log(keeperLog());
     const bool read = log.open(QIODevice::ReadOnly) && log.seek(m_logBegin);
     const QStringList lines = read ? QString::fromUtf8(log.readAll()).trimmed().split(u'\n') : QStringList();

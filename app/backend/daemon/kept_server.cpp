@@ -32,8 +32,8 @@ bool isOurs(const QLocalSocket& socket) {
 }  // namespace
 
 KeptServer::KeptServer(const QString& folder, const trace::Setting& setting, BackendHandle& ensemble,
-                       EnsembleDesk& desk, qint64 most)
-    : m_folder(folder), m_desk(desk), m_spool(folder, setting, most) {
+                       EnsembleDesk& desk, qint64 maxBytes)
+    : m_folder(folder), m_desk(desk), m_spool(folder, setting, maxBytes) {
     m_server.setSocketOptions(QLocalServer::UserAccessOption);
     connect(&m_server, &QLocalServer::newConnection, this, &KeptServer::accept);
     connect(&m_looking, &QTimer::timeout, this, &KeptServer::listenAgain);

@@ -19,12 +19,12 @@ class KeptServer : public QObject {
     Q_OBJECT
 public:
     /// Longest trace that is stored, in bytes. A window that reads the whole trace needs more memory than that.
-    static constexpr qint64 MostKept = qint64{512} << 20;
+    static constexpr qint64 MaxTraceBytes = qint64{512} << 20;
 
     /// `folder`: folderOf() the ensemble; the trace is stored there, too. `most`: longest trace to store, in bytes.
     /// Requires: `ensemble` and `desk` outlive this object.
     KeptServer(const QString& folder, const trace::Setting& setting, BackendHandle& ensemble, EnsembleDesk& desk,
-               qint64 most = MostKept);
+               qint64 maxBytes = MaxTraceBytes);
     ~KeptServer() override;
 
     /// Accepts windows from here on; does nothing if windows are accepted already. Returns an empty string, or why

@@ -14,7 +14,7 @@ namespace qs::app::daemon_protocol {
 namespace {
 
 /// Protects against damaged lengths. No Trace message is longer, because the keeper stores at most this much in all.
-constexpr qint64 LongestMessage = qint64{512} << 20;
+constexpr qint64 MaxMessageBytes = qint64{512} << 20;
 constexpr QDataStream::Version StreamVersion = QDataStream::Qt_6_0;
 
 // A message is serialized member by member, in declaration order. Put writes the members and Take reads them.
@@ -135,7 +135,7 @@ Result<std::optional<Message>> Decoder::next() {
     };
     if (in.size() < LengthBytes) return more();
     const qint64 length = lengthOf(in);
-    if (length > LongestMessage || length == LengthBytes) return Error{{}, "invalid message length"};
+    if (length > MaxMessageBytes || length == LengthBytes) return Error{{}, "invalid message length"};
     if (in.size() < length) return more();
     QDataStream stream(QByteArray::fromRawData(in.data() + LengthBytes, length - LengthBytes));
     stream.setVersion(StreamVersion);

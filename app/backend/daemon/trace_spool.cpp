@@ -8,8 +8,8 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-TraceSpool::TraceSpool(const QString& folder, const trace::Setting& setting, qint64 most)
-    : m_file(folder + u"/trace-XXXXXX"_s), m_most(most), m_writer(m_sections, setting) {}
+TraceSpool::TraceSpool(const QString& folder, const trace::Setting& setting, qint64 maxBytes)
+    : m_file(folder + u"/trace-XXXXXX"_s), m_maxBytes(maxBytes), m_writer(m_sections, setting) {}
 
 bool TraceSpool::append(const trace::Batch& batch) {
     if (!m_problem.empty()) return false;
@@ -25,8 +25,8 @@ bool TraceSpool::append(const trace::Batch& batch) {
     const QByteArray message = daemon_protocol::encode(
         daemon_protocol::Trace{batch.upTo, QByteArray(m_sections.data(), static_cast<qsizetype>(m_sections.size()))});
     m_sections.clear();
-    if (m_size + message.size() > m_most) {
-        m_problem = say<Phrase::TraceTooLong>(m_most >> 20);
+    if (m_size + message.size() > m_maxBytes) {
+        m_problem = say<Phrase::TraceTooLong>(m_maxBytes >> 20);
     } else if (!m_file.seek(m_size) || m_file.write(message) != message.size() || !m_file.flush()) {
         m_problem = say<Phrase::TraceNotKept>(m_file.errorString().toStdString());
     } else {
@@ -38,12 +38,12 @@ bool TraceSpool::append(const trace::Batch& batch) {
     return false;
 }
 
-QByteArray TraceSpool::read(qint64 offset, qint64 most) {
+QByteArray TraceSpool::read(qint64 offset, qint64 maxBytes) {
     const auto from = [this, offset](qint64 count) {
         m_file.seek(offset);
         return m_file.read(count);
     };
-    QByteArray out = from(std::min(std::max(most, daemon_protocol::LengthBytes), m_size - offset));
+    QByteArray out = from(std::min(std::max(maxBytes, daemon_protocol::LengthBytes), m_size - offset));
     qint64 end = 0;
     for (qint64 next = 0; end + daemon_protocol::LengthBytes <= out.size(); end = next) {
         next = end + daemon_protocol::lengthOf(QByteArrayView(out).sliced(end));

@@ -14,7 +14,7 @@ class TraceSpool {
 public:
     /// `folder`: the folder for the file; must exist at the first append(). `most`: greatest size in bytes. A trace
     /// that would exceed it is dropped as a whole.
-    TraceSpool(const QString& folder, const trace::Setting& setting, qint64 most);
+    TraceSpool(const QString& folder, const trace::Setting& setting, qint64 maxBytes);
 
     /// Stores the batch. False: the trace is not stored any more; problem() says why.
     bool append(const trace::Batch& batch);
@@ -22,13 +22,13 @@ public:
     qint64 size() const { return m_size; }
     /// The messages from `offset` on: as many whole messages as fit into `most` bytes, but at least one. Empty: the
     /// file cannot be read. Requires: a message begins at `offset`.
-    QByteArray read(qint64 offset, qint64 most);
+    QByteArray read(qint64 offset, qint64 maxBytes);
     /// The reason for which the trace is not stored any more, in one line; empty: it is still stored.
     const Text& problem() const { return m_problem; }
 
 private:
     QTemporaryFile m_file;
-    qint64 m_most;
+    qint64 m_maxBytes;
     qint64 m_size = 0;
     std::string m_sections;
     trace::StreamWriter m_writer;

@@ -135,7 +135,7 @@ void LocalFaultTarget::trackClients(const trace::Batch& batch) {
     for (const ConnectionId unnamed : m_external.follow(batch, m_trace.collector().tables())) {
         const auto from = m_trace.collector().clientAt(unnamed);
         PeerProgram program;
-        if (from && m_external.size() <= MostLookedUp)
+        if (from && m_external.size() <= MaxProgramLookups)
             program = programBetween(from->second, m_servers.clientPort(from->first));
         const std::string name = m_external.nameFor(unnamed, program, [this](const std::string& candidate) {
             const executor::ClientInfo info = client(candidate);

@@ -23,7 +23,7 @@ namespace {
 constexpr int StartMs = 5'000;
 constexpr int ProcessEndMs = 5'000;
 constexpr int SomeReads = 16;  ///< most reads in a row, before other events have their turn
-constexpr qint64 LongestServerLog = qint64{4} << 20;
+constexpr qint64 MaxServerLogBytes = qint64{4} << 20;
 
 }  // namespace
 
@@ -100,7 +100,7 @@ QString ServerProcess::start(const std::vector<control::Order>& orders) {
 /// Empties the log while the child has it open. The child writes in append mode, so its next line goes to the new end
 /// of the file. A line that the child writes between copy and resize is lost.
 void ServerProcess::capLog() {
-    if (QFileInfo(m_log).size() <= LongestServerLog) return;
+    if (QFileInfo(m_log).size() <= MaxServerLogBytes) return;
     const QString before = m_log + u".1"_s;
     QFile::remove(before);
     if (QFile::copy(m_log, before)) QFile::resize(m_log, 0);

@@ -20,7 +20,7 @@ namespace {
 
 constexpr int Depth = 3;
 /// Bounds the search, because the user may name a folder that holds half of the disk.
-constexpr int MostFolders = 300;
+constexpr int MaxDirectories = 300;
 
 Result<std::string> textOf(const QString& path) {
     return io::readFile(path.toStdString(), io::MaxConfigBytes);
@@ -41,7 +41,7 @@ QStringList configsBelow(const QString& folder) {
     for (int depth = 0; depth <= Depth; ++depth) {
         QStringList below;
         for (const QString& each : std::as_const(level)) {
-            if (++visited > MostFolders) return out;
+            if (++visited > MaxDirectories) return out;
             const QDir here(each);
             for (const QString& file : here.entryList({u"*.cfg"_s}, QDir::Files, QDir::Name))
                 if (file != u"zoo_sample.cfg" && isZooConfig(here.filePath(file))) out << here.filePath(file);

@@ -7,7 +7,7 @@
 namespace qs::app {
 
 /// Number of connections from outside above which no program is looked for, because of what programBetween() costs.
-inline constexpr std::size_t MostLookedUp = 16;
+inline constexpr std::size_t MaxProgramLookups = 16;
 
 struct PeerProgram {
     std::string name;  ///< of its process, in the characters of a client's name; empty: not known

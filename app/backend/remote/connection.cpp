@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 const QString Key = u"attach/connections"_s;
-constexpr int MostNameless = 10;
+constexpr int MaxUnnamed = 10;
 
 void store(const QList<Connection>& connections) {
     QSettings settings;
@@ -74,7 +74,7 @@ void saveConnection(const Connection& connection) {
     int nameless = isNamed(connection) ? 0 : 1;
     for (const Connection& each : savedConnections()) {
         if (each.address == connection.address) continue;
-        if (isNamed(each) || ++nameless <= MostNameless) kept.append(each);
+        if (isNamed(each) || ++nameless <= MaxUnnamed) kept.append(each);
     }
     store(kept);
 }

@@ -20,7 +20,7 @@ std::optional<ServerReport> parseReport(const QByteArray& response) {
     const QList<QByteArray> latency = lines.value("Latency min/avg/max").split('/');
     constexpr double MaxLatencyMs = 1e12;  // The charts cannot scale an axis to infinity or NaN.
     if (const double ms = latency.value(1).toDouble(); ms >= 0 && ms <= MaxLatencyMs) out.latencyMs = ms;
-    out.mostLatencyMs = latency.value(2).toLongLong();
+    out.maxLatencyMs = latency.value(2).toLongLong();
     out.received = std::max<qint64>(0, lines.value("Received").toLongLong());
     out.connections = lines.value("Connections").toInt();
     out.outstanding = lines.value("Outstanding").toInt();

@@ -11,12 +11,12 @@
 namespace qs::app {
 
 struct ServerReport {
-    QString version;           ///< "3.8.0"
-    QString mode;              ///< "leader", "follower", "observer", "standalone" or "read-only"
-    Zxid zxid;                 ///< last transaction that it knows
-    double latencyMs = 0;      ///< mean time to answer a request since the server started
-    qint64 mostLatencyMs = 0;  ///< the greatest
-    qint64 received = 0;       ///< number of requests since the server started
+    QString version;          ///< "3.8.0"
+    QString mode;             ///< "leader", "follower", "observer", "standalone" or "read-only"
+    Zxid zxid;                ///< last transaction that it knows
+    double latencyMs = 0;     ///< mean time to answer a request since the server started
+    qint64 maxLatencyMs = 0;  ///< the greatest
+    qint64 received = 0;      ///< number of requests since the server started
     int connections = 0;
     int outstanding = 0;  ///< requests that wait for an answer
     qint64 znodes = 0;

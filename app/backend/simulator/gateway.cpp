@@ -121,7 +121,7 @@ QList<OutsideClient> Gateway::clients() const {
 
 PeerProgram Gateway::programOf(ConnectionId connection) const {
     const auto it = m_clients.find(connection);
-    if (it == m_clients.end() || !it->second.socket || m_clients.size() > MostLookedUp) return {};
+    if (it == m_clients.end() || !it->second.socket || m_clients.size() > MaxProgramLookups) return {};
     return programBetween(it->second.socket->peerPort(), it->second.socket->localPort());
 }
 

@@ -43,7 +43,7 @@ public:
     void reserve(ConnectionId upTo);
     QList<Endpoint> endpoints() const;
     QList<OutsideClient> clients() const;
-    /// The program that has the connection; not known if there are more than MostLookedUp connections.
+    /// The program that has the connection; not known if there are more than MaxProgramLookups connections.
     PeerProgram programOf(ConnectionId connection) const;
     /// Number of connections whose commands have not been taken yet.
     int waiting() const;

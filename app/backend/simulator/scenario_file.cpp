@@ -32,7 +32,7 @@ bool isLesson(const scenario::Scenario& scenario) {
 Result<scenario::Scenario> readScenario(const QString& file, io::Pipes pipes,
                                         const std::function<bool(int percent)>& goesOn) {
     constexpr std::size_t Portion = std::size_t{1} << 18U;
-    const auto text = io::readFile(file.toStdString(), scenario::LongestText, pipes);
+    const auto text = io::readFile(file.toStdString(), scenario::MaxScenarioBytes, pipes);
     if (!text) return text.error();
     const std::string_view view = *text;
     scenario::Reading reading(view, file.toStdString());
@@ -50,8 +50,8 @@ Result<std::vector<scenario::Scenario>> readFutures(const QString& file) {
 
 std::optional<Error> writeScenario(const QString& file, const QString& text) {
     const QByteArray bytes = text.toUtf8();
-    if (static_cast<std::size_t>(bytes.size()) > scenario::LongestText)
-        return Error{file.toStdString(), say<Phrase::ScenarioTooLong>(scenario::LongestText >> 20U)};
+    if (static_cast<std::size_t>(bytes.size()) > scenario::MaxScenarioBytes)
+        return Error{file.toStdString(), say<Phrase::ScenarioTooLong>(scenario::MaxScenarioBytes >> 20U)};
     return io::saveFile(nativePath(file), bytes.toStdString());
 }
 

@@ -18,9 +18,9 @@ void SimulatorClock::setPace(const Pace& pace) {
 }
 
 double SimulatorClock::calmSpeed() const {
-    static constexpr double Least = 1e-5;  // in a Lab without latency, time must not stand
+    static constexpr double MinSpeed = 1e-5;  // in a Lab without latency, time must not stand
     const auto within = [](VirtualTime latency, double wallUs) {
-        return std::clamp(static_cast<double>(latency.us) / wallUs, Least, 1.0);
+        return std::clamp(static_cast<double>(latency.us) / wallUs, MinSpeed, 1.0);
     };
     switch (m_activity.kind) {
         case sim::Activity::Kind::None:

@@ -100,11 +100,11 @@ void SimulatorRun::read() {
 }
 
 void SimulatorRun::passFirstElection() {
-    constexpr VirtualTime Longest = VirtualTime::ofMs(30'000);
+    constexpr VirtualTime MaxDuration = VirtualTime::ofMs(30'000);
     constexpr std::uint64_t MaxEvents = 50'000;
     if (simulator().config().protocol != Protocol::Zab) return;
     waitForReaders(true);
-    while (playing() && !unread() && !simulator().leader() && nextAt().value_or(VirtualTime::never()) <= Longest &&
+    while (playing() && !unread() && !simulator().leader() && nextAt().value_or(VirtualTime::never()) <= MaxDuration &&
            simulator().eventsHandled() < MaxEvents)
         step();
 }

@@ -8,7 +8,7 @@
 namespace qs::app {
 
 void SpooledText::append(std::string_view text) {
-    if (m_end.size() >= MostInMemory) spool();
+    if (m_end.size() >= MaxInMemoryBytes) spool();
     m_end += text;
 }
 

@@ -13,7 +13,7 @@ class SpooledText {
 public:
     /// Length in bytes from which on the text in memory moves to the file. If the file cannot be written, the text
     /// stays in memory.
-    static constexpr std::size_t MostInMemory = std::size_t{256} << 10U;
+    static constexpr std::size_t MaxInMemoryBytes = std::size_t{256} << 10U;
 
     std::size_t size() const { return m_spooled + m_end.size(); }
     void append(std::string_view text);

@@ -88,7 +88,7 @@ void LockLedger::begin(Tenure tenure) {
     tenure.from = m_now;
     tenure.seq = m_seq;
     m_tenures.push_back(std::move(tenure));
-    if (m_tenures.size() % MostTenures == 0) dropBefore(m_tenures[m_tenures.size() / 2 - 1].seq + 1);
+    if (m_tenures.size() % MaxLockHolds == 0) dropBefore(m_tenures[m_tenures.size() / 2 - 1].seq + 1);
 }
 
 void LockLedger::dropBefore(std::uint64_t seq) {

@@ -30,7 +30,7 @@ struct Tenure {
 class LockLedger final : public Projection {
 public:
     /// At this number of tenures, those of the older half are forgotten that have ended, unless they were lost lately.
-    static constexpr std::size_t MostTenures = 4096;
+    static constexpr std::size_t MaxLockHolds = 4096;
 
     /// Requires: `clients` receives each record before this projection.
     LockLedger(const ClientIndex& clients, const trace::Tables& tables) : m_clients(clients), m_tables(tables) {}

@@ -11,17 +11,17 @@ namespace {
 
 /// The request with only as much of its data and parts as a briefCommand() can show. It is copied for each frame.
 RequestOutcome brief(RequestOutcome asked) {
-    constexpr std::size_t MostBytes = 4 * LongestCommand;  // a character has at most four
-    constexpr std::size_t MostParts = LongestCommand / 4;  // the text of a part has more characters than that
-    const auto cut = [](auto& all, std::size_t most) {
-        if (all.size() <= most) return;
-        all.resize(most);
+    constexpr std::size_t MaxBytes = 4 * MaxCommandLength;  // a character has at most four
+    constexpr std::size_t MaxParts = MaxCommandLength / 4;  // the text of a part has more characters than that
+    const auto cut = [](auto& all, std::size_t maxSize) {
+        if (all.size() <= maxSize) return;
+        all.resize(maxSize);
         all.shrink_to_fit();
     };
-    cut(asked.request.data, MostBytes);
-    cut(asked.request.parts, MostParts);
+    cut(asked.request.data, MaxBytes);
+    cut(asked.request.parts, MaxParts);
     for (command::ClientPart& part : asked.request.parts)
-        cut(part.data, MostBytes);
+        cut(part.data, MaxBytes);
     return asked;
 }
 
@@ -30,7 +30,7 @@ RequestOutcome brief(RequestOutcome asked) {
 void RequestHistory::begin(std::uint64_t number, RequestOutcome request) {
     std::deque<Entry>& entries = m_entries[request.client];
     entries.push_back({number, brief(std::move(request))});
-    if (entries.size() > MostRequests) entries.pop_front();
+    if (entries.size() > MaxRequests) entries.pop_front();
 }
 
 void RequestHistory::update(std::uint64_t number, const RequestOutcome& request) {

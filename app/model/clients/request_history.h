@@ -29,8 +29,8 @@ struct RequestOutcome {
 class RequestHistory {
 public:
     /// Greatest number of requests that are kept for a client, and of outside clients of which requests are kept.
-    static constexpr std::size_t MostRequests = 32;
-    static constexpr std::size_t MostOutside = 64;
+    static constexpr std::size_t MaxRequests = 32;
+    static constexpr std::size_t MaxExternalClients = 64;
 
     /// Notes a request without an answer. `number`: greater than that of every earlier request of the client.
     void begin(std::uint64_t number, RequestOutcome request);

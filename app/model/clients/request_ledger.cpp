@@ -13,7 +13,7 @@ using command::ClientVerb;
 
 namespace {
 
-constexpr std::size_t MostWaiting = 10'000;
+constexpr std::size_t MaxWaiting = 10'000;
 /// Error of a request that was withdrawn. No server sends it.
 constexpr tree::ErrorCode OperationTimeout{-7};
 /// Number of newest transactions among which errorOfMulti() looks for the multi.
@@ -222,7 +222,7 @@ void RequestLedger::onCommand(const trace::Record& record, const std::string& te
         m_history.begin(asked.number, asked.request);
         std::deque<Asked>& waiting = m_waiting[request->client];
         waiting.push_back(std::move(asked));
-        if (waiting.size() > MostWaiting) waiting.pop_front();
+        if (waiting.size() > MaxWaiting) waiting.pop_front();
     }
 }
 
@@ -338,7 +338,7 @@ void RequestLedger::onOutsideCall(const trace::Record& record, const trace::Clie
     auto name = m_outsideNames.find(call.session);
     if (name == m_outsideNames.end()) {
         const std::size_t count = m_outsideNames.size();
-        if (count == RequestHistory::MostOutside) return;
+        if (count == RequestHistory::MaxExternalClients) return;
         name = m_outsideNames.emplace(call.session, "client " + std::to_string(count + 1)).first;
     }
     Asked asked;

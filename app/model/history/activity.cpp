@@ -121,10 +121,10 @@ void Activity::retire() {
     m_oldWidth = m_oldWidth + m_oldWidth;
 }
 
-std::vector<Bucket> Activity::between(VirtualTime from, VirtualTime to, VirtualTime narrowest, int most) const {
-    QS_CHECK(most > 0);
+std::vector<Bucket> Activity::between(VirtualTime from, VirtualTime to, VirtualTime narrowest, int maxCount) const {
+    QS_CHECK(maxCount > 0);
     VirtualTime step = BucketWidth;
-    while (step < narrowest || (to - from).us / step.us >= most)
+    while (step < narrowest || (to - from).us / step.us >= maxCount)
         step = step + step;
     std::vector<Bucket> out;
     const auto take = [&](const Bucket& bucket) {

@@ -61,7 +61,7 @@ public:
     /// The buckets that overlap the span, merged until each but the last is at least `narrowest` wide and there are no
     /// more than `most` + 1. They begin at whole multiples of their width, so that a moving span does not make them
     /// flicker. Requires: most > 0.
-    std::vector<Bucket> between(VirtualTime from, VirtualTime to, VirtualTime narrowest, int most) const;
+    std::vector<Bucket> between(VirtualTime from, VirtualTime to, VirtualTime narrowest, int maxCount) const;
     /// Number of epochs established before `moment`, with the precision of a bucket.
     std::int64_t electionsBefore(VirtualTime moment) const;
 

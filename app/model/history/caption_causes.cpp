@@ -7,7 +7,7 @@ namespace qs::app {
 namespace {
 
 /// Number of links of the trace that are followed at most.
-constexpr int LongestChain = 4096;
+constexpr int MaxChainLength = 4096;
 
 /// Whether the timer runs out because nothing was heard for too long.
 bool endsSilence(trace::TimerKind timer) {
@@ -33,7 +33,7 @@ public:
             if (const std::uint64_t told = toldBefore(first)) return told;
         }
         std::uint64_t seq = first.cause;
-        for (int steps = 0; m_records.contains(seq) && steps < LongestChain; ++steps) {
+        for (int steps = 0; m_records.contains(seq) && steps < MaxChainLength; ++steps) {
             const trace::Record& r = m_records.at(seq);
             if (trace::as<trace::CommandIssued>(r)) return seq;
             if (const std::uint64_t told = toldAt(r)) return told;
@@ -62,7 +62,8 @@ private:
     /// Record of the earlier caption that covers `r`; 0: there is none.
     std::uint64_t toldAt(const trace::Record& r) const {
         for (auto it = firstFrom(r.seq);
-             it != m_log.captions().end() && isEarlier(*it) && it->firstAt - r.at < CaptionLog::LongestSpan; ++it) {
+             it != m_log.captions().end() && isEarlier(*it) && it->firstAt - r.at < CaptionLog::MaxCaptionDuration;
+             ++it) {
             const bool covers = it->first <= r.seq && it->record.event.index() == r.event.index();
             if (covers && (!r.node || it->nodes.contains(r.node) || it->node == r.node)) return it->record.seq;
         }
@@ -84,7 +85,7 @@ private:
     std::uint64_t toldOfValue(const trace::ValueProposed& proposed) const {
         std::uint64_t message = 0;
         std::uint64_t seq = m_caption.first;
-        for (int steps = 0; m_records.contains(seq) && steps < LongestChain; ++steps, --seq) {
+        for (int steps = 0; m_records.contains(seq) && steps < MaxChainLength; ++steps, --seq) {
             const trace::Record& r = m_records.at(seq);
             if (r.node != proposed.reporter) continue;
             const auto* sent = trace::as<trace::MessageSent>(r);
@@ -228,7 +229,7 @@ std::vector<std::uint64_t> messagesOf(const Caption& caption, const RecordStore&
     // The answers to a ballot were sent before the event that they led to, all else at it or after it.
     const bool followsResponse = proposed || abandoned;
     std::uint64_t seq = followsResponse ? event.seq : upTo;
-    for (int steps = 0; records.contains(seq) && steps < LongestChain && (followsResponse || seq >= caption.first);
+    for (int steps = 0; records.contains(seq) && steps < MaxChainLength && (followsResponse || seq >= caption.first);
          ++steps, --seq) {
         if (!isOfThem(records.at(seq))) continue;
         out.push_back(seq);

@@ -168,7 +168,7 @@ void CaptionLog::followStep(const trace::Record& sent) {
     if (m_captions.empty()) return;
     Caption& newest = m_captions.back();
     const trace::Record& told = newest.record;
-    if (sent.node != told.node || sent.cause != told.cause || sent.at - told.at > LongestStep) return;
+    if (sent.node != told.node || sent.cause != told.cause || sent.at - told.at > MaxStepDuration) return;
     newest.last = sent.seq;
     newest.lastAt = sent.at;
 }
@@ -181,7 +181,7 @@ void CaptionLog::joinAndAdd(Caption found) {
     const auto oldest = m_captions.end() - std::min<std::ptrdiff_t>(LookBack, std::ssize(m_captions));
     for (auto it = m_captions.end(); close.us > 0 && it != oldest;) {
         --it;
-        const bool joins = now - it->record.at < close && now - it->firstAt < LongestSpan;
+        const bool joins = now - it->record.at < close && now - it->firstAt < MaxCaptionDuration;
         if (!joins || !sameStory(*it, found, m_records.tables()) || !stillHolds(*it, m_before)) continue;
         take(found, *it);
         m_captions.erase(it);

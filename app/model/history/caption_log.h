@@ -45,9 +45,9 @@ public:
     /// After this long without a proposal, the next one gets a caption again.
     static constexpr VirtualTime Quiet = VirtualTime::ofMs(1000);
     /// The longest time that one caption covers.
-    static constexpr VirtualTime LongestSpan = VirtualTime::ofMs(5000);
+    static constexpr VirtualTime MaxCaptionDuration = VirtualTime::ofMs(5000);
     /// The longest time from an event to the messages of its step. A write to a slow disk may come before them.
-    static constexpr VirtualTime LongestStep = VirtualTime::ofMs(100);
+    static constexpr VirtualTime MaxStepDuration = VirtualTime::ofMs(100);
 
 private:
     bool isNews(const Caption& caption) const;

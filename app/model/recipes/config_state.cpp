@@ -23,7 +23,7 @@ std::vector<ConfigValue> valuesOf(const std::string& path, const NodeView& node,
         if (set && set->path == path) add(txn, set->version, set->data);
         const bool isFirst = create && create->path == path;
         if (isFirst) add(txn, 0, create->data);
-        return !isFirst && out.size() < ConfigState::MostValues;
+        return !isFirst && out.size() < ConfigState::MaxValues;
     });
     std::ranges::reverse(out);
     return out;

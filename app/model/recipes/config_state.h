@@ -27,10 +27,10 @@ struct ConfigReader {
 };
 
 struct ConfigState {
-    static constexpr std::size_t MostValues = 8;
+    static constexpr std::size_t MaxValues = 8;
 
     std::string path;
-    std::vector<ConfigValue> values;  ///< the newest MostValues ones, oldest first; the last one stands now
+    std::vector<ConfigValue> values;  ///< the newest MaxValues ones, oldest first; the last one stands now
     std::vector<ConfigReader> readers;
 };
 

@@ -15,8 +15,8 @@ namespace qs::app {
 namespace {
 
 /// Number of newest watches of a client that are looked at. A client of a lock has one.
-constexpr std::ptrdiff_t MostWatches = 32;
-constexpr std::size_t MostLost = 8;
+constexpr std::ptrdiff_t MaxWatches = 32;
+constexpr std::size_t MaxLost = 8;
 
 struct LossText {
     Q_DECLARE_TR_FUNCTIONS(LossText)
@@ -46,10 +46,10 @@ std::vector<Found> contendersIn(const tree::Tree& tree, const std::string& path)
 /// few.
 int toldOf(const std::string& path, const TraceIndex& index, const ClientIndex& ledger) {
     constexpr VirtualTime ShownFor = VirtualTime::ofMs(15'000);
-    constexpr std::ptrdiff_t MostEvents = 1000;
+    constexpr std::ptrdiff_t MaxEvents = 1000;
     const std::vector<WatchEvent>& fired = ledger.fired();
     const auto end = std::ranges::upper_bound(fired, index.now(), {}, &WatchEvent::at);
-    const auto begin = end - std::min(MostEvents, end - fired.begin());
+    const auto begin = end - std::min(MaxEvents, end - fired.begin());
     const std::string* gone = nullptr;
     int out = 0;
     for (auto event = end; event != begin;) {
@@ -70,7 +70,7 @@ void findWatch(LockState& state, std::size_t place, const std::map<std::string_v
     LockPlace& own = state.queue[place];
     const ConnectionSpan* span = ledger.connectionOf(own.session, now);
     if (!span) return;
-    const auto newest = std::min(MostWatches, std::ssize(span->watches));
+    const auto newest = std::min(MaxWatches, std::ssize(span->watches));
     bool ofParent = false;
     for (auto watch = span->watches.end() - newest; watch != span->watches.end(); ++watch) {
         const auto tables = watch->at(now);
@@ -129,7 +129,7 @@ std::vector<LostPlace> lostPlacesOf(const std::string& path, const TraceIndex& i
     // The session of an ended program moves up in the queue, too, but nobody takes the lock for theirs.
     const auto isKnown = [&clients](const Tenure& each) { return each.from <= clients.expiries.endOf(each.session); };
     std::vector<LostPlace> out;
-    for (auto each = tenures.rbegin(); each != tenures.rend() && out.size() < MostLost; ++each) {
+    for (auto each = tenures.rbegin(); each != tenures.rend() && out.size() < MaxLost; ++each) {
         if (!each->isLost || each->until > now || now - each->until > ExpiryLedger::AwaitedFor || !isKnown(*each))
             continue;
         if ((!path.empty() && each->path != path) || index.shown().recipes().clientOf(each->session)) continue;
@@ -177,7 +177,7 @@ LockState lockStateOf(const std::string& path, const TraceIndex& index, const Cl
     };
     std::map<recipe::Contender::Family, Before> families;
     for (const Found& each : contenders) {
-        if (out.queue.size() == LockState::MostPlaces) break;
+        if (out.queue.size() == LockState::MaxEntries) break;
         const QString who = nameForCard(each.znode->owner, clients.requests);
         LockPlace place{each.name, each.znode->owner, each.znode->czxid, who, lockDataText(each.znode->data, who)};
         place.reads = each.kind == recipe::Contender::Kind::Reader;

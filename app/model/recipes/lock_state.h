@@ -43,7 +43,7 @@ struct LostPlace {
 
 struct LockState {
     /// Number of places in the picture. A longer queue is cut off.
-    static constexpr std::size_t MostPlaces = 200;
+    static constexpr std::size_t MaxEntries = 200;
 
     std::string path;              ///< parent of the znodes
     std::vector<LockPlace> queue;  ///< places by their numbers; the first one holds the lock

@@ -31,7 +31,7 @@ NamesState namesStateOf(const std::string& path, const TraceIndex& index, const 
         const bool isGone = !now || now->czxid != txn.zxid;
         out.names.push_back(
             {numbered->number, spelt(name), nameForCard(txn.session, clients.requests), !isNew, isGone});
-        return out.names.size() < NamesState::MostNames;
+        return out.names.size() < NamesState::MaxNames;
     });
     return out;
 }

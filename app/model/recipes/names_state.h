@@ -19,10 +19,10 @@ struct GivenName {
 };
 
 struct NamesState {
-    static constexpr std::size_t MostNames = 200;
+    static constexpr std::size_t MaxNames = 200;
 
     std::string path;
-    std::vector<GivenName> names;  ///< the newest MostNames ones, newest first, those of deleted znodes included
+    std::vector<GivenName> names;  ///< the newest MaxNames ones, newest first, those of deleted znodes included
     std::int64_t next = 0;         ///< number of the next sequential znode, if no other child comes before it
     bool isThere = false;          ///< the parent exists
 };

@@ -40,7 +40,7 @@ void RecipePaths::note(Recipe recipe, std::string_view path) {
     if (!paths.empty() && paths.front() == path) return;
     std::erase(paths, path);
     paths.emplace_front(path);
-    if (paths.size() > MostPaths) paths.pop_back();
+    if (paths.size() > MaxPaths) paths.pop_back();
 }
 
 }  // namespace qs::app

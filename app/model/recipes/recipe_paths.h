@@ -11,11 +11,11 @@ namespace qs::app {
 
 class RecipePaths {
 public:
-    static constexpr std::size_t MostPaths = 50;
+    static constexpr std::size_t MaxPaths = 50;
 
     /// Looks at the transactions that the trace has named since the last call.
     void follow(const trace::Tables& tables);
-    /// The newest path first, at most MostPaths. Locks and elections look the same: ephemeral sequential znodes.
+    /// The newest path first, at most MaxPaths. Locks and elections look the same: ephemeral sequential znodes.
     const std::deque<std::string>& of(command::Recipe recipe) const;
 
 private:

@@ -10,14 +10,14 @@ namespace qs::app {
 
 namespace {
 
-constexpr std::size_t MostServices = 200;
+constexpr std::size_t MaxServices = 200;
 
 /// The names in order.
 QStringList listedIn(const tree::Tree& tree, const std::string& path) {
     QStringList out;
     tree.forEachChild(path, [&](std::string_view name, const tree::Znode& znode) {
         if (znode.kind == tree::ZnodeKind::Ephemeral) out << spelt(name);
-        return static_cast<std::size_t>(out.size()) < MostServices;
+        return static_cast<std::size_t>(out.size()) < MaxServices;
     });
     out.sort();
     return out;
@@ -52,7 +52,7 @@ RegistryState registryStateOf(const std::string& path, const TraceIndex& index, 
     node->tree.forEachChild(path, [&](std::string_view name, const tree::Znode& znode) {
         if (znode.kind == tree::ZnodeKind::Ephemeral)
             out.services.push_back(serviceOf(name, znode, *node, index, clients));
-        return out.services.size() < MostServices;
+        return out.services.size() < MaxServices;
     });
     const QStringList listed = listedIn(node->tree, path);
     for (const Belief& belief : beliefsAbout(path, tree::WatchKind::ChildWatch, index, clients)) {

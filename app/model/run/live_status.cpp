@@ -61,7 +61,7 @@ void LiveStatus::setHintedStep(const QString& command) {
 }
 
 void LiveStatus::tell(const QString& line) {
-    if (m_lines.size() == MostLines) m_lines.pop_front();
+    if (m_lines.size() == MaxLines) m_lines.pop_front();
     m_lines.push_back(line);
     ++m_told;
     emit told();

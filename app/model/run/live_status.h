@@ -36,7 +36,7 @@ class LiveStatus : public QObject {
     Q_OBJECT
 public:
     /// Number of lines that lines() keeps.
-    static constexpr std::size_t MostLines = 2000;
+    static constexpr std::size_t MaxLines = 2000;
 
     using QObject::QObject;
 

@@ -134,18 +134,18 @@ NodeSet PaxosState::knowing(trace::TextRef value) const {
 
 // --- Ballots -------------------------------------------------------------------------------------------------------
 
-Ballot PaxosState::leastPromise() const {
-    Ballot least{std::numeric_limits<std::uint64_t>::max()};
+Ballot PaxosState::minPromise() const {
+    Ballot lowest{std::numeric_limits<std::uint64_t>::max()};
     for (const NodeId acceptor : m_rules.acceptors.nodes())
-        least = std::min(least, m_nodes.at(acceptor).promised);
-    return least;
+        lowest = std::min(lowest, m_nodes.at(acceptor).promised);
+    return lowest;
 }
 
 /// A ballot below all promises that nobody has accepted in can neither choose a value nor be reported to a later one.
 void PaxosState::forgetOne() {
-    if (m_ballots.size() <= MostBallots) return;
-    const Ballot least = leastPromise();
-    const auto isOver = [least](const auto& each) { return each.first < least && each.second.accepted.empty(); };
+    if (m_ballots.size() <= MaxBallots) return;
+    const Ballot lowest = minPromise();
+    const auto isOver = [lowest](const auto& each) { return each.first < lowest && each.second.accepted.empty(); };
     const auto isOpen = [this](const auto& each) {
         return std::ranges::find(m_chosen, each.first, &ChosenValue::ballot) == m_chosen.end();
     };

@@ -62,7 +62,7 @@ struct PaxosOutlook {
 class PaxosState {
 public:
     /// Number of ballots that are kept. Those that can no longer matter are forgotten first.
-    static constexpr std::size_t MostBallots = 32;
+    static constexpr std::size_t MaxBallots = 32;
 
     /// `rules`: without nodes for other protocols.
     explicit PaxosState(const PaxosRules& rules);
@@ -107,7 +107,7 @@ public:
 private:
     void meet(trace::TextRef value);
     void forgetOne();
-    Ballot leastPromise() const;
+    Ballot minPromise() const;
     void readVotes(PaxosNodeView& node, NodeId id, const trace::VotesRead& e);
 
     PaxosRules m_rules;

@@ -15,10 +15,10 @@ inline QString commandText(const command::Command& command) {
 }
 
 /// Characters of a command that a person is shown. A command may carry a megabyte of data.
-constexpr qsizetype LongestCommand = 300;
-/// The text of a command, cut to LongestCommand characters and an ellipsis.
+constexpr qsizetype MaxCommandLength = 300;
+/// The text of a command, cut to MaxCommandLength characters and an ellipsis.
 inline QString briefCommand(const QString& text) {
-    return text.size() > LongestCommand ? text.first(LongestCommand) + u'\u2026' : text;
+    return text.size() > MaxCommandLength ? text.first(MaxCommandLength) + u'\u2026' : text;
 }
 
 class CommandSink {

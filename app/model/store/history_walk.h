@@ -11,8 +11,8 @@ namespace qs::app {
 /// newest first, until f returns false. Looks at the newest 2000 transactions. The changes of a multi come one by one.
 template <class F>
 void walkBack(trace::TxnRef last, const trace::Tables& tables, F&& f) {
-    int most = 2000;
-    for (; last && most > 0; last = tables.previous(last), --most) {
+    int remaining = 2000;
+    for (; last && remaining > 0; last = tables.previous(last), --remaining) {
         const tree::Txn& txn = *tables.txn(last);
         const auto* multi = std::get_if<tree::MultiTxn>(&txn.body);
         if (!multi) {

@@ -7,7 +7,7 @@ namespace qs::app {
 namespace {
 
 /// Number of transactions that are searched for a write to the znode.
-constexpr int MostSteps = 100'000;
+constexpr int MaxSteps = 100'000;
 
 /// Returns the data that a transaction body or a part of a multi writes to `path`, or null.
 template <class Change>
@@ -37,12 +37,12 @@ ReadResult readResult(const std::string& path, trace::TxnRef seen, trace::TxnRef
                       const trace::Tables& tables) {
     ReadResult out;
     int steps = 0;
-    for (trace::TxnRef at = committed; at && tables.zxid(at) > tables.zxid(seen) && ++steps < MostSteps;
+    for (trace::TxnRef at = committed; at && tables.zxid(at) > tables.zxid(seen) && ++steps < MaxSteps;
          at = tables.previous(at)) {
         if (writtenBy(at, path, tables)) ++out.behind;
     }
     steps = 0;
-    for (trace::TxnRef at = seen; at && ++steps < MostSteps; at = tables.previous(at)) {
+    for (trace::TxnRef at = seen; at && ++steps < MaxSteps; at = tables.previous(at)) {
         const trace::TreePtr& state = tables.state(at);
         const tree::Znode* znode = state ? state->find(path) : nullptr;
         const tree::Data* data = znode ? &znode->data : writtenBy(at, path, tables);

@@ -11,10 +11,10 @@ public:
     Slice() { m_clock.start(); }
 
     /// True: the work must stop for now. To be asked after each step of the work.
-    bool isOver() const { return m_clock.nsecsElapsed() > LongestNs; }
+    bool isOver() const { return m_clock.nsecsElapsed() > DurationNs; }
 
 private:
-    static constexpr qint64 LongestNs = 5'000'000;
+    static constexpr qint64 DurationNs = 5'000'000;
 
     QElapsedTimer m_clock;
 };

@@ -11,8 +11,8 @@ namespace {
 
 /// The data as text; none: they are empty, too long for a sentence, or no text.
 std::optional<QString> textOf(const tree::Data& data) {
-    constexpr std::size_t Most = 24;
-    if (data.size() == 0 || data.size() > Most) return std::nullopt;
+    constexpr std::size_t MaxLength = 24;
+    if (data.size() == 0 || data.size() > MaxLength) return std::nullopt;
     QString text = spelt(*data);
     const bool printable =
         std::ranges::all_of(text, [](QChar c) { return c.isPrint() && c != QChar::ReplacementCharacter; });
@@ -56,9 +56,9 @@ QString TxnText::value(const QString& path, const tree::Data& data) {
 }
 
 QString TxnText::shortened(const std::string& path) {
-    constexpr qsizetype Most = 32;
+    constexpr qsizetype MaxLength = 32;
     const QString whole = spelt(path);
-    return whole.size() <= Most ? whole : whole.first(Most / 2) + u'\u2026' + whole.last(Most / 2 - 1);
+    return whole.size() <= MaxLength ? whole : whole.first(MaxLength / 2) + u'\u2026' + whole.last(MaxLength / 2 - 1);
 }
 
 }  // namespace qs::app

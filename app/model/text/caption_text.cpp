@@ -356,11 +356,11 @@ private:
     }
 
     static QString pathsText(const std::vector<std::string>& paths) {
-        constexpr std::size_t Most = 3;
+        constexpr std::size_t MaxPaths = 3;
         QStringList out;
-        for (std::size_t i = 0; i < paths.size() && i < Most; ++i)
+        for (std::size_t i = 0; i < paths.size() && i < MaxPaths; ++i)
             out << TxnText::shortened(paths[i]);
-        if (paths.size() > Most) out << QStringLiteral("...");
+        if (paths.size() > MaxPaths) out << QStringLiteral("...");
         return out.join(tr(", "));
     }
 

@@ -33,14 +33,14 @@ private:
 
     /// The chosen value stands for %1.
     QString whoKnows(trace::TextRef value) const {
-        constexpr int MostNames = 3;
+        constexpr int MaxNames = 3;
         const NodeSet knowing = m_paxos.knowing(value);
         const int count = knowing.size();
         if (count == 0)
             return m_paxos.wasLearned() ? tr("%1 is chosen, but no running node knows it")
                                         : tr("%1 is chosen, but no node knows it yet");
         if (knowing == m_paxos.rules().all()) return tr("%1 is chosen, and every node knows it");
-        if (count > MostNames) return tr("%1 is chosen and known to %n node(s)", nullptr, count);
+        if (count > MaxNames) return tr("%1 is chosen and known to %n node(s)", nullptr, count);
         const QString pattern = count == 1 ? tr("%1 is chosen, and %2 knows it") : tr("%1 is chosen, and %2 know it");
         return pattern.arg(QStringLiteral("%1"), spokenNames(knowing, m_tables));
     }

@@ -57,12 +57,12 @@ void FrameBody::setRailShown(bool shown) {
 }
 
 void FrameBody::setPanelWidth(int width) {
-    m_panelWidth = std::clamp(width, LeastPanelWidth, MostPanelWidth);
+    m_panelWidth = std::clamp(width, MinPanelWidth, MaxPanelWidth);
     layOut();
 }
 
 QSize FrameBody::minimumSizeHint() const {
-    return {scaled(LeastPanelWidth) + scaled(Rail::Width), LeastHeight};
+    return {scaled(MinPanelWidth) + scaled(Rail::Width), MinHeight};
 }
 
 /// Gives the picture all the room that rail and panels leave. The widths follow from the window alone, never from what

@@ -14,9 +14,9 @@ class FrameBody : public QWidget {
     Q_OBJECT
 public:
     static constexpr int UsualPanelWidth = 360;  ///< in pixels, to be scaled, like the next two
-    static constexpr int LeastPanelWidth = 280;
-    static constexpr int MostPanelWidth = 640;
-    static constexpr int LeastHeight = 200;
+    static constexpr int MinPanelWidth = 280;
+    static constexpr int MaxPanelWidth = 640;
+    static constexpr int MinHeight = 200;
 
     explicit FrameBody(QWidget* parent);
 

@@ -23,8 +23,8 @@ constexpr int PlateHeight = 32;
 constexpr int HighPlate = 36;  ///< height with two lines
 constexpr int PlateMargin = 12;
 constexpr int CloseSide = 24;
-constexpr int LongestLine = 400;  ///< a longer notice has two lines
-constexpr int WrapSlack = 60;     ///< room that the first of two lines may leave free
+constexpr int MaxLineWidth = 400;  ///< a longer notice has two lines
+constexpr int WrapSlack = 60;      ///< room that the first of two lines may leave free
 
 QFont noticeFont() {
     return typeFont(Type::Small);
@@ -72,7 +72,7 @@ void NoticeBar::setNotice(const QString& sentence) {
 
 int NoticeBar::textWidth() const {
     const int whole = QFontMetrics(noticeFont()).horizontalAdvance(m_sentence) + 1;
-    return whole <= scaled(LongestLine) ? whole : whole / 2 + scaled(WrapSlack);
+    return whole <= scaled(MaxLineWidth) ? whole : whole / 2 + scaled(WrapSlack);
 }
 
 int NoticeBar::wantedWidth() const {

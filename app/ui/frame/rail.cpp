@@ -12,7 +12,7 @@ namespace qs::app {
 
 namespace {
 
-constexpr int MostPitch = 60;
+constexpr int MaxButtonHeight = 60;
 constexpr int RailMargin = 8;
 constexpr int RailIconSide = 20;
 constexpr int MarkWidth = 3;  ///< of the line beside an open panel
@@ -139,9 +139,9 @@ int Rail::wantedWidth() const {
 void Rail::layOut() {
     if (m_buttons.isEmpty()) return;
     const int room = height() - 2 * RailMargin;
-    const int pitch = std::min<int>(scaled(MostPitch), room / static_cast<int>(m_buttons.size()));
+    const int pitch = std::min<int>(scaled(MaxButtonHeight), room / static_cast<int>(m_buttons.size()));
     const int top =
-        pitch < scaled(MostPitch) ? (height() - pitch * static_cast<int>(m_buttons.size())) / 2 : RailMargin;
+        pitch < scaled(MaxButtonHeight) ? (height() - pitch * static_cast<int>(m_buttons.size())) / 2 : RailMargin;
     for (int i = 0; i < m_buttons.size(); ++i)
         m_buttons[i]->setGeometry(1, top + i * pitch, width() - 1, pitch);
 }

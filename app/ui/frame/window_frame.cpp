@@ -157,12 +157,12 @@ int WindowFrame::scaledLanes() {
 
 void WindowFrame::setLanesHeight(int pixels) {
     // Before the window is shown, its areas have no heights yet.
-    const int spare = isVisible() ? m_body->height() - scaled(FrameBody::LeastHeight) + m_lanesHeight : pixels;
-    const int least = scaled(LeastLanes);
-    const bool open = pixels >= least / 2;
+    const int spare = isVisible() ? m_body->height() - scaled(FrameBody::MinHeight) + m_lanesHeight : pixels;
+    const int minHeight = scaled(MinDiagramHeight);
+    const bool open = pixels >= minHeight / 2;
     const bool wasOpen = m_lanesHeight > 0;
     if (!open && m_lanes->isAncestorOf(QApplication::focusWidget())) m_time->setFocus();
-    m_lanesHeight = open ? std::max(least, std::min(pixels, spare)) : 0;
+    m_lanesHeight = open ? std::max(minHeight, std::min(pixels, spare)) : 0;
     m_dragged = m_lanesHeight;
     setBarHeights();
     showBars();

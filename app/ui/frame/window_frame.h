@@ -20,8 +20,8 @@ class WindowFrame : public QWidget {
 public:
     static constexpr int TimeHeight = 88;  ///< height of the row with the time, in pixels, to be scaled
     static constexpr int LowTimeHeight = 72;
-    static constexpr int LowWindow = 800;   ///< a window of less height has lower bars
-    static constexpr int LeastLanes = 160;  ///< least height of the lanes, and their height at first
+    static constexpr int LowWindow = 800;         ///< a window of less height has lower bars
+    static constexpr int MinDiagramHeight = 160;  ///< least height of the lanes, and their height at first
     static constexpr int UsualLanes = 240;
 
     /// Takes its children: `sentence`; `time`, the row with the time; and `lanes`, which opens above that row.

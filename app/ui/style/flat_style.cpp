@@ -38,7 +38,7 @@ constexpr int FieldInset = 8;   ///< between the frame of a field and its text
 constexpr int UsualInset = 2;   ///< Qt's own part of FieldInset
 constexpr int CellInset = 6;    ///< between the edge of a cell in a list or table and its text
 constexpr int RowAir = 4;       ///< room above and below the text of a row together
-constexpr int LeastSlider = 24;
+constexpr int MinSliderLength = 24;
 constexpr int ArrowSide = 12;  ///< side of the arrow that says that a menu opens
 constexpr int LabelGap = 8;
 
@@ -151,7 +151,7 @@ QRect scrollBarPart(const QStyleOptionSlider& bar, QStyle::SubControl part) {
     const int length = across ? bar.rect.width() : bar.rect.height();
     const qint64 range = qint64{bar.maximum} - bar.minimum;
     const int wanted = range > 0 ? static_cast<int>(qint64{bar.pageStep} * length / (range + bar.pageStep)) : length;
-    const int slider = std::clamp(wanted, std::min(LeastSlider, length), length);
+    const int slider = std::clamp(wanted, std::min(MinSliderLength, length), length);
     const int start =
         QStyle::sliderPositionFromValue(bar.minimum, bar.maximum, bar.sliderPosition, length - slider, bar.upsideDown);
     const auto piece = [&](int from, int size) {

@@ -11,7 +11,7 @@ namespace qs::app {
 namespace {
 
 constexpr qreal Usual = 13;  ///< pixels of the desktop font for which all sizes are given
-constexpr qreal MostOfDesktop = 1.5;
+constexpr qreal MaxDesktopScale = 1.5;
 
 void setPixels(qreal pixels) {
     QFont font = QApplication::font();
@@ -35,7 +35,7 @@ void preferSimplified() {
 
 void installType() {
     preferSimplified();
-    setPixels(Usual * std::clamp(QFontInfo(QApplication::font()).pixelSize() / Usual, 1.0, MostOfDesktop));
+    setPixels(Usual * std::clamp(QFontInfo(QApplication::font()).pixelSize() / Usual, 1.0, MaxDesktopScale));
 }
 
 qreal typeScale() {

@@ -18,7 +18,7 @@ constexpr int RowHeight = 40;
 constexpr int RowPadding = 12;
 constexpr int RowGap = 12;
 constexpr int RowIconSide = 18;
-constexpr int LeastNote = 80;
+constexpr int MinNoteWidth = 80;
 
 class EntryPainter : public QStyledItemDelegate {
 public:
@@ -63,8 +63,9 @@ private:
         const QString note = index.data(EntryList::NoteRole).toString();
         const int question = QFontMetrics(typeFont(Type::Text)).horizontalAdvance(index.data().toString());
         const int room = std::min(whole.width() - question - scaled(RowGap), whole.width() / 3);
-        const int least = std::min(scaled(LeastNote), QFontMetrics(typeFont(Type::Small)).horizontalAdvance(note));
-        if (!note.isEmpty() && room >= least) {
+        const int minWidth =
+            std::min(scaled(MinNoteWidth), QFontMetrics(typeFont(Type::Small)).horizontalAdvance(note));
+        if (!note.isEmpty() && room >= minWidth) {
             inside.setLeft(whole.right() - room);
             const int taken = draw(note, typeFont(Type::Small), theme.muted, Qt::AlignRight);
             inside = whole.adjusted(0, 0, -taken - scaled(RowGap), 0);

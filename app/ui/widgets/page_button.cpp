@@ -18,8 +18,8 @@ namespace {
 constexpr int ButtonHeight = 44;
 constexpr int LowButtonHeight = 32;
 constexpr int ButtonPadding = 16;
-constexpr int LeastPadding = 6;  ///< beside a text in the middle that needs the room
-constexpr int ButtonGap = 8;     ///< between icon, text and note
+constexpr int MinPadding = 6;  ///< beside a text in the middle that needs the room
+constexpr int ButtonGap = 8;   ///< between icon, text and note
 constexpr int ButtonIconSide = 18;
 
 int widthOf(const QFont& font, const QString& text) {
@@ -83,7 +83,7 @@ int PageButton::besideText() const {
 
 /// Greatest width of the text.
 int PageButton::room() const {
-    return width() - besideText() + (m_note.isEmpty() ? 2 * scaled(ButtonPadding - LeastPadding) : 0);
+    return width() - besideText() + (m_note.isEmpty() ? 2 * scaled(ButtonPadding - MinPadding) : 0);
 }
 
 bool PageButton::isElided() const {

@@ -258,13 +258,13 @@ void SessionView::openMenu(QPoint where) {
 
 /// Adds the ways to the znodes of the chosen session, in a wide view.
 void SessionView::addPaths(QMenu& menu) {
-    constexpr qsizetype Most = 12;
+    constexpr qsizetype MaxPaths = 12;
     const QModelIndex row = m_view->currentIndex();
     if (m_whenEmpty.isEmpty() || !row.isValid()) return;
     menu.addSeparator();
     for (const int column : {SessionModel::Owns, SessionModel::Watches})
         for (const QString& path :
-             row.siblingAtColumn(column).data(SessionModel::PathsRole).toStringList().mid(0, Most))
+             row.siblingAtColumn(column).data(SessionModel::PathsRole).toStringList().mid(0, MaxPaths))
             menu.addAction(tr("Go to %1").arg(buttonText(path)), this,
                            [this, path] { emit znodeChosen(path.toStdString()); });
 }

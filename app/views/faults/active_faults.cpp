@@ -10,7 +10,7 @@ namespace qs::app {
 
 namespace {
 
-constexpr int MostMore = 2;  ///< greatest number of further cuts that a ring or a chain counts among its own
+constexpr int MaxExtraCuts = 2;  ///< greatest number of further cuts that a ring or a chain counts among its own
 
 /// Nodes that are cut off from the nodes of another set, each from each.
 struct CutSets {
@@ -140,7 +140,7 @@ void addCuts(const TraceIndex& index, QList<ActiveFault>& faults) {
         (index.linkCut(to, from) ? links : ways).insert({from, to});
     const std::vector<CutSets> both = setsOf(links, true);
     const auto shape = both.size() > 1 ? shapeOf(index) : std::nullopt;
-    if (shape && shape->more <= MostMore) return faults.append(shapeFault(*shape));
+    if (shape && shape->more <= MaxExtraCuts) return faults.append(shapeFault(*shape));
     for (const CutSets& sets : both)
         faults.append(cutFault(sets, true, index));
     for (const CutSets& sets : setsOf(ways, false))

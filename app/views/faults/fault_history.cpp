@@ -12,8 +12,8 @@ namespace qs::app {
 
 namespace {
 
-constexpr std::size_t MostEntries = 200;
-constexpr std::size_t MostRunning = 64;
+constexpr std::size_t MaxEntries = 200;
+constexpr std::size_t MaxRunningCommands = 64;
 
 /// Whether a process ends at the next use of a disk with this fault.
 bool endsProcesses(trace::DiskState fault) {
@@ -135,7 +135,7 @@ void FaultHistory::begin(const trace::Record& record, const std::string& text) {
         break;
     }
     m_running.emplace(record.seq, running);
-    if (m_running.size() > MostRunning) dropBefore(m_running.begin()->first + 1);
+    if (m_running.size() > MaxRunningCommands) dropBefore(m_running.begin()->first + 1);
 }
 
 void FaultHistory::note(const trace::Record& record) {
@@ -186,7 +186,7 @@ void FaultHistory::push(const Running& running, const FaultBefore& change) {
     if (stack.empty() || stack.back().click != running.click) {
         stack.push_back({running.click, running.text, {}});
         if (running.kind == Kind::Do) m_undone.clear();
-        if (stack.size() > MostEntries) stack.pop_front();
+        if (stack.size() > MaxEntries) stack.pop_front();
     }
     add(stack.back(), change);
     emit changed();

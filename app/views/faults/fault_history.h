@@ -95,7 +95,7 @@ private:
     std::uint64_t m_read = 0;  ///< number of records read so far
     quint64 m_clicks = 0;
     std::deque<Pending> m_pending;
-    /// The user's newest MostRunning commands in the trace, by seq of their CommandIssued records.
+    /// The user's newest MaxRunningCommands commands in the trace, by seq of their CommandIssued records.
     std::map<std::uint64_t, Running> m_running;
     FaultState m_state;
     std::string m_newName;  ///< Set between the two records by which a `name` command moves the faults of a client.

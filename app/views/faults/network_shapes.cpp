@@ -91,10 +91,10 @@ QString shapeDescription(NetworkShape shape) {
 ShapePlan planOf(NetworkShape shape, const TraceIndex& index, const CommandSink& sink) {
     const std::vector<NodeId> nodes = nodesOf(index);
     const std::size_t n = nodes.size();
-    const std::size_t least = shape == NetworkShape::Ring                                     ? 4
-                              : shape == NetworkShape::Bridge || shape == NetworkShape::Chain ? 3
-                                                                                              : 2;
-    if (n < least) return {{}, Shapes::tr("Requires at least %n node(s).", nullptr, static_cast<int>(least))};
+    const std::size_t minNodes = shape == NetworkShape::Ring                                     ? 4
+                                 : shape == NetworkShape::Bridge || shape == NetworkShape::Chain ? 3
+                                                                                                 : 2;
+    if (n < minNodes) return {{}, Shapes::tr("Requires at least %n node(s).", nullptr, static_cast<int>(minNodes))};
     if (shape == NetworkShape::LeaderAlone && !index.leader()) return {{}, Shapes::tr("There is no leader.")};
     ShapePlan out;
     const command::Selection all{NodeSelector::all()};

@@ -23,13 +23,13 @@ namespace {
 /// Time between two updates while the run goes on. Without it, captions would flicker past.
 constexpr int CaptionRefreshMs = 400;
 /// A notice stands at least so long, so that it can be read: a time, and more for each sign.
-constexpr int LeastNoticeMs = 4000;
+constexpr int MinNoticeMs = 4000;
 constexpr int NoticeSignMs = 100;
 /// An event stands at least so long, so that it can be read: a time, and more for each sign, Chinese ones more.
-constexpr int LeastEventMs = 800;
+constexpr int MinEventMs = 800;
 constexpr int EventSignMs = 30;
 constexpr int HanziMs = 90;
-constexpr int MostEventMs = 8000;
+constexpr int MaxEventMs = 8000;
 constexpr int SameDeedMs = 500;  ///< answers to commands that were given together arrive within this time
 
 }  // namespace
@@ -52,10 +52,10 @@ Narrator::Narrator(const Context& context, QObject* parent)
     m_back->setToolTip(tr("Go to the previous caption (Alt+Left)"));
     m_present->setToolTip(tr("Return to the live state and follow it (Ctrl+End)"));
     m_timer.setSingleShot(true);
-    m_leastNotice.setSingleShot(true);
-    m_leastNotice.setTimerType(Qt::PreciseTimer);  // its remaining time tells how old the notice is
+    m_noticeTimer.setSingleShot(true);
+    m_noticeTimer.setTimerType(Qt::PreciseTimer);  // its remaining time tells how old the notice is
     connect(&m_timer, &QTimer::timeout, this, &Narrator::refreshInTime);
-    connect(&m_leastNotice, &QTimer::timeout, this, &Narrator::refreshNow);
+    connect(&m_noticeTimer, &QTimer::timeout, this, &Narrator::refreshNow);
     connect(&m_index, &TraceIndex::updated, this, &Narrator::refreshLater);
     connect(&m_index, &TraceIndex::momentChanged, this, &Narrator::refreshNow);
     connect(&context.live, &LiveStatus::noticed, this, &Narrator::takeNotice);
@@ -82,10 +82,10 @@ void Narrator::refreshLater() {
 
 /// The reason often stays the same from event to event, and is read once.
 int Narrator::readingMs(const Text& newText, const Text& before) {
-    int out = LeastEventMs;
+    int out = MinEventMs;
     for (const QChar sign : newText.title + newText.what + (newText.why == before.why ? QString() : newText.why))
         out += sign.unicode() > 0x2E80 ? HanziMs : EventSignMs;
-    return std::min(out, MostEventMs);
+    return std::min(out, MaxEventMs);
 }
 
 /// Lets the words stand until they can be read. Of the events that come meanwhile, only the newest is told. What a
@@ -105,7 +105,7 @@ void Narrator::refreshNow() {
     const quint64 seq = m_index.shown().seq();
     const Caption* caption = log.at(seq);
     const bool isNews = caption && caption->record.seq != m_noticedAt;
-    if (isNews && !m_leastNotice.isActive()) dropNotice();
+    if (isNews && !m_noticeTimer.isActive()) dropNotice();
     m_back->setEnabled(log.before(seq).has_value());
     refreshForward();
     m_present->setEnabled(!m_index.isLive());
@@ -196,11 +196,11 @@ QString Narrator::effectOf(const std::string& text) const {
     const Result<command::Command> parsed = command::parse(text);
     const auto* request = parsed ? std::get_if<command::ClientRequest>(&*parsed) : nullptr;
     if (request) return tr("Client %1 sent this request.").arg(spelt(request->client));
-    constexpr int Most = 8;  // a command shows its effect soon
+    constexpr int MaxLookahead = 8;  // a command shows its effect soon
     const CaptionLog& log = m_index.captions();
     const quint64 seq = m_index.shown().seq();
     auto each = std::ranges::upper_bound(log.captions(), seq, {}, [](const Caption& c) { return c.record.seq; });
-    for (int i = 0; i < Most && each != log.captions().end(); ++i, ++each)
+    for (int i = 0; i < MaxLookahead && each != log.captions().end(); ++i, ++each)
         if (causeOf(*each, log, m_index.records()) == seq)
             return asSentence(captionText(*each, m_index, m_requests).title);
     return {};
@@ -210,7 +210,7 @@ void Narrator::takeNotice(const QString& notice) {
     const Caption* caption = m_index.captions().at(m_index.shown().seq());
     m_notice = asSentence(notice);
     m_noticedAt = caption ? caption->record.seq : 0;
-    m_leastNotice.start(LeastNoticeMs + NoticeSignMs * static_cast<int>(m_notice.size()));
+    m_noticeTimer.start(MinNoticeMs + NoticeSignMs * static_cast<int>(m_notice.size()));
     QCoreApplication::instance()->installEventFilter(this);
     emit noticeChanged();
 }
@@ -229,7 +229,7 @@ void Narrator::dropByDeed() {
 }
 
 void Narrator::dropOlderNotice() {
-    if (m_leastNotice.interval() - m_leastNotice.remainingTime() > SameDeedMs) dropNotice();
+    if (m_noticeTimer.interval() - m_noticeTimer.remainingTime() > SameDeedMs) dropNotice();
 }
 
 /// A notice ends when the user pauses or continues, having read it.

@@ -86,7 +86,7 @@ private:
     QElapsedTimer m_said;  ///< since m_captionText changed; not valid: they may change at once
     QString m_notice;
     quint64 m_noticedAt = 0;  ///< record of the caption at which the notice came
-    QTimer m_leastNotice;     ///< runs while the notice is too new to give way to an event that the user did not cause
+    QTimer m_noticeTimer;     ///< runs while the notice is too new to give way to an event that the user did not cause
     bool m_wasPaused;
     QTimer m_timer;
 };

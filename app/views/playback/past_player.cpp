@@ -10,8 +10,8 @@ namespace qs::app {
 namespace {
 
 constexpr int FrameMs = 20;
-constexpr double WaitUs = 1'000'000;    ///< longest wall time of a wait in which no message is under way
-constexpr double MostLeftUs = 100'000;  ///< more wall time than this is dropped, so that the past never jumps
+constexpr double WaitUs = 1'000'000;      ///< longest wall time of a wait in which no message is under way
+constexpr double MaxBacklogUs = 100'000;  ///< more wall time than this is dropped, so that the past never jumps
 
 }  // namespace
 
@@ -65,7 +65,7 @@ void PastPlayer::goOn(qint64 wallUs) {
     if (m_index.isLive()) return stop();
     const qint64 stood = std::min(wallUs, m_standsUs);
     m_standsUs -= stood;
-    m_leftUs = std::min(m_leftUs + static_cast<double>(wallUs - stood), MostLeftUs);
+    m_leftUs = std::min(m_leftUs + static_cast<double>(wallUs - stood), MaxBacklogUs);
     const VirtualTime now = m_index.now();
     const quint64 seq = m_index.shown().seq();
     const quint64 news = newsAfter(seq);

@@ -20,8 +20,8 @@ using namespace Qt::StringLiterals;
 
 std::string valueAfter(const std::string& value) {
     const auto isLetter = [](char c) { return c >= 'a' && c <= 'z'; };
-    constexpr std::size_t Longest = 4;
-    if (value.empty() || value.size() > Longest || !std::all_of(value.begin(), value.end(), isLetter)) return "a";
+    constexpr std::size_t MaxLength = 4;
+    if (value.empty() || value.size() > MaxLength || !std::all_of(value.begin(), value.end(), isLetter)) return "a";
     std::string out = value;
     for (auto c = out.rbegin(); c != out.rend(); ++c) {
         if (*c != 'z') {

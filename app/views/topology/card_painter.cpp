@@ -34,7 +34,7 @@ qreal widthOf(const ClientCard& card, qreal scale) {
 }
 
 /// The least width at which the answer is not cut.
-qreal leastWidthOf(const ClientCard& card, qreal scale) {
+qreal minWidthOf(const ClientCard& card, qreal scale) {
     const qreal textWidth = QFontMetricsF(typeFont(Type::Table, true)).horizontalAdvance(card.response) + 2;
     return textWidth + (SignSize + 5 + 2 * CardPadding) * scale;
 }
@@ -167,9 +167,9 @@ std::optional<QRectF> placeFor(const ClientCard& card, const Layout& layout, con
     const QPointF node = layout.centres.at(card.node);
     const auto distance = [&node](const QRectF& place) { return QLineF(node, place.center()).length(); };
     std::vector<qreal> widths{widthOf(card, layout.scale)};
-    const qreal least = leastWidthOf(card, layout.scale);
+    const qreal minWidth = minWidthOf(card, layout.scale);
     for (const qreal width : CardWidths)
-        widths.push_back(std::max(least, width * layout.scale));
+        widths.push_back(std::max(minWidth, width * layout.scale));
     std::optional<PlaceSearch::Found> best;
     for (const qreal width : widths) {
         const QSizeF size(std::min(width, room.width()), CardHeight * layout.scale);

@@ -79,10 +79,10 @@ void paintReach(QPainter& p, const Reach& reach, const QRectF& box, qreal scale,
 /// Paints the title in the greatest type that fits into `box`, or in two lines or three.
 void paintTitle(QPainter& p, const IslandItem& island, const QRectF& box, const QColor& colour) {
     QFont font = typeFont(Type::Text, true);
-    const int least = font.pixelSize();
+    const int minSize = font.pixelSize();
     font.setPixelSize(scaled(TitlePixels));
     const auto fits = [&] { return QFontMetricsF(font).horizontalAdvance(island.title) <= box.width(); };
-    while (font.pixelSize() > least && !fits())
+    while (font.pixelSize() > minSize && !fits())
         font.setPixelSize(font.pixelSize() - 1);
     p.setFont(font);
     p.setPen(colour);

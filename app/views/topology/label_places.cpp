@@ -60,7 +60,7 @@ bool LabelPlaces::isOnOtherLine(const QRectF& box, DirectedLink link) const {
 }
 
 std::optional<QRectF> LabelPlaces::add(DirectedLink link, QSizeF size, bool isRepeated) {
-    if (++m_tried > 2 * Most || m_labels.size() == Most) return {};
+    if (++m_tried > 2 * MaxLabels || m_labels.size() == MaxLabels) return {};
     const QLineF lane = linkLine(*m_layout, link);
     const QPointF side = QPointF(-lane.dy(), lane.dx()) / std::max(1.0, lane.length());
     std::optional<QRectF> best;

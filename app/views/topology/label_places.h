@@ -17,7 +17,7 @@ public:
         DirectedLink link;  ///< the link of its messages
         QRectF box;         ///< in scene coordinates
     };
-    static constexpr std::size_t Most = 100;  ///< number of labels in a picture; nobody can read more
+    static constexpr std::size_t MaxLabels = 100;  ///< number of labels in a picture; nobody can read more
 
     /// Forgets all labels. `taken` and `covered`: boxes that no label may cover, beside the nodes. `ties`: the lines
     /// between nodes and the cards of their clients. Requires: the arguments outlive the calls of add().

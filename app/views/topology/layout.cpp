@@ -24,9 +24,9 @@ constexpr qreal ObserverWidth = 120;
 constexpr qreal IslandGap = 52;    ///< space between two islands, where the cut is shown
 constexpr qreal IslandBase = 104;  ///< part of an island's width that does not depend on its members
 constexpr qreal Margin = 12;
-constexpr qreal ProposalsRoom = 112;  ///< half of the width of three proposals side by side, with a margin
-constexpr qreal LeastForCard = 340;   ///< width of an island that has room for proposals and a card side by side
-constexpr qreal EnoughForCard = 640;  ///< the same with the proposals in the middle
+constexpr qreal ProposalsRoom = 112;    ///< half of the width of three proposals side by side, with a margin
+constexpr qreal MinWidthForCard = 340;  ///< width of an island that has room for proposals and a card side by side
+constexpr qreal EnoughForCard = 640;    ///< the same with the proposals in the middle
 
 struct Seat {
     QPointF centre;
@@ -61,7 +61,7 @@ public:
     std::vector<Seat> placeObservers(std::size_t count, const QRectF& area, const std::vector<Seat>& voters,
                                      qreal preferred) const {
         std::vector<Seat> best = observersAt(count, area, preferred, 1);
-        std::pair<int, qreal> least{std::numeric_limits<int>::max(), 0};
+        std::pair<int, qreal> minimum{std::numeric_limits<int>::max(), 0};
         for (int spread = 0; spread < 6; ++spread) {
             for (int step = 0; step <= 32; ++step) {
                 const qreal part = 0.1 + 0.025 * step;
@@ -71,8 +71,8 @@ public:
                            seat.centre.y() + m_r + LabelHeight * m_scale <= area.bottom();
                 });
                 const std::pair cost{crossings(voters, seats), std::abs(part - preferred) + 0.025 * spread};
-                if (!isInside || cost >= least) continue;
-                least = cost;
+                if (!isInside || cost >= minimum) continue;
+                minimum = cost;
                 best = seats;
             }
         }
@@ -133,7 +133,7 @@ private:
             out.seats.push_back({{area.center().x() + (i == 0 ? -apart : apart), y}, LabelSide::Above});
         out.middle = {area.center().x(), y + m_r * (count == 1 ? 3.1 : 2.4)};  // below the clients of one node
         // On a small island, the proposals of a lone leader leave room for the card of a client beside them.
-        const bool isSmall = area.width() > LeastForCard * m_scale && area.width() < EnoughForCard * m_scale;
+        const bool isSmall = area.width() > MinWidthForCard * m_scale && area.width() < EnoughForCard * m_scale;
         if (count == 1 && isSmall) out.middle.setX(area.left() + ProposalsRoom * m_scale);
         return out;
     }
@@ -238,21 +238,21 @@ std::vector<QRectF> boxesOf(const std::vector<NodeSet>& sides, const QRectF& are
     return out;
 }
 
-qreal leastDistance(const Layout& layout) {
-    qreal least = std::numeric_limits<qreal>::max();
+qreal minNodeDistance(const Layout& layout) {
+    qreal minimum = std::numeric_limits<qreal>::max();
     for (const auto& [a, from] : layout.centres)
         for (const auto& [b, to] : layout.centres)
-            if (a < b) least = std::min(least, std::hypot(from.x() - to.x(), from.y() - to.y()));
-    return least;
+            if (a < b) minimum = std::min(minimum, std::hypot(from.x() - to.x(), from.y() - to.y()));
+    return minimum;
 }
 
 /// The radius of nodes in a canvas whose shorter side is `room` long.
 qreal radiusFor(const Membership& membership, const std::vector<NodeSet>& sides, qreal room, qreal scale) {
-    int most = sides.empty() ? membership.voters.size() : 0;
+    int maxNodes = sides.empty() ? membership.voters.size() : 0;
     for (const NodeSet& side : sides)
-        most = std::max(most, side.size());
+        maxNodes = std::max(maxNodes, side.size());
     const qreal radius = std::clamp(room * RadiusOfHeight, SmallestRadius, GreatestRadius * scale);
-    return most > ManyNodes ? radius * std::sqrt(static_cast<qreal>(ManyNodes) / most) : radius;
+    return maxNodes > ManyNodes ? radius * std::sqrt(static_cast<qreal>(ManyNodes) / maxNodes) : radius;
 }
 
 }  // namespace
@@ -289,7 +289,7 @@ Layout layoutOf(const Membership& membership, const std::vector<NodeSet>& sides,
         out.islands.push_back({membership.all(), {}, placeNodes(out, membership.all(), membership, area)});
     for (std::size_t i = 0; i < sides.size(); ++i)
         out.islands.push_back({sides[i], boxes[i], placeNodes(out, sides[i], membership, inside(boxes[i]))});
-    out.nodeRadius = std::min(out.nodeRadius, leastDistance(out) * RadiusOfDistance);
+    out.nodeRadius = std::min(out.nodeRadius, minNodeDistance(out) * RadiusOfDistance);
     return out;
 }
 

@@ -15,7 +15,7 @@ namespace qs::app {
 
 namespace {
 
-constexpr std::size_t MostCards = 60;  ///< number of cards in a picture; nobody can read more
+constexpr std::size_t MaxCards = 60;  ///< number of cards in a picture; nobody can read more
 constexpr qreal FlightCardGap = 3;
 constexpr qreal FlightCardEdge = 9;
 constexpr qreal MarkRoom = 18;
@@ -214,7 +214,7 @@ void MessageCards::place(const Scene& scene, const Layout& layout, VirtualTime m
         if (same != stacks.end()) {
             ++same->count;
             if (flight.sent == marked) same->first = &flight;
-        } else if (stacks.size() < MostCards) {
+        } else if (stacks.size() < MaxCards) {
             stacks.push_back({&flight, 1});
         }
     }

@@ -14,7 +14,7 @@ constexpr qreal TitlesHeight = 30;
 constexpr qreal BoxWidth = 240;
 constexpr qreal NarrowBoxWidth = 190;  ///< with two lines of text; the cards of messages need the room beside it
 constexpr qreal BoxHeight = 100;
-constexpr qreal LeastBoxHeight = 26;
+constexpr qreal MinBoxHeight = 26;
 constexpr qreal BoxGap = 16;
 constexpr qreal GreatestDisc = 43;
 constexpr qreal SmallestDisc = 9;
@@ -75,7 +75,7 @@ private:
         const int count = m_rules.acceptors.size();
         const qreal step = std::min(slot(count), (BoxHeight + BoxGap * 1.5) * m_scale);
         const qreal height =
-            std::clamp(step - std::min(BoxGap * m_scale, step * 0.14), LeastBoxHeight * m_scale, BoxHeight * m_scale);
+            std::clamp(step - std::min(BoxGap * m_scale, step * 0.14), MinBoxHeight * m_scale, BoxHeight * m_scale);
         const bool hasTwoLines = height < FullPaxosBox * m_scale && height > TwoPaxosLines * m_scale;
         const qreal widest = (hasTwoLines ? NarrowBoxWidth : BoxWidth) * m_scale;
         const QSizeF size(std::min(widest, m_size.width() * 0.36), height);
@@ -95,7 +95,7 @@ private:
         const qreal lines = (LinesBelow * PaxosLine + 4) * m_scale;
         const int rows = count <= 2 ? 1 : count == 3 ? 2 : count <= 6 ? 3 : 4;
         const qreal height =
-            std::clamp(m_area.height() / rows - lines - 4, LeastBoxHeight * m_scale, BoxHeight * m_scale);
+            std::clamp(m_area.height() / rows - lines - 4, MinBoxHeight * m_scale, BoxHeight * m_scale);
         const QSizeF size(std::min(BoxWidth * m_scale, m_area.width() * (count > 6 ? 0.22 : 0.3)), height);
         const qreal wide = std::min((m_area.width() - size.width()) / 2, 380 * m_scale);
         const qreal high = std::max(0.0, (m_area.height() - height - lines) / 2);

@@ -238,8 +238,8 @@ private:
             const QString text = tr("No ballots yet. Each ballot's tally will appear here.");
             return ValueLine(m_theme).add(text, usual(), m_theme.muted).paintAround(m_p, room.center());
         }
-        constexpr qreal LeastWidth = 300;
-        const auto fit = std::max<std::size_t>(1, static_cast<std::size_t>(room.width() / (LeastWidth * m_scale)));
+        constexpr qreal MinTallyWidth = 300;
+        const auto fit = std::max<std::size_t>(1, static_cast<std::size_t>(room.width() / (MinTallyWidth * m_scale)));
         const std::vector<TallyItem> shown = talliesIn(fit, m_paxos.tallies);
         const qreal width = room.width() / static_cast<qreal>(std::max<std::size_t>(2, shown.size()));
         for (std::size_t i = 0; i < shown.size(); ++i)

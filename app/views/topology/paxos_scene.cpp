@@ -11,7 +11,7 @@ namespace qs::app {
 namespace {
 
 /// Greatest number of ballots that have a tally. The canvas shows as many of them as it has space for.
-constexpr std::size_t MostTallies = 4;
+constexpr std::size_t MaxTallies = 4;
 
 class PaxosSceneMaker {
     Q_DECLARE_TR_FUNCTIONS(PaxosScene)
@@ -99,9 +99,9 @@ private:
     std::vector<Ballot> shownBallots() const {
         std::vector<Ballot> out;
         for (const ChosenValue& chosen : m_paxos.chosen())
-            if (m_paxos.ballots().contains(chosen.ballot) && out.size() < MostTallies) out.push_back(chosen.ballot);
+            if (m_paxos.ballots().contains(chosen.ballot) && out.size() < MaxTallies) out.push_back(chosen.ballot);
         const auto& all = m_paxos.ballots();
-        for (auto it = all.rbegin(); it != all.rend() && out.size() < MostTallies; ++it)
+        for (auto it = all.rbegin(); it != all.rend() && out.size() < MaxTallies; ++it)
             if (std::ranges::find(out, it->first) == out.end()) out.push_back(it->first);
         std::ranges::sort(out);
         return out;

@@ -125,13 +125,13 @@ PieItem pieItem(const ProposalView& p, const Membership& membership) {
 /// Whether a later leader serves without the transaction in its history. A write that was answered is never lost in
 /// this way, unless something outside the model has happened.
 bool isGone(Zxid zxid, const TraceIndex& index) {
-    constexpr int Most = 2000;  // transactions to look at
+    constexpr int MaxLookback = 2000;  // transactions to look at
     const NodeId leader = index.shown().leader();
     if (!leader || !index.node(leader).serving || index.node(leader).zab.epoch <= zxid.epoch()) return false;
     const trace::Tables& tables = index.tables();
     trace::TxnRef at = index.node(leader).history;
     for (int i = 0; at && tables.zxid(at) > zxid; at = tables.previous(at))
-        if (++i > Most) return false;
+        if (++i > MaxLookback) return false;
     return tables.zxid(at) != zxid;
 }
 

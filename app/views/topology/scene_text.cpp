@@ -176,10 +176,10 @@ QString SceneText::sentence(const NodeView& n) {
 
 /// The last transactions in the log of the node, oldest first, and up to where they are applied.
 QString SceneText::log(const NodeView& n, const trace::Tables& tables) {
-    constexpr qsizetype Longest = 4;
+    constexpr qsizetype MaxEntries = 4;
     QStringList last;
     trace::TxnRef at = n.log;
-    for (; at && last.size() < Longest; at = tables.previous(at))
+    for (; at && last.size() < MaxEntries; at = tables.previous(at))
         last.prepend(spelt(tables.zxid(at)));
     if (last.isEmpty()) return tr("The log is empty.");
     if (at) last.prepend(u"..."_s);

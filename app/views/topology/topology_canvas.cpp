@@ -24,10 +24,10 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qreal ZoomStep = 1.2;
-// On a canvas that is larger than this in both directions, the whole picture grows, up to MostFit times.
+// On a canvas that is larger than this in both directions, the whole picture grows, up to MaxFitScale times.
 constexpr qreal UsualWidth = 1004;
 constexpr qreal UsualHeight = 600;
-constexpr qreal MostFit = 1.5;
+constexpr qreal MaxFitScale = 1.5;
 constexpr qreal NodeSpot = 2.2;  ///< radius of the spotlight on a node, as a multiple of the node radius
 constexpr int GlideMs = 300;
 /// With reduced motion, virtual time between two paintings that differ in the remaining time of the timers alone.
@@ -182,7 +182,7 @@ void TopologyCanvas::setSpotlight(bool on) {
 void TopologyCanvas::relayout() {
     constexpr qreal Steps = 20;  // of the factor; it grows by such steps, so that a small change of size moves little
     const qreal room = std::min(width() / UsualWidth, height() / UsualHeight) / typeScale();
-    const qreal fit = std::clamp(std::floor(room * Steps) / Steps, 1.0, MostFit);
+    const qreal fit = std::clamp(std::floor(room * Steps) / Steps, 1.0, MaxFitScale);
     m_camera = {m_camera.scale * fit / m_fit, m_camera.shift};
     m_fit = fit;
     m_isSceneStale = true;  // its cards need new places

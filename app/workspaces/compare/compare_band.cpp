@@ -18,7 +18,7 @@ constexpr int NamesWidth = 76;  ///< at least
 constexpr int NamesGap = 8;
 constexpr int RightMargin = 20;
 constexpr int LineGap = 4;
-constexpr VirtualTime LeastSpan = VirtualTime::ofMs(30'000);  ///< time for which the band has room at first
+constexpr VirtualTime MinSpan = VirtualTime::ofMs(30'000);  ///< time for which the band has room at first
 
 }  // namespace
 
@@ -47,7 +47,7 @@ int CompareBand::namesWidth() const {
 
 double CompareBand::pixelOf(VirtualTime moment) const {
     const double room = width() - namesWidth() - scaled(RightMargin);
-    const VirtualTime span = std::max(m_moment->newest, LeastSpan);
+    const VirtualTime span = std::max(m_moment->newest, MinSpan);
     return namesWidth() + room * static_cast<double>(moment.us) / static_cast<double>(span.us);
 }
 

@@ -29,7 +29,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int LookEveryMs = 50;
-constexpr std::size_t MostLost = 4;  ///< lost writes that are listed
+constexpr std::size_t MaxListedLostWrites = 4;  ///< lost writes that are listed
 constexpr int ConclusionHeight = 28;
 constexpr int RoomForNotes = 680;  ///< least height of a window in which the meters have their details
 constexpr int RoomForTime = 640;   ///< least height of a window on stage that has the row of the time
@@ -265,7 +265,7 @@ void ComparePage::showWhy() {
             add(operationText(op), {seen, op.key});
         }
         if (!system.lost.empty()) addMenuTitle(*menu, tr("%1: most recent lost writes").arg(systemName(system.plan)));
-        const std::span last = std::span(system.lost).last(std::min(system.lost.size(), MostLost));
+        const std::span last = std::span(system.lost).last(std::min(system.lost.size(), MaxListedLostWrites));
         const compare::LostWrite* example = exampleIn(system, *m_latest);
         const auto addLost = [&add](const compare::LostWrite& lost) {
             add(lostWriteText(lost), {std::max(lost.at, lost.write.ended), lost.write.key});

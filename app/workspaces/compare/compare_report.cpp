@@ -355,7 +355,7 @@ QString writeReport(const QString& file, const ComparedMoment& moment) {
 }
 
 QString playAndReport(const QString& comparison, const QString& report) {
-    const auto text = io::readFile(comparison.toStdString(), scenario::LongestText, io::Pipes::Allow);
+    const auto text = io::readFile(comparison.toStdString(), scenario::MaxScenarioBytes, io::Pipes::Allow);
     const auto plan = text ? compare::parsePlan(*text, comparison.toStdString()) : text.error();
     if (!plan) return QString::fromStdString(plan.error().message());
     constexpr std::uint64_t MaxRecords = 10'000'000;  // The report keeps the traces of all systems in memory.

@@ -210,8 +210,8 @@ MeterLine latencyLine(const ComparedMeters& meters) {
     out.value = CompareText::tr("%1 per write").arg(millisOf(meters.writes.median));
     out.details =
         meters.reads.count == 0
-            ? CompareText::tr("p99 %1; no successful reads").arg(millisOf(meters.writes.most99))
-            : CompareText::tr("p99 %1; %2 per read").arg(millisOf(meters.writes.most99), millisOf(meters.reads.median));
+            ? CompareText::tr("p99 %1; no successful reads").arg(millisOf(meters.writes.p99))
+            : CompareText::tr("p99 %1; %2 per read").arg(millisOf(meters.writes.p99), millisOf(meters.reads.median));
     return out;
 }
 

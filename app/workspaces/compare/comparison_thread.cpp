@@ -14,7 +14,7 @@ using Clock = std::chrono::steady_clock;
 using std::chrono::milliseconds;
 
 constexpr milliseconds Tick{20};
-constexpr milliseconds LongestTick{100};  ///< a slow machine lets time pass more slowly, never in leaps
+constexpr milliseconds MaxTick{100};  ///< a slow machine lets time pass more slowly, never in leaps
 constexpr milliseconds MomentEvery{250};
 /// After making a moment the thread runs on for this many times as long, as the history that it judges grows.
 constexpr int RunsFactor = 4;
@@ -138,7 +138,7 @@ void ComparisonThread::work() {
         const Clock::time_point now = Clock::now();
         if (orders.beginsAnew) m_run = begun(*orders.plan, orders.like.get(), isObsolete);
         if (orders.runs && ran && !orders.beginsAnew) {
-            const Clock::duration passed = std::min<Clock::duration>(now - last, LongestTick);
+            const Clock::duration passed = std::min<Clock::duration>(now - last, MaxTick);
             const double wallUs = std::chrono::duration<double, std::micro>(passed).count();
             m_run->runFor(VirtualTime{static_cast<std::int64_t>(wallUs * orders.speed)});
         }

@@ -58,7 +58,7 @@ void DistancePlots::showMoment(const ComparedMoment& moment, std::size_t system)
             for (const Mark& mark : plots[i].marks)
                 m_plots[i].range = m_plots[i].range.expandedTo({mark.at.x(), mark.at.y()});
     }
-    const auto rounded = [](qreal most) { return Steps * niceCeiling(most / Steps); };
+    const auto rounded = [](qreal max) { return Steps * niceCeiling(max / Steps); };
     for (Plot& plot : m_plots)
         plot.range = {rounded(plot.range.width()), rounded(plot.range.height())};
     update();

@@ -58,10 +58,10 @@ void FollowedRun::execute(const std::vector<compare::Order>& orders) {
 }
 
 void FollowedRun::reach(VirtualTime moment) {
-    constexpr VirtualTime LeastStep = VirtualTime::ofMs(500);
-    constexpr std::int64_t MostSteps = 60;  // the work of a step grows with the run
+    constexpr VirtualTime MinStep = VirtualTime::ofMs(500);
+    constexpr std::int64_t MaxSteps = 60;  // the work of a step grows with the run
     const VirtualTime end = std::min(moment, m_comparison.plan().end);
-    const VirtualTime step = std::max(LeastStep, VirtualTime{(end - m_comparison.now()).us / MostSteps});
+    const VirtualTime step = std::max(MinStep, VirtualTime{(end - m_comparison.now()).us / MaxSteps});
     while (m_comparison.now() < end) {
         runUntil(std::min(m_comparison.now() + step, end));
         if (m_isStopped) return;

@@ -19,17 +19,17 @@ constexpr int ColumnGap = 20;
 constexpr int ValueWidth = 164;  ///< room for the widest value, so that no value moves the details beside it
 constexpr int BarWidth = 76;
 constexpr int BarHeight = 12;
-constexpr int MostBoxes = 5;
+constexpr int MaxBoxes = 5;
 constexpr int BoxSide = 12;
 constexpr int BoxGap = 3;
 constexpr int GaugeGap = 10;  ///< between a gauge and the value, and behind the value
 
 int widthOf(const MeterLine::Gauge& gauge) {
-    return scaled(gauge.parts > MostBoxes ? BarWidth : gauge.parts * (BoxSide + BoxGap) - BoxGap);
+    return scaled(gauge.parts > MaxBoxes ? BarWidth : gauge.parts * (BoxSide + BoxGap) - BoxGap);
 }
 
 void paintGauge(QPainter& p, const MeterLine::Gauge& gauge, QPoint left, const Theme& theme) {
-    if (gauge.parts > MostBoxes) {
+    if (gauge.parts > MaxBoxes) {
         const QRect bar(left.x(), left.y() - scaled(BarHeight) / 2, scaled(BarWidth), scaled(BarHeight));
         p.fillRect(bar, theme.grid);
         p.fillRect(QRect(bar.topLeft(), QSize(bar.width() * gauge.filled / gauge.parts, bar.height())), theme.good);

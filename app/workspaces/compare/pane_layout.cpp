@@ -15,7 +15,7 @@ constexpr qreal SmallestNode = 10;
 constexpr qreal CutWidth = 32;
 constexpr qreal TitledWidth = 172;  ///< width of a side that has room for its sign and its title
 constexpr qreal EdgeGap = 8;
-constexpr std::size_t MostInARow = 3;
+constexpr std::size_t MaxSidesPerRow = 3;
 
 using Centres = std::map<NodeId, QPointF>;
 
@@ -73,7 +73,7 @@ bool isClear(const Centres& centres, qreal radius) {
 Layout paneLayoutOf(const Membership& membership, const std::vector<NodeSet>& sides, const QRectF& area, qreal below,
                     qreal scale) {
     Layout out = layoutOf(membership, sides, area.size(), scale);
-    if (sides.size() > MostInARow) return out;
+    if (sides.size() > MaxSidesPerRow) return out;
     if (!sides.empty()) out.islands = rowOf(sides, area.adjusted(2, 2, -2, -EdgeGap), CutWidth * scale);
     for (const IslandPlace& island : out.islands)
         if (!island.box.isNull()) out.scale = std::clamp(island.box.width() / TitledWidth, 1.0, out.scale);

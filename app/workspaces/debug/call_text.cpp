@@ -64,9 +64,9 @@ tree::ErrorCode errorOf(const tree::MultiTxn& multi) {
 
 /// The transaction of that zxid in the history up to `last`; null: it is not among the newest there.
 const tree::Txn* txnOf(Zxid zxid, trace::TxnRef last, const trace::Tables& tables) {
-    constexpr int Most = 64;
+    constexpr int MaxSteps = 64;
     int steps = 0;
-    for (trace::TxnRef at = last; at && ++steps < Most && tables.zxid(at) >= zxid; at = tables.previous(at))
+    for (trace::TxnRef at = last; at && ++steps < MaxSteps && tables.zxid(at) >= zxid; at = tables.previous(at))
         if (tables.zxid(at) == zxid) return tables.txn(at).get();
     return nullptr;
 }

@@ -29,11 +29,11 @@ constexpr int DebugIdleFactor = 8;
 constexpr int CompactDebugHeight = 620;  ///< a page of less height has lower buttons and a smaller picture
 constexpr int SketchHeight = 250;
 constexpr int LowSketchHeight = 180;
-constexpr int LeastSketchHeight = 100;
+constexpr int MinOverviewHeight = 100;
 constexpr int DataWidth = 340;
-constexpr int LeastDataWidth = 280;
+constexpr int MinDataWidth = 280;
 constexpr int TestsWidth = 372;
-constexpr int LeastTestsWidth = 288;
+constexpr int MinFaultColumnWidth = 288;
 constexpr int SessionsHeight = 190;
 
 void makeThin(QSplitter& splitter) {
@@ -138,13 +138,13 @@ void DebugPage::fitTests() {
     const bool isLow = height() < scaled(CompactDebugHeight);
     m_faults->dress(isLow);
     const int room = height() - m_address->height() - m_faults->minimumSizeHint().height();
-    m_sketch->setVisible(room >= scaled(LeastSketchHeight));
+    m_sketch->setVisible(room >= scaled(MinOverviewHeight));
     m_sketch->setFixedHeight(std::clamp(room, 0, scaled(isLow ? LowSketchHeight : SketchHeight)));
 }
 
 void DebugPage::fitColumns() {
-    const int left = std::clamp(width() / 4, scaled(LeastDataWidth), scaled(DataWidth));
-    const int right = std::clamp(width() / 4, scaled(LeastTestsWidth), scaled(TestsWidth));
+    const int left = std::clamp(width() / 4, scaled(MinDataWidth), scaled(DataWidth));
+    const int right = std::clamp(width() / 4, scaled(MinFaultColumnWidth), scaled(TestsWidth));
     m_columns->setSizes({left, width() - left - right, right});
 }
 

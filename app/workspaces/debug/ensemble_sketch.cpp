@@ -18,9 +18,9 @@ namespace qs::app {
 
 namespace {
 
-constexpr int NameGap = 8;    ///< between a node and the names of its clients
-constexpr int MostNames = 2;  ///< names beside a node; further ones are counted
-constexpr int MostNameWidth = 110;
+constexpr int NameGap = 8;   ///< between a node and the names of its clients
+constexpr int MaxNames = 2;  ///< names beside a node; further ones are counted
+constexpr int MaxNameWidth = 110;
 /// Room beside a node, as part of the room for its label in the large picture. With all of it no ring would fit.
 constexpr qreal LabelPart = 0.55;
 
@@ -71,14 +71,14 @@ void EnsembleSketch::placeNames(NodeId node, const std::vector<std::string>& cli
     const qreal beside = side == LabelSide::Right  ? width() - centre.x() - away
                          : side == LabelSide::Left ? centre.x() - away
                                                    : width();
-    const qreal room = std::min<qreal>(beside - NameGap / 2.0, scaled(MostNameWidth));
+    const qreal room = std::min<qreal>(beside - NameGap / 2.0, scaled(MaxNameWidth));
     const int count = static_cast<int>(clients.size());
-    const int lines = std::min(count, MostNames);
+    const int lines = std::min(count, MaxNames);
     qreal top = side == LabelSide::Below   ? centre.y() + away
                 : side == LabelSide::Above ? centre.y() - away - line * lines - m_layout.nodeRadius * 0.7
                                            : centre.y() - line * lines / 2;
     for (int i = 0; i < lines; ++i, top += line) {
-        const bool isRest = i + 1 == MostNames && count > MostNames;
+        const bool isRest = i + 1 == MaxNames && count > MaxNames;
         const std::string& client = clients[static_cast<std::size_t>(i)];
         const QString text = isRest ? tr("and %n more", nullptr, count - i)
                                     : metrics.elidedText(listedName(client), Qt::ElideMiddle, room);

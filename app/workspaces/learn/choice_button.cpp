@@ -12,7 +12,7 @@ namespace qs::app {
 
 namespace {
 
-constexpr int LeastChoice = 48;
+constexpr int MinChoiceHeight = 48;
 constexpr int ChoicePadding = 14;  ///< above and below the words
 constexpr int CircleSide = 18;
 constexpr int BesideCircle = 16;  ///< between frame and circle
@@ -48,7 +48,7 @@ QRect ChoiceButton::textBox(const QRect& whole) const {
 QSize ChoiceButton::sizeHint() const {
     const QRect room = textBox(QRect(0, 0, std::max(width(), scaled(200)), 1 << 16));
     const int textHeight = QFontMetrics(typeFont(Type::Text)).boundingRect(room, ChoiceText, text()).height();
-    return {scaled(200), std::max(scaled(LeastChoice), textHeight + 2 * scaled(ChoicePadding))};
+    return {scaled(200), std::max(scaled(MinChoiceHeight), textHeight + 2 * scaled(ChoicePadding))};
 }
 
 /// The height follows from the width, which decides how many lines the words take.

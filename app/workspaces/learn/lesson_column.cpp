@@ -29,13 +29,13 @@ using Stage = LessonPlace::Stage;
 namespace {
 
 constexpr int ColumnMargin = 24;
-constexpr qsizetype LongestHeading = 64;  ///< letters of a question that is a heading as a whole
+constexpr qsizetype MaxHeadingLength = 64;  ///< letters of a question that is a heading as a whole
 
 /// Begin of the last sentence, which is the question itself; 0: the text is short enough to stay whole.
 qsizetype lastSentence(const QString& text) {
     // A Chinese sign is about as wide as two letters.
     const auto wide = std::ranges::count_if(text, [](QChar c) { return c.unicode() >= 0x2e80; });
-    if (text.size() + wide <= LongestHeading) return 0;
+    if (text.size() + wide <= MaxHeadingLength) return 0;
     const qsizetype chinese = text.lastIndexOf(u'。');
     return chinese >= 0 ? chinese + 1 : text.lastIndexOf(u". "_s) + 1;  // 0: there is one sentence
 }

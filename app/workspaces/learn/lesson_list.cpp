@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int MostListWidth = 760;
+constexpr int MaxListWidth = 760;
 constexpr int FileRole = EntryList::FirstFreeRole;
 constexpr int PageRole = FileRole + 1;
 
@@ -60,12 +60,12 @@ LessonList::LessonList(const QList<Entry>& lessons, QWidget* parent)
 
     auto* head = hbox({{title, 1}, m_return});
     auto* inner = new QWidget(this);
-    inner->setMaximumWidth(scaled(MostListWidth));
+    inner->setMaximumWidth(scaled(MaxListWidth));
     auto* column = vbox(inner, NoMargins, {head, subtitle});
     column->setSpacing(scaled(8));
     column->addSpacing(scaled(8));
     column->addWidget(m_list, 1);
-    hbox(this, {24, 24, 24, 16}, {Spacer{1}, {inner, MostListWidth}, Spacer{1}});
+    hbox(this, {24, 24, 24, 16}, {Spacer{1}, {inner, MaxListWidth}, Spacer{1}});
     setFocusProxy(m_list);
 }
 

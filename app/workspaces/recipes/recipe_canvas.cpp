@@ -39,10 +39,10 @@ void RecipeCanvas::showScene(Maker make, const QString& whyNoSwitch) {
 }
 
 qreal RecipeCanvas::zoom() const {
-    constexpr qreal LeastWidth = 800;  // for the file, a write to it, and the client that writes too late
-    constexpr qreal LeastType = 0.9;   // of the type at a desk; a narrower picture shows fewer clients instead
-    const qreal byWidth = std::max(width() / LeastWidth, LeastType);
-    return std::clamp(std::min<qreal>(height() / qreal(RecipeScene::LeastHeight), byWidth) / typeScale(), 0.5, 1.0);
+    constexpr qreal MinWidth = 800;      // for the file, a write to it, and the client that writes too late
+    constexpr qreal MinFontScale = 0.9;  // of the type at a desk; a narrower picture shows fewer clients instead
+    const qreal byWidth = std::max(width() / MinWidth, MinFontScale);
+    return std::clamp(std::min<qreal>(height() / qreal(RecipeScene::MinHeight), byWidth) / typeScale(), 0.5, 1.0);
 }
 
 void RecipeCanvas::refresh() {

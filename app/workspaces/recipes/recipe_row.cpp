@@ -94,8 +94,8 @@ RecipeRow::Offer RecipeRow::oneMore() const {
         }
         return {{wanted}};
     }
-    const std::uint32_t most = command::RunRecipe::MostClients;
-    if (group->clients >= most) return {{}, tr("The limit of %1 clients has been reached.").arg(most)};
+    const std::uint32_t maxClients = command::RunRecipe::MaxClients;
+    if (group->clients >= maxClients) return {{}, tr("The limit of %1 clients has been reached.").arg(maxClients)};
     return {{command::RunRecipe{wanted.recipe, m_context.run.index.tables().text(group->path), group->clients + 1}}};
 }
 
@@ -229,7 +229,7 @@ void RecipeRow::addNames() {
     addAct(Recipe::Names, Icon::Add, u"namesTake"_s, tr("Assign names"), [this] {
         const trace::RecipeChanged* group = ledger().group(Recipe::Names);
         if (!group) return Offer{{usualRun(Recipe::Names)}};
-        if (group->each >= command::RunRecipe::MostNames)
+        if (group->each >= command::RunRecipe::MaxNames)
             return Offer{{}, tr("Every client has the maximum number of names.")};
         command::RunRecipe wanted{Recipe::Names, m_context.run.index.tables().text(group->path)};
         wanted.each = group->each + 1;

@@ -79,7 +79,7 @@ struct RecipeRest {
 };
 
 struct RecipeScene {
-    static constexpr qreal LeastHeight = 320;  ///< height that every picture fits into, in pixels, to be scaled
+    static constexpr qreal MinHeight = 320;  ///< height that every picture fits into, in pixels, to be scaled
 
     QString path;
     QString rule;         ///< what the znodes mean, in a few words, or what is wrong with them

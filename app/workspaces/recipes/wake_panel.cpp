@@ -92,7 +92,7 @@ protected:
     void paintEvent(QPaintEvent*) override {
         QPainter p(this);
         const Theme theme = themeOf(palette());
-        const int most = std::max({m_numbers[0], m_numbers[1], 1});
+        const int maxCount = std::max({m_numbers[0], m_numbers[1], 1});
         p.setFont(typeFont(Type::Text));
         const int label =
             std::max(p.fontMetrics().horizontalAdvance(m_labels[0]), p.fontMetrics().horizontalAdvance(m_labels[1])) +
@@ -106,7 +106,7 @@ protected:
             p.drawText(line, Qt::AlignRight | Qt::AlignVCenter, number == 0 ? m_untried : QString::number(number));
             if (number == 0) continue;
             const int room = width() - label - scaled(34);
-            const QRect bar(label, line.center().y() - scaled(6), std::max(4, room * number / most), scaled(13));
+            const QRect bar(label, line.center().y() - scaled(6), std::max(4, room * number / maxCount), scaled(13));
             p.fillRect(bar, row == 0 ? theme.good : theme.leading);
         }
     }

@@ -81,7 +81,7 @@ QString ServerTable::cellText(const ServerReport& report, int column) const {
             return toText(report.zxid);
         case Latency:
             return tr("%1 ms, max %2")
-                .arg(locale.toString(report.latencyMs, 'f', 1), locale.toString(report.mostLatencyMs));
+                .arg(locale.toString(report.latencyMs, 'f', 1), locale.toString(report.maxLatencyMs));
         case Connections:
             return locale.toString(report.connections);
         case Waiting:

@@ -40,8 +40,8 @@ SubtreeWalk::~SubtreeWalk() {
 }
 
 void SubtreeWalk::goOn() {
-    const int most = m_options.withData ? MostAsked / 2 : MostAsked;
-    while (!m_isStopped && !m_todo.empty() && m_asked < most) {
+    const int limit = m_options.withData ? MaxInFlight / 2 : MaxInFlight;
+    while (!m_isStopped && !m_todo.empty() && m_asked < limit) {
         Folder& folder = m_todo.front();
         const std::string name = std::move(folder.names[folder.next++]);  // frees a long list bit by bit
         readZnode(folder.start + name);

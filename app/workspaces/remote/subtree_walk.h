@@ -19,7 +19,7 @@ class SubtreeWalk : public ZnodeWalk {
     Q_OBJECT
 public:
     /// Greatest number of requests under way; half of it if they are for data.
-    static constexpr int MostAsked = 16;
+    static constexpr int MaxInFlight = 16;
     /// The walk fails if the paths that it has found take more memory than this. A server can invent an endless tree.
     static constexpr std::size_t MaxPathBytes = std::size_t{256} << 20U;
 

@@ -35,7 +35,7 @@ void DurationBox::stepBy(int steps) {
     auto at = value();
     if (!at) return;
     for (int i = 0; i < std::abs(steps); ++i)
-        at = std::clamp(roundStep(*at, steps > 0), m_may.least, m_may.most);
+        at = std::clamp(roundStep(*at, steps > 0), m_may.min, m_may.max);
     setValue(*at);
     selectAll();
 }
@@ -43,8 +43,8 @@ void DurationBox::stepBy(int steps) {
 QAbstractSpinBox::StepEnabled DurationBox::stepEnabled() const {
     const auto at = value();
     StepEnabled out = StepNone;
-    if (at && *at < m_may.most) out |= StepUpEnabled;
-    if (at && *at > m_may.least) out |= StepDownEnabled;
+    if (at && *at < m_may.max) out |= StepUpEnabled;
+    if (at && *at > m_may.min) out |= StepDownEnabled;
     return out;
 }
 

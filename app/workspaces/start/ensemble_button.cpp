@@ -13,11 +13,11 @@ EnsembleButton::EnsembleButton(const QString& label, int voters, QWidget* parent
     : PageButton(label, parent), m_voters(voters) {}
 
 void EnsembleButton::paintIllustration(QPainter& painter, const QRectF& place) const {
-    constexpr qreal Least = 32;  // in less room the nodes run together
-    const qreal most = scaled(132);
+    constexpr qreal MinSide = 32;  // in less room the nodes run together
+    const qreal maxSide = scaled(132);
     const qreal iconSide = scaled(36);
-    const qreal side = std::min({place.width() - 24, place.height() - 16, most});
-    if (side < Least) return;
+    const qreal side = std::min({place.width() - 24, place.height() - 16, maxSide});
+    if (side < MinSide) return;
     const Theme theme = themeOf(palette());
     const QColor ink = underMouse() || hasFocus() ? theme.accent : theme.muted;
     if (m_voters == 0) {

@@ -24,11 +24,11 @@ public:
     void readNumber(const QLineEdit& field, const sim::Bounds<T>& may, T& to) {
         bool good = false;
         const quint64 number = field.text().trimmed().toULongLong(&good);
-        if (good && number >= may.least && number <= may.most) {
+        if (good && number >= may.min && number <= may.max) {
             to = static_cast<T>(number);
             return;
         }
-        refuse(tr("%1: enter a whole number from %2 to %3.").arg(field.accessibleName()).arg(may.least).arg(may.most));
+        refuse(tr("%1: enter a whole number from %2 to %3.").arg(field.accessibleName()).arg(may.min).arg(may.max));
     }
     void readDuration(const DurationBox& field, VirtualTime& to) {
         const auto time = field.value();
@@ -36,7 +36,7 @@ public:
         if (time) return;
         const auto format = [](VirtualTime t) { return QString::fromStdString(formatDuration(t)); };
         refuse(tr("%1: enter a duration from %2 to %3, such as 10ms or 2s.")
-                   .arg(field.accessibleName(), format(field.bounds().least), format(field.bounds().most)));
+                   .arg(field.accessibleName(), format(field.bounds().min), format(field.bounds().max)));
     }
 };
 

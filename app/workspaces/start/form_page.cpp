@@ -36,7 +36,7 @@ void FormPage::addRow(Column column, const FieldSpec& spec, QWidget* field) {
 
 QSpinBox* FormPage::makeNumber(const FieldSpec& spec, const sim::Bounds<int>& may) {
     auto* box = new QSpinBox(this);
-    box->setRange(may.least, may.most);
+    box->setRange(may.min, may.max);
     name(*box, spec);
     connect(box, &QSpinBox::valueChanged, this, &FormPage::changed);
     return box;

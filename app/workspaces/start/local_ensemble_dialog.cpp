@@ -37,7 +37,7 @@ QString typedPath(const QLineEdit& field) {
 
 QSpinBox* number(QWidget& parent, const QString& name, const sim::Bounds<int>& range, int value) {
     auto* box = named(new QSpinBox(&parent), name);
-    box->setRange(range.least, range.most);
+    box->setRange(range.min, range.max);
     box->setValue(value);
     return box;
 }

@@ -21,12 +21,12 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int MostWidth = 1176;
-constexpr int MostCards = 720;  ///< greatest height of the row of cards
+constexpr int MaxWidth = 1176;
+constexpr int MaxCardsHeight = 720;  ///< greatest height of the row of cards
 // In Chinese the lines are higher, and the pictures of the ensembles need the room all the same.
 constexpr int CompactStartHeight = 784;  ///< height of the page below which gaps are smaller
-constexpr int LeastForAll = 652;         ///< height of the page below which a line of the card Play goes
-constexpr int MostTile = 240;            ///< greatest height of a button with a picture
+constexpr int MinHeightForNote = 652;    ///< height of the page below which a line of the card Play goes
+constexpr int MaxTileHeight = 240;       ///< greatest height of a button with a picture
 constexpr int BesideButtons = 12;
 constexpr int FilesShown = 3;
 /// Widths of the two columns of cards, as a proportion.
@@ -60,7 +60,7 @@ StartPage::StartPage(const StartContent& content, QWidget* parent)
     setFocusPolicy(Qt::NoFocus);
 
     auto* cards = new QWidget;
-    cards->setMaximumHeight(scaled(MostCards));
+    cards->setMaximumHeight(scaled(MaxCardsHeight));
     auto* row = hbox(cards, NoMargins, {{makeQuestions(), LeftShare}, {m_right, RightShare}});
     row->setSpacing(24);
     m_right->addWidget(makePlay(), 1);
@@ -68,7 +68,7 @@ StartPage::StartPage(const StartContent& content, QWidget* parent)
     m_right->addWidget(makeServers());
 
     auto* inner = new QWidget;
-    inner->setMaximumWidth(scaled(MostWidth));
+    inner->setMaximumWidth(scaled(MaxWidth));
     inner->setLayout(m_column);
     m_column->addStretch(1);
     m_column->addWidget(m_search);
@@ -76,7 +76,7 @@ StartPage::StartPage(const StartContent& content, QWidget* parent)
     m_column->addWidget(m_files);
     m_column->addStretch(2);
     auto* page = new QWidget;
-    hbox(page, {16, 0, 16, 0}, {Spacer{1}, {inner, MostWidth}, Spacer{1}});
+    hbox(page, {16, 0, 16, 0}, {Spacer{1}, {inner, MaxWidth}, Spacer{1}});
     setWidget(page);
     setFocusProxy(m_list);
     setTabOrder(m_kinds.first(), m_kinds.last());
@@ -152,7 +152,7 @@ Card* StartPage::makePlay() {
     connect(buttons.last(), &QPushButton::clicked, this, &StartPage::otherEnsembleAsked);
     for (PageButton* button : buttons) {
         button->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding);
-        button->setMaximumHeight(scaled(MostTile));
+        button->setMaximumHeight(scaled(MaxTileHeight));
     }
     card->body().addSpacing(scaled(16));
     card->body().addLayout(rowOf(buttons), 1000);
@@ -297,7 +297,7 @@ void StartPage::fit() {
     m_column->setContentsMargins(0, low ? 16 : 40, 0, low ? 16 : 24);
     m_column->setSpacing(low ? 16 : 24);
     m_right->setSpacing(16);
-    m_survival->setVisible(height() >= scaled(LeastForAll));
+    m_survival->setVisible(height() >= scaled(MinHeightForNote));
     const int padding = low ? 16 : 24;
     for (Card* card : m_cards)
         card->setPadding(padding, card == m_cards.first() ? padding - Card::Inset : padding);  // the list comes first

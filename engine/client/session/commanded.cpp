@@ -16,7 +16,7 @@ std::string resultOf(const NamedResponse& response) {
     std::string out = tree::toString(response.error);
     if (!response.path.empty()) out += " " + response.path;
     if (!response.data.empty()) out += fmt::format(" \"{}\"", response.data);
-    const std::size_t named = std::min(response.children.size(), MostNames);
+    const std::size_t named = std::min(response.children.size(), MaxListedChildren);
     for (std::size_t i = 0; i < named; ++i)
         out += (i == 0 ? " [" : ", ") + response.children[i];
     if (named < response.children.size()) out += fmt::format(", and {} more", response.children.size() - named);

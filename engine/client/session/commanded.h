@@ -46,8 +46,8 @@ NamedResponse named(const std::string& client, const Response& response);
 /// links that are cut, by direction. Requires: the answer is a withdrawal or a loss of the connection.
 trace::GivenUp outcomeOf(const NamedResponse& response, const Membership& membership, NodeSet running,
                          const std::set<std::pair<NodeId, NodeId>>& cuts);
-/// The answer as one readable line. Names at most MostNames children, and counts the others.
-inline constexpr std::size_t MostNames = 20;
+/// The answer as one readable line. Names at most MaxListedChildren children, and counts the others.
+inline constexpr std::size_t MaxListedChildren = 20;
 Text line(const NamedResponse& response);
 
 }  // namespace qs::client

@@ -14,7 +14,7 @@ using tree::ErrorCode;
 namespace {
 
 /// Most messages by which a server answers one digest, list or return of another server. The rest follows later.
-constexpr std::size_t MostAtOnce = 64;
+constexpr std::size_t MaxBatchSize = 64;
 
 /// Reason why the request cannot be served without one order of all writes; Phrase::None: it can.
 Phrase whyNot(const codec::Request& request) {
@@ -60,10 +60,10 @@ Phrase whyNot(const codec::Request& request) {
 }
 
 /// Greatest number of siblings of a znode. Further writes by clients that have read none of them are refused.
-constexpr std::size_t MostSiblings = 100;
+constexpr std::size_t MaxSiblings = 100;
 /// Number of znodes of which a connection remembers what its client has read. One that is forgotten costs siblings, and
 /// no write.
-constexpr std::size_t MostRemembered = 1000;
+constexpr std::size_t MaxReadContexts = 1000;
 
 bool isPing(const codec::Request& request) {
     return std::holds_alternative<codec::PingRequest>(request);
@@ -275,7 +275,7 @@ void Store::onList(NodeId from, const List& m, Effects& out) {
     if (differing.empty()) return;
     std::string& last = m_peers.at(from).comparedUpTo[m.path];
     auto next = differing.upper_bound(last);
-    for (std::size_t sent = 0; sent < std::min(MostAtOnce, differing.size()); ++sent) {
+    for (std::size_t sent = 0; sent < std::min(MaxBatchSize, differing.size()); ++sent) {
         if (next == differing.end()) next = differing.begin();
         last = *next++;
         sendList(from, (m.path == "/" ? "/" : m.path + "/") + last, out);
@@ -331,7 +331,7 @@ void Store::repeatOwed(Effects& out) {
 void Store::sendOwed(NodeId to, Peer& peer, Effects& out) {
     std::size_t sent = 0;
     for (const auto& [path, known] : peer.owed) {
-        if (sent++ == MostAtOnce) return;
+        if (sent++ == MaxBatchSize) return;
         send(to, Write{known}, out, m_lastPersist);
     }
 }
@@ -460,7 +460,7 @@ void Store::write(Waiting& request, const Connection& from, Effects& out) {
     const auto done = [&](const std::string& path, ErrorCode error, tree::TxnBody body) {
         const Seen read = readOf(path, std::holds_alternative<tree::SetDataTxn>(body));
         const Known* known = m_taken.find(path);
-        if (error == ErrorCode::Ok && known && known->versions.size() >= MostSiblings &&
+        if (error == ErrorCode::Ok && known && known->versions.size() >= MaxSiblings &&
             std::ranges::none_of(known->versions, [&](const tree::TxnPtr& each) { return hasSeen(read, *each); }))
             error = ErrorCode::BadVersion;
         request.error = error;
@@ -521,7 +521,7 @@ void Store::noteRead(Connection& by, const Waiting& request) {
     const auto* get = std::get_if<codec::GetDataRequest>(&request.frame.request);
     const Known* known = get && request.error == ErrorCode::Ok ? versions().find(get->path) : nullptr;
     if (!known || known->seen.empty()) return;
-    if (by.read.size() >= MostRemembered) by.read.clear();
+    if (by.read.size() >= MaxReadContexts) by.read.clear();
     by.read[get->path] = known->seen;
 }
 

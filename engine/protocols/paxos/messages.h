@@ -14,7 +14,7 @@
 namespace qs::paxos {
 
 using Value = std::string;
-inline constexpr std::size_t LongestValue = 100;  ///< in bytes
+inline constexpr std::size_t MaxValueBytes = 100;  ///< in bytes
 
 /// A value with its number. All proposals with the same ballot have the same value.
 struct Proposal {

@@ -51,7 +51,7 @@ bool decode(std::optional<std::string_view> in, std::optional<Proposal>& out) {
     if (held != Held::Proposal) return held == Held::Nothing;
     const Ballot ballot{get<std::uint64_t>(*in)};
     const auto length = get<std::uint16_t>(*in);
-    if (length > LongestValue) return false;
+    if (length > MaxValueBytes) return false;
     out = Proposal{ballot, std::string(in->substr(0, length))};
     return true;
 }

@@ -20,7 +20,7 @@ namespace qs::paxos {
 
 inline constexpr const char* StateFile = "paxos.state";
 
-/// Requires: no value is longer than LongestValue.
+/// Requires: no value is longer than MaxValueBytes.
 std::string encodeState(const Durable& state);
 /// An accepted proposal that cannot be read makes Durable::isFaulty true. Errors: the round or the promise cannot be
 /// read; a node without them must not start, since it could break its promise.

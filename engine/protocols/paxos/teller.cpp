@@ -25,11 +25,11 @@ void Teller::onTimer(Core& core, Effects& out) {
 
 /// Each pause is twice as long as the one before, up to a limit: a node that does not answer may be dead for long.
 void Teller::wait(const Core& core, Effects& out) const {
-    constexpr unsigned MostDoublings = 6;
+    constexpr unsigned MaxDoublings = 6;
     if (m_lagging.empty())
         out.push_back(CancelTimer{m_timer});
     else
-        out.push_back(SetTimer{m_timer, VirtualTime{core.config().retry.us << std::min(m_told, MostDoublings)}});
+        out.push_back(SetTimer{m_timer, VirtualTime{core.config().retry.us << std::min(m_told, MaxDoublings)}});
 }
 
 }  // namespace qs::paxos

@@ -181,8 +181,8 @@ void Election::onTimer(const Core& core, TimerKind timer, Effects& out) {
     if (timer == TimerKind::FinalizeWait && m_waiting) {
         finish(m_vote, out);
     } else if (timer == TimerKind::Notification) {
-        const auto longest = core.isVoter() ? core.config.maxNotificationInterval : VotelessPollInterval;
-        m_interval = std::min(VirtualTime{m_interval.us * 2}, longest);
+        const auto maxInterval = core.isVoter() ? core.config.maxNotificationInterval : VotelessPollInterval;
+        m_interval = std::min(VirtualTime{m_interval.us * 2}, maxInterval);
         broadcast(core, out);
     }
 }

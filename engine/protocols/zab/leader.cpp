@@ -20,8 +20,8 @@ using SentByLeader =
 
 /// A snapshot is sent in pieces, so that a simulated connection can break half way through.
 constexpr std::size_t ZnodesPerPiece = 100;
-constexpr std::size_t LeastPieces = 2;
-constexpr std::size_t MostPieces = 16;
+constexpr std::size_t MinPieces = 2;
+constexpr std::size_t MaxPieces = 16;
 /// Number of half ticks after which a leader steps down if the new configuration leaves it out: it stays for half a
 /// tick to a whole one. The other servers usually elect a leader in less time, and ZooKeeper's leader also leaves
 /// within a tick.
@@ -154,8 +154,8 @@ bool Leader::inTurn(const LearnerState& learner, const QuorumPacket& packet) con
 void Leader::onLearnerInfo(Core& core, NodeId from, const LearnerInfo& m, Effects& out) {
     const bool isAhead = core.mayChange() && m.configVersion > core.ensemble()->version();
     // No ensemble has so many elections while one of its servers is away, and the numbers must not run out.
-    constexpr std::uint64_t MostMissed = 1'000'000;
-    const bool isImplausible = m.acceptedEpoch.value > core.acceptedEpoch().value + MostMissed;
+    constexpr std::uint64_t MaxMissedEpochs = 1'000'000;
+    const bool isImplausible = m.acceptedEpoch.value > core.acceptedEpoch().value + MaxMissedEpochs;
     if (isAhead || isImplausible || (m.id && areStrangers(m_id.agreedValue(), m.id->agreedValue()))) {
         // The learner knows a committed configuration that this leader missed, belongs to another ensemble, or names an
         // impossible epoch, so it must not follow. This leader goes on: only a quorum decides whether it leads.
@@ -339,7 +339,7 @@ void Leader::synchronise(Core& core, NodeId to, LearnerState& learner, Effects& 
         case trace::SyncMode::Snap: {
             const SnapshotPtr snapshot = core.snapshotNow();
             const std::size_t full = snapshot->tree.size() / ZnodesPerPiece;
-            const auto pieces = static_cast<std::uint32_t>(std::clamp(full + 1, LeastPieces, MostPieces));
+            const auto pieces = static_cast<std::uint32_t>(std::clamp(full + 1, MinPieces, MaxPieces));
             sendTo(to, learner, Snap{snapshot, pieces, id}, out);
             for (std::uint32_t piece = 1; piece <= pieces; ++piece)
                 sendTo(to, learner, SnapData{snapshot->zxid(), piece}, out);

@@ -62,11 +62,12 @@ void PersistTrace::order(NodeId node, const Persist& persist, trace::Journal& jo
 
 void PersistTrace::moveTo(trace::Journal& to, const trace::Tables& from, Zxid committed) {
     QS_CHECK(idle());
-    constexpr std::size_t MostCut = 4096;  // most transactions copied; a leader without a quorum proposes far fewer
+    constexpr std::size_t MaxCopiedTxns =
+        4096;  // most transactions copied; a leader without a quorum proposes far fewer
     constexpr std::size_t ManyBytes = std::size_t{1} << 20U;
     std::vector<tree::TxnPtr> end;
     std::size_t bytes = 0;
-    for (TxnRef at = m_ordered; at && end.size() < MostCut; at = from.previous(at)) {
+    for (TxnRef at = m_ordered; at && end.size() < MaxCopiedTxns; at = from.previous(at)) {
         end.push_back(from.txn(at));
         bytes += tree::memoryOf(end.back()->body);
         if (bytes > ManyBytes && end.back()->zxid <= committed) break;

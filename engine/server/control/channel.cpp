@@ -14,8 +14,8 @@ constexpr std::string_view DonePrefix = "DONE ";
 constexpr std::string_view TracePrefix = "TRACE ";
 
 /// Parses a number from 0 to `most`. `what`: name of the number in the error message.
-Result<std::uint64_t> parseNumber(std::string_view text, std::uint64_t most, const char* what) {
-    if (const auto out = parseInteger<std::uint64_t>(text); out && *out <= most) return *out;
+Result<std::uint64_t> parseNumber(std::string_view text, std::uint64_t max, const char* what) {
+    if (const auto out = parseInteger<std::uint64_t>(text); out && *out <= max) return *out;
     return Error{{}, fmt::format("expected {}, found \"{}\"", what, text)};
 }
 
@@ -35,7 +35,7 @@ Result<std::optional<ChannelReader::Said>> ChannelReader::next() {
     const std::string_view in = std::string_view(m_in).substr(m_at);
     const std::size_t end = in.find('\n');
     if (end == std::string_view::npos) {
-        if (in.size() > LongestLine) return Error{{}, "line too long"};
+        if (in.size() > MaxLineBytes) return Error{{}, "line too long"};
         m_in.erase(0, std::exchange(m_at, 0));
         return std::optional<Said>();
     }
@@ -53,7 +53,7 @@ Result<std::optional<ChannelReader::Said>> ChannelReader::next() {
         m_at += end + 1;
         return std::optional<Said>(*status);
     }
-    const auto length = parseNumber(line.substr(TracePrefix.size()), LongestFrame, "a trace frame length");
+    const auto length = parseNumber(line.substr(TracePrefix.size()), MaxFrameBytes, "a trace frame length");
     if (!length) return length.error();
     if (in.size() - end - 1 < *length) {
         m_in.erase(0, std::exchange(m_at, 0));

@@ -48,8 +48,8 @@ public:
     Result<std::optional<Said>> next();
 
 private:
-    static constexpr std::size_t LongestLine = 1024;
-    static constexpr std::size_t LongestFrame = std::size_t{256} << 20U;
+    static constexpr std::size_t MaxLineBytes = 1024;
+    static constexpr std::size_t MaxFrameBytes = std::size_t{256} << 20U;
 
     std::string m_in;
     std::size_t m_at = 0;  ///< number of bytes of m_in that have been read

@@ -15,7 +15,7 @@ using trace::DiskState;
 
 constexpr std::array DiskStates{DiskState::Ok, DiskState::Full, DiskState::NoFiles, DiskState::Failing,
                                 DiskState::Slow};
-constexpr std::int64_t LongestDelayUs = 3'600'000'000;
+constexpr std::int64_t MaxDelayUs = 3'600'000'000;
 constexpr std::int64_t LargestFactor = 1000;
 
 struct CommandReader {
@@ -26,15 +26,15 @@ struct CommandReader {
         in >> out;
         return out;
     }
-    std::int64_t number(const char* what, std::int64_t least, std::int64_t most) {
+    std::int64_t number(const char* what, std::int64_t min, std::int64_t max) {
         const std::string text = word();
         const auto out = parseInteger<std::int64_t>(text);
-        if (out && *out >= least && *out <= most) return *out;
+        if (out && *out >= min && *out <= max) return *out;
         refuse(what, text);
-        return least;
+        return min;
     }
     NodeId peer() { return NodeId{static_cast<std::uint8_t>(number("a server ID", 1, NodeId::MaxTraced))}; }
-    VirtualTime delay() { return VirtualTime{number("a delay in microseconds", 0, LongestDelayUs)}; }
+    VirtualTime delay() { return VirtualTime{number("a delay in microseconds", 0, MaxDelayUs)}; }
 
     /// Reads one of two words and returns it.
     std::string either(const char* first, const char* second) {

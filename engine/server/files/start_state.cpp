@@ -35,7 +35,7 @@ node::ReplicaConfig replicaConfig(const config::ZooConfig& config, NodeId self, 
         out.zab.ensembleTextMs = out.clockOriginMs;
     }
     out.zab.reconfigEnabled = config.reconfigEnabled;
-    out.leastVoters = config.standaloneEnabled ? 2 : 1;
+    out.minVoters = config.standaloneEnabled ? 2 : 1;
     out.rules.extendedTypes = config.extendedTypes;
     out.rules.enforceQuota = config.enforceQuota;
     out.rules.skipAcl = config.skipAcl;

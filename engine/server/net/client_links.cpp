@@ -19,30 +19,30 @@ constexpr std::chrono::seconds Round{1};
 constexpr rlim_t FilesOfServer = 64;  ///< open files that are kept for the server itself
 /// Limit for the bytes of answers that wait for a client. Above it, the client's requests wait until it has taken all
 /// of them.
-constexpr std::size_t MostUnsent = std::size_t{4} << 20U;
-/// The same limit while the answers to all clients together exceed MostOwed.
-constexpr std::size_t MostUnsentOfMany = std::size_t{64} << 10U;
-constexpr std::size_t MostOwed = std::size_t{32} << 20U;
+constexpr std::size_t MaxUnsentBytes = std::size_t{4} << 20U;
+/// The same limit while the answers to all clients together exceed SoftBacklogLimit.
+constexpr std::size_t MaxUnsentBytesUnderLoad = std::size_t{64} << 10U;
+constexpr std::size_t SoftBacklogLimit = std::size_t{32} << 20U;
 /// Limit for the bytes of events that wait for a client besides its answers. Above it, the connection is closed; the
 /// session lives on.
-constexpr std::size_t MostEvents = std::size_t{8} << 20U;
+constexpr std::size_t MaxEventBytes = std::size_t{8} << 20U;
 /// Limit for the bytes that wait for all clients together. Above it, connections are closed for which more than Modest
 /// waits. The others stay, so that any number of clients may read the largest znode at once.
-constexpr std::size_t MostOwedAtAll = std::size_t{128} << 20U;
+constexpr std::size_t HardBacklogLimit = std::size_t{128} << 20U;
 constexpr std::size_t Modest = std::size_t{2} << 20U;
 /// Limit for the number of connections that are open only to send their last bytes.
-constexpr std::size_t MostLeaving = 256;
+constexpr std::size_t MaxClosingConnections = 256;
 /// Limit for the bytes of unanswered requests. Above it the server is crowded, whatever globalOutstandingLimit says.
-constexpr std::size_t MostOutstanding = std::size_t{16} << 20U;
+constexpr std::size_t MaxOutstandingBytes = std::size_t{16} << 20U;
 /// Limit for the bytes of requests that wait in memory, and for those that come before a session is granted. Above it,
 /// nothing more is read from the client.
-constexpr std::size_t MostWaiting = std::size_t{64} << 10U;
+constexpr std::size_t MaxBufferedInput = std::size_t{64} << 10U;
 /// Limits for the time that a client's turn counts in the order of turns. The system may pause the process during one.
 constexpr std::chrono::nanoseconds ShortestTurn = std::chrono::microseconds(8);
-constexpr std::chrono::nanoseconds LongestTurn = std::chrono::microseconds(512);
+constexpr std::chrono::nanoseconds MaxSliceCost = std::chrono::microseconds(512);
 
 FairQueue::Work workOf(std::chrono::nanoseconds turn) {
-    return static_cast<FairQueue::Work>(std::clamp(turn, ShortestTurn, LongestTurn).count());
+    return static_cast<FairQueue::Work>(std::clamp(turn, ShortestTurn, MaxSliceCost).count());
 }
 
 }  // namespace
@@ -121,9 +121,9 @@ void ClientLinks::noteOwed(Link& link, std::size_t bytes) {
     link.owed = bytes;
 }
 
-/// Whether more requests are unanswered than globalOutstandingLimit (0: no limit) or MostOutstanding allows.
+/// Whether more requests are unanswered than globalOutstandingLimit (0: no limit) or MaxOutstandingBytes allows.
 bool ClientLinks::crowded() const {
-    if (m_replica.outstandingBytes() > MostOutstanding) return true;
+    if (m_replica.outstandingBytes() > MaxOutstandingBytes) return true;
     return m_config.globalOutstandingLimit > 0 && m_replica.outstanding() > m_config.globalOutstandingLimit;
 }
 
@@ -188,12 +188,12 @@ void ClientLinks::hear(ConnectionId connection, std::string_view bytes) {
     if (!m_faults.empty() && !link.handshakeDone && recognize(link, bytes)) return link.stream->putBack(bytes);
     if (link.handshakeDone) {
         link.heard = std::chrono::steady_clock::now();
-    } else if ((link.early += bytes.size()) > MostWaiting) {
+    } else if ((link.early += bytes.size()) > MaxBufferedInput) {
         link.stream->hold(true);
     }
     if (link.held() || !link.waiting.empty() || m_worked > Slice) {
         link.waiting += bytes;
-        if (link.waiting.size() > MostWaiting) link.stream->hold(true);
+        if (link.waiting.size() > MaxBufferedInput) link.stream->hold(true);
         resumeLater(connection);
         return m_onInput(node::ClientReceived{connection, {}});
     }
@@ -209,9 +209,9 @@ void ClientLinks::passFor(ConnectionId connection, const node::Input& input) {
     const auto it = m_links.find(connection);
     if (it == m_links.end()) return;
     Link& link = it->second;
-    constexpr int MostTurns = 16;
-    link.turnsInMean = std::min(link.turnsInMean + 1, MostTurns);
-    link.usualTurn += (std::min<std::chrono::nanoseconds>(taken, LongestTurn) - link.usualTurn) / link.turnsInMean;
+    constexpr int MaxSamples = 16;
+    link.turnsInMean = std::min(link.turnsInMean + 1, MaxSamples);
+    link.usualTurn += (std::min<std::chrono::nanoseconds>(taken, MaxSliceCost) - link.usualTurn) / link.turnsInMean;
     if (!crowded() || !m_replica.awaitsLeader(connection)) return;
     link.eager = true;
     m_eager.insert(connection);
@@ -301,10 +301,10 @@ void ClientLinks::send(node::ClientSend&& what) {
     if (link.slow && what.isEvent) link.events += what.bytes.size();
     link.stream->hand(std::move(what.bytes));
     noteOwed(link, link.stream->unsent());
-    if (link.events > MostEvents) return giveUp(what.connection, "watch events");
-    const bool isBehind = link.owed > (m_owed > MostOwed ? MostUnsentOfMany : MostUnsent);
+    if (link.events > MaxEventBytes) return giveUp(what.connection, "watch events");
+    const bool isBehind = link.owed > (m_owed > SoftBacklogLimit ? MaxUnsentBytesUnderLoad : MaxUnsentBytes);
     if (isBehind && !std::exchange(link.slow, true)) link.slowSince = std::chrono::steady_clock::now();
-    if (m_owed > MostOwedAtAll && link.owed > Modest) limitOwed();
+    if (m_owed > HardBacklogLimit && link.owed > Modest) limitOwed();
 }
 
 /// Breaks the connection of a client that does not read. The replica learns of it later.
@@ -317,8 +317,8 @@ void ClientLinks::giveUp(ConnectionId connection, const std::string& unread) {
     resumeLater(connection);
 }
 
-/// Closes connections until MostOwedAtAll holds. The one that has been slow for the longest time goes first, because a
-/// client that reads is never slow for long.
+/// Closes connections until HardBacklogLimit holds. The one that has been slow for the longest time goes first, because
+/// a client that reads is never slow for long.
 void ClientLinks::limitOwed() {
     std::vector<std::pair<Time, ConnectionId>> debtors;
     for (auto& [id, link] : m_links) {
@@ -328,7 +328,7 @@ void ClientLinks::limitOwed() {
     }
     std::ranges::sort(debtors);
     for (const auto& [since, id] : debtors)
-        if (m_owed > MostOwedAtAll) giveUp(id, "responses");
+        if (m_owed > HardBacklogLimit) giveUp(id, "responses");
 }
 
 void ClientLinks::drained(ConnectionId connection) {
@@ -346,7 +346,7 @@ void ClientLinks::close(ConnectionId connection) {
     m_leaving.push_back(it->second.stream);
     m_leavingOwed += it->second.owed;
     forget(connection);
-    if (m_leavingOwed > MostOwed) limitLeaving();
+    if (m_leavingOwed > SoftBacklogLimit) limitLeaving();
 }
 
 /// Counts anew what the connections that are about to close have still to send. If it is too much, the rest is dropped.
@@ -355,24 +355,24 @@ void ClientLinks::limitLeaving() {
     m_leavingOwed = 0;
     for (const auto& each : m_leaving)
         if (const StreamPtr stream = each.lock()) m_leavingOwed += stream->unsent();
-    if (m_leavingOwed <= MostOwed) return;
+    if (m_leavingOwed <= SoftBacklogLimit) return;
     for (const auto& each : m_leaving)
         if (const StreamPtr stream = each.lock()) stream->close();
     m_leaving.clear();
     m_leavingOwed = 0;
 }
 
-/// Closes the oldest leaving connections beyond MostLeaving, which maxClientCnxns no longer counts. Requires: they are
-/// flushed, so that the system still sends the bytes that it has taken.
+/// Closes the oldest leaving connections beyond MaxClosingConnections, which maxClientCnxns no longer counts. Requires:
+/// they are flushed, so that the system still sends the bytes that it has taken.
 void ClientLinks::limitLeavingFiles() {
     std::erase_if(m_leaving, [](const auto& each) { return each.expired() || each.lock()->descriptor() < 0; });
-    for (; m_leaving.size() > MostLeaving; m_leaving.pop_front())
+    for (; m_leaving.size() > MaxClosingConnections; m_leaving.pop_front())
         if (const StreamPtr stream = m_leaving.front().lock()) stream->close();
 }
 
 void ClientLinks::flush() {
     flushAll(m_unflushed);
-    if (m_leaving.size() > MostLeaving) limitLeavingFiles();
+    if (m_leaving.size() > MaxClosingConnections) limitLeavingFiles();
     m_worked = {};
     if (m_eager.empty()) return;
     const bool room = !crowded();
@@ -388,7 +388,7 @@ void ClientLinks::flush() {
 /// Whether nothing more is read from the client although it lives: it takes its answers, or waits behind a crowd or for
 /// its turn.
 bool ClientLinks::isUnheard(const Link& link) {
-    return link.waiting.size() > MostWaiting &&
+    return link.waiting.size() > MaxBufferedInput &&
            (link.eager || link.awaitsChores || link.isDue() || link.stream->unsent() != link.unsent);
 }
 
@@ -404,9 +404,9 @@ void ClientLinks::lookAround() {
         if (paused || isUnheard(link)) link.heard = now;
         link.unsent = link.stream->unsent();
         noteOwed(link, link.ended ? 0 : link.unsent);
-        const VirtualTime longest =
-            link.handshakeDone ? m_replica.longestSilence(id) + m_config.tick : node::SessionlessTimeout;
-        if (now - link.heard > std::chrono::microseconds(longest.us)) silent.push_back(id);
+        const VirtualTime idleTimeout =
+            link.handshakeDone ? m_replica.idleTimeout(id) + m_config.tick : node::SessionlessTimeout;
+        if (now - link.heard > std::chrono::microseconds(idleTimeout.us)) silent.push_back(id);
     }
     for (const ConnectionId id : unheard)
         m_onInput(node::ClientReceived{id, {}});

@@ -11,8 +11,8 @@ namespace qs::host {
 
 namespace {
 
-constexpr std::size_t MostStrangers = 64;
-constexpr int MostProbes = 5;
+constexpr std::size_t MaxUnidentified = 64;
+constexpr int MaxProbes = 5;
 constexpr std::chrono::milliseconds ProbePause{10};
 /// Age below which a connection is kept when the peer asks for a new one. If two servers dial each other at once, the
 /// request of the smaller sid arrives when the connection already exists. Replacing the connection would make that
@@ -144,7 +144,7 @@ void ElectionLinks::onDialed(NodeId to, const ConnectionPtr& stream) {
 }
 
 void ElectionLinks::onAccepted(const ConnectionPtr& stream) {
-    if (m_strangers.size() >= MostStrangers) {
+    if (m_strangers.size() >= MaxUnidentified) {
         m_strangers.front()->close();
         m_strangers.pop_front();
     }
@@ -209,13 +209,13 @@ void ElectionLinks::drop(NodeId peer) {
 
 /// Dials the peer again after a connection has ended. A running peer then gets the last vote again, which may have been
 /// lost; the dial to a dead peer is refused, so that the peer is reported as unreachable. After connections on which
-/// the peer has sent no vote, it is dialled at most MostProbes times in a row.
+/// the peer has sent no vote, it is dialled at most MaxProbes times in a row.
 void ElectionLinks::onEnd(NodeId peer, const ConnectionPtr& stream) {
     if (m_peers.at(peer).stream != stream) return;
     const bool heard = m_peers.at(peer).heard;
     drop(peer);
     if (!heard) return probeLater(peer);
-    m_peers.at(peer).probes = MostProbes;
+    m_peers.at(peer).probes = MaxProbes;
     dial(peer);
 }
 
@@ -255,7 +255,7 @@ void ElectionLinks::onBytes(NodeId from, const ConnectionPtr& stream, std::strin
     while (p.in.size() - at >= 4) {
         const std::string_view left = std::string_view(p.in).substr(at);
         const std::int32_t length = codec::Reader(left).i32();
-        if (length < 1 || static_cast<std::size_t>(length) > codec::LongestNotification) {
+        if (length < 1 || static_cast<std::size_t>(length) > codec::MaxNotificationBytes) {
             logLine(Level::Warn, fmt::format("election port, server {}: invalid frame length", from));
             return drop(from);
         }

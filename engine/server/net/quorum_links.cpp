@@ -11,9 +11,9 @@ namespace qs::host {
 namespace {
 
 constexpr std::chrono::milliseconds LeaderPatience{80};  ///< time that an elected leader gets to begin listening
-constexpr std::size_t MostLinks = 256;
+constexpr std::size_t MaxLinks = 256;
 /// Limit for the bytes by which a learner falls behind once it is up to date. Beyond it, it synchronizes anew.
-constexpr std::size_t MostBehind = std::size_t{256} << 20U;
+constexpr std::size_t MaxLagBytes = std::size_t{256} << 20U;
 
 void warnAbout(const Stream& stream, std::string_view text) {
     logLine(Level::Warn, fmt::format("quorum connection with {}: {}", stream.address(), text));
@@ -96,7 +96,8 @@ void QuorumLinks::onDialed(NodeId peer, const StreamPtr& stream) {
     m_dialers.erase(peer);
     if (!stream) return m_onInput(zab::ConnectionDown{peer, 0});
     const std::uint32_t connection = ++m_last;
-    m_links.emplace(connection, Link{peer, stream, true, wire::QuorumPackets(true, longest(), m_config.extendedTypes)});
+    m_links.emplace(connection,
+                    Link{peer, stream, true, wire::QuorumPackets(true, maxPacketBytes(), m_config.extendedTypes)});
     begin(connection);
     heedFaults(m_links.at(connection));
     m_onInput(zab::ConnectionUp{peer, connection});
@@ -104,21 +105,21 @@ void QuorumLinks::onDialed(NodeId peer, const StreamPtr& stream) {
 
 void QuorumLinks::onAccepted(const StreamPtr& stream) {
     dropSilent();
-    if (m_links.size() >= MostLinks) return stream->close();
+    if (m_links.size() >= MaxLinks) return stream->close();
     const std::uint32_t connection = ++m_last;
-    m_links.emplace(connection, Link{{}, stream, false, wire::QuorumPackets(false, longest())});
+    m_links.emplace(connection, Link{{}, stream, false, wire::QuorumPackets(false, maxPacketBytes())});
     begin(connection);
 }
 
 /// Closes accepted connections whose learner has not sent its id within initLimit. If there is no room for another
 /// connection, also closes the oldest one without an id.
 void QuorumLinks::dropSilent() {
-    const auto longestWait = std::chrono::microseconds(m_config.tick.us * m_config.initLimit);
+    const auto maxWait = std::chrono::microseconds(m_config.tick.us * m_config.initLimit);
     const auto now = std::chrono::steady_clock::now();
     std::vector<std::uint32_t> silent;
     for (const auto& [connection, link] : m_links) {
-        const bool makesRoom = m_links.size() >= MostLinks && silent.empty();
-        if (!link.peer && (makesRoom || now - link.since > longestWait)) silent.push_back(connection);
+        const bool makesRoom = m_links.size() >= MaxLinks && silent.empty();
+        if (!link.peer && (makesRoom || now - link.since > maxWait)) silent.push_back(connection);
     }
     for (const std::uint32_t connection : silent)
         close(connection);
@@ -254,7 +255,7 @@ void QuorumLinks::send(std::uint32_t connection, const zab::QuorumPacket& packet
     const auto it = m_links.find(connection);
     if (it == m_links.end()) return;
     Link& link = it->second;
-    if (std::holds_alternative<zab::UpToDate>(packet)) link.mostUnsent = link.stream->unsent() + MostBehind;
+    if (std::holds_alternative<zab::UpToDate>(packet)) link.maxUnsent = link.stream->unsent() + MaxLagBytes;
     if (link.snapshot) {
         if (link.behind.empty() || link.behind.back().size() > Stream::Piece) link.behind.emplace_back();
         link.behind.back() += wire::encodeQuorumPacket(packet, !link.fromLeader, m_speaker);
@@ -305,7 +306,7 @@ std::optional<control::LinkName> QuorumLinks::nameOf(std::uint32_t connection) c
 void QuorumLinks::flush() {
     flushAll(m_unflushed);
     m_proposed.reset();
-    const auto lags = [](const auto& each) { return each.second.stream->unsent() > each.second.mostUnsent; };
+    const auto lags = [](const auto& each) { return each.second.stream->unsent() > each.second.maxUnsent; };
     const auto slow = std::ranges::find_if(m_links, lags);
     if (slow == m_links.end()) return;
     logLine(Level::Warn,

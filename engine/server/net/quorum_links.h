@@ -65,8 +65,8 @@ private:
         std::optional<zab::QuorumPacket> introduction = {};
         std::unique_ptr<codec::SnapshotStream> snapshot = {};  ///< the rest of a snapshot on its way; null: none is
         std::vector<std::string> behind = {};                  ///< packets that leave after the snapshot, in pieces
-        std::size_t mostUnsent = SIZE_MAX;  ///< limit in bytes; initLimit bounds a learner that is not up to date
-        bool isPaused = false;              ///< `packets` may hold some that wait for a turn, and nothing is read
+        std::size_t maxUnsent = SIZE_MAX;  ///< limit in bytes; initLimit bounds a learner that is not up to date
+        bool isPaused = false;             ///< `packets` may hold some that wait for a turn, and nothing is read
     };
 
     void onDialed(NodeId peer, const StreamPtr& stream);
@@ -82,9 +82,9 @@ private:
     void onEnd(std::uint32_t connection);
     void sendSnapshotOn(std::uint32_t connection);
     /// Limit for the data of a packet in bytes: ZooKeeper's limit, which is twice jute.maxbuffer, or more.
-    std::size_t longest() const { return m_config.maxBuffer + std::max(m_config.maxBuffer, LeastExtra); }
+    std::size_t maxPacketBytes() const { return m_config.maxBuffer + std::max(m_config.maxBuffer, MinExtraBytes); }
 
-    static constexpr std::size_t LeastExtra = 1U << 20U;
+    static constexpr std::size_t MinExtraBytes = 1U << 20U;
 
     asio::io_context& m_loop;
     const config::ZooConfig& m_config;

@@ -11,7 +11,7 @@ namespace qs::host {
 
 namespace {
 
-constexpr std::size_t MostInRound = 128;  ///< most connections served in one round
+constexpr std::size_t MaxEventsPerRound = 128;  ///< most connections served in one round
 
 asio::io_context& ioContext(asio::execution_context& loop) {
     return static_cast<asio::io_context&>(loop);
@@ -71,7 +71,7 @@ void Readiness::wait() {
 }
 
 void Readiness::serve() {
-    std::array<epoll_event, MostInRound> events;
+    std::array<epoll_event, MaxEventsPerRound> events;
     const int count = ::epoll_wait(m_set.native_handle(), events.data(), static_cast<int>(events.size()), 0);
     m_serving = true;
     for (int i = 0; i < count; ++i) {

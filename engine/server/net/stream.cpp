@@ -409,10 +409,10 @@ struct Dialer::State : std::enable_shared_from_this<Dialer::State> {
     State(asio::io_context& loop, OnDone f)
         : resolver(loop), socket(loop), patience(loop), pause(loop), onDone(std::move(f)) {}
 
-    void start(const std::string& host, std::uint16_t port, std::chrono::milliseconds longest,
+    void start(const std::string& host, std::uint16_t port, std::chrono::milliseconds maxWait,
                std::chrono::milliseconds again) {
         tryUntil = std::chrono::steady_clock::now() + again;
-        patience.expires_after(longest);
+        patience.expires_after(maxWait);
         patience.async_wait([self = shared_from_this()](const asio::error_code& error) {
             if (!error) self->done(false);
         });

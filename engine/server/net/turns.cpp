@@ -5,8 +5,8 @@
 
 namespace qs::host {
 
-Turns::Turns(asio::io_context& loop, Clock::duration longestHold, Calls calls)
-    : m_timer(loop), m_longestHold(longestHold), m_calls(std::move(calls)) {}
+Turns::Turns(asio::io_context& loop, Clock::duration maxHold, Calls calls)
+    : m_timer(loop), m_maxHold(maxHold), m_calls(std::move(calls)) {}
 
 void Turns::hold(bool on) {
     if (!on) {
@@ -14,7 +14,7 @@ void Turns::hold(bool on) {
     } else if (!m_holdBegin) {
         m_holdBegin = m_calls.now();
     }
-    m_isHeld = on && m_calls.now() - *m_holdBegin < m_longestHold;
+    m_isHeld = on && m_calls.now() - *m_holdBegin < m_maxHold;
 }
 
 void Turns::hurry(bool on) {

@@ -28,13 +28,13 @@ public:
         std::function<Clock::time_point()> now = Clock::now;
     };
 
-    /// `longestHold`: see hold().
-    Turns(asio::io_context& loop, Clock::duration longestHold, Calls calls);
+    /// `maxHold`: see hold().
+    Turns(asio::io_context& loop, Clock::duration maxHold, Calls calls);
 
     bool hasTime() const { return m_spent <= Slice; }
     /// Whether packets and reports of the disk may be passed on now.
     bool isOpen() const { return hasTime() && !m_isHeld; }
-    /// While `on`, they wait for the chores (node::Replica::preparesCommit()). After `longestHold` they pass although
+    /// While `on`, they wait for the chores (node::Replica::preparesCommit()). After `maxHold` they pass although
     /// it is still on.
     void hold(bool on);
     /// While `on`, a turn lasts as long as the round before it, so that busy clients at most double the time of the
@@ -52,13 +52,13 @@ private:
     void work();
 
     asio::steady_timer m_timer;
-    Clock::duration m_longestHold;
+    Clock::duration m_maxHold;
     Calls m_calls;
     Clock::duration m_spent{};
     std::optional<Clock::time_point> m_holdBegin;  ///< nullopt: the hold is off
     /// End of the last turn, or beginning of the hurry if that is later; nullopt: there is no hurry.
     std::optional<Clock::time_point> m_roundBegin;
-    bool m_isHeld = false;     ///< the hold is on, and younger than m_longestHold
+    bool m_isHeld = false;     ///< the hold is on, and younger than m_maxHold
     bool m_isPlanned = false;  ///< m_timer runs. Invariant: true if !hasTime()
 };
 

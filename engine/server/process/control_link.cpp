@@ -18,7 +18,7 @@ namespace qs::host {
 
 namespace {
 
-constexpr std::size_t LongestLine = 1024;
+constexpr std::size_t MaxLineBytes = 1024;
 
 }  // namespace
 
@@ -59,7 +59,7 @@ void ControlLink::hear(std::string_view bytes) {
         m_saysDone = true;
     }
     if (m_saysDone && !m_waiting) write();
-    if (m_line.size() > LongestLine) m_line.clear();
+    if (m_line.size() > MaxLineBytes) m_line.clear();
 }
 
 Result<std::vector<control::Order>> ControlLink::firstOrders() {

@@ -16,7 +16,7 @@ namespace {
 /// Shortest duration assumed for a sync when a Slow disk is simulated: some disks report success at once.
 constexpr std::chrono::steady_clock::duration UsualSync = std::chrono::milliseconds(1);
 
-constexpr std::size_t MostAtOnce = 4;  ///< most transactions that order() writes itself
+constexpr std::size_t MaxInlineTxns = 4;  ///< most transactions that order() writes itself
 
 using Time = std::chrono::steady_clock::time_point;
 
@@ -69,7 +69,7 @@ void DiskThread::order(std::vector<zab::Persist>& persists) {
 /// Whether order() should write these operations itself. Requires: the disk thread is not writing, and m_mutex is
 /// locked.
 bool DiskThread::isSoonDone(const std::vector<zab::Persist>& persists) const {
-    return !m_directory.syncsLogs() && !m_faults.load().any() && m_store.isOpen() && persists.size() <= MostAtOnce &&
+    return !m_directory.syncsLogs() && !m_faults.load().any() && m_store.isOpen() && persists.size() <= MaxInlineTxns &&
            std::ranges::all_of(
                persists, [](const zab::Persist& each) { return std::holds_alternative<zab::AppendTxn>(each.op); });
 }

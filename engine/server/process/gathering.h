@@ -13,9 +13,9 @@ class Gathering {
 public:
     using Duration = std::chrono::steady_clock::duration;
 
-    static constexpr std::size_t LeastInFlight = 4;  ///< fewest writers for which transactions wait for each other
-    static constexpr std::size_t MostGathered = 64;  ///< most transactions that a sync waits for
-    static constexpr Duration MostPatience = std::chrono::milliseconds(2);
+    static constexpr std::size_t MinWriters = 4;     ///< fewest writers for which transactions wait for each other
+    static constexpr std::size_t MaxBatchSize = 64;  ///< most transactions that a sync waits for
+    static constexpr Duration MaxDelay = std::chrono::milliseconds(2);
 
     /// Notes a finished sync of `batch` transactions, its duration, and the number of transactions ordered meanwhile.
     /// The largest recent sum of `batch` and `cameMeanwhile` is the estimate of the number of writers. It falls slowly,
@@ -28,9 +28,9 @@ public:
     }
     /// Number of waiting transactions at which the next sync begins. It is below the number of writers, so that a late
     /// writer does not delay the others.
-    std::size_t enough() const { return m_inFlight < LeastInFlight ? 1 : std::min(m_inFlight * 3 / 4, MostGathered); }
+    std::size_t enough() const { return m_inFlight < MinWriters ? 1 : std::min(m_inFlight * 3 / 4, MaxBatchSize); }
     /// Time after the last sync at which the next one begins even with fewer transactions.
-    Duration patience() const { return std::min(8 * m_took, MostPatience); }
+    Duration patience() const { return std::min(8 * m_took, MaxDelay); }
 
 private:
     std::size_t m_inFlight = 0;

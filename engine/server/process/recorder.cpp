@@ -7,8 +7,8 @@ namespace qs::host {
 using trace::Channel;
 using trace::Event;
 
-Recorder::Recorder(NodeId self, const trace::Setting& setting, std::size_t longest)
-    : m_self(self), m_setting(setting), m_longest(longest) {
+Recorder::Recorder(NodeId self, const trace::Setting& setting, std::size_t maxStreamBytes)
+    : m_self(self), m_setting(setting), m_maxStreamBytes(maxStreamBytes) {
     m_writer.emplace(m_out, setting);
     clock();
     m_started = m_journal.write(m_self, Event{trace::NodeStarted{}});
@@ -137,7 +137,7 @@ std::string Recorder::take() {
     m_told += m_out.size();
     std::string out = std::exchange(m_out, {});
     // A new stream cannot refer to records of this one. So it must wait until no persist and no vote is pending.
-    if (m_told > m_repeated + m_longest && m_persists.idle() && m_votesWaiting == 0) beginAnother();
+    if (m_told > m_repeated + m_maxStreamBytes && m_persists.idle() && m_votesWaiting == 0) beginAnother();
     return out;
 }
 

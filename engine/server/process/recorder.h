@@ -18,7 +18,7 @@ class Recorder {
 public:
     /// Records the start of the process. `longest`: size in bytes above which a stream ends as soon as no persist and
     /// no vote is pending. Another stream then begins, so that the transactions of the old one need not be kept.
-    Recorder(NodeId self, const trace::Setting& setting, std::size_t longest = std::size_t{32} << 20U);
+    Recorder(NodeId self, const trace::Setting& setting, std::size_t maxStreamBytes = std::size_t{32} << 20U);
 
     /// Records what the process has found on its disk. All these records have the same time. The cause of these and the
     /// following records, up to the next clock(), is the start of the process.
@@ -69,9 +69,10 @@ private:
 
     NodeId m_self;
     trace::Setting m_setting;
-    std::size_t m_longest;
+    std::size_t m_maxStreamBytes;
     std::size_t m_told = 0;  ///< size of the current stream in bytes
-    /// Bytes at the beginning of the current stream that repeat the stream before; m_longest does not count them.
+    /// Bytes at the beginning of the current stream that repeat the stream before; m_maxStreamBytes does not count
+    /// them.
     std::size_t m_repeated = 0;
     /// Zxid below which no leader truncates the history, see committed().
     Zxid m_committed;

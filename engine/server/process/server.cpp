@@ -35,7 +35,7 @@ std::uint64_t randomId() {
 
 /// Time for which the chores may hold back the packets of other servers. Their PINGs come every half tick, and keep the
 /// quorum and the sessions of their clients alive.
-Turns::Clock::duration longestHold(const config::ZooConfig& config) {
+Turns::Clock::duration maxHold(const config::ZooConfig& config) {
     return config.isEnsemble() ? std::chrono::microseconds(config.tick.us / 4) : Turns::Clock::duration::max();
 }
 
@@ -106,7 +106,7 @@ Server::Server(asio::io_context& loop, const config::ZooConfig& config, const no
       m_timers([this](TimerKind kind, VirtualTime time) { wakeAt(kind, time); }),
       m_clients(
           loop, m_config, [this](const node::Input& input) { feed(input); }, m_replica),
-      m_turns(loop, longestHold(config),
+      m_turns(loop, maxHold(config),
               {[this] { m_clients.resume(); },
                [this] { flush(); },
                {[this] { return reportDurable(); }, [this] { return doChores(); },

@@ -35,7 +35,7 @@ std::optional<std::uint64_t> openDescriptors() {
     return std::distance(begin(all), end(all)) - 1;  // one of them is the iterator's own
 }
 
-std::optional<std::uint64_t> mostDescriptors() {
+std::optional<std::uint64_t> maxDescriptors() {
     rlimit limit{};
     if (::getrlimit(RLIMIT_NOFILE, &limit) != 0) return std::nullopt;
     return limit.rlim_cur;
@@ -86,7 +86,7 @@ node::Surroundings surroundings(const config::ZooConfig& config, const config::S
     }
     out.environment = environment();
     out.openDescriptors = openDescriptors();
-    out.mostDescriptors = mostDescriptors();
+    out.maxDescriptors = maxDescriptors();
     return out;
 }
 

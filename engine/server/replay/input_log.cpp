@@ -20,7 +20,7 @@ using codec::Writer;
 namespace {
 
 constexpr std::string_view Magic = "quorumscope inputs 7";
-constexpr std::size_t LongestPacket = std::numeric_limits<std::int32_t>::max();
+constexpr std::size_t MaxPacketBytes = std::numeric_limits<std::int32_t>::max();
 
 enum class Kind : std::int32_t {
     ConnectionUp,
@@ -257,7 +257,7 @@ Result<zab::PeerMessage> readMessage(Reader& r, Kind kind) {
         if (!vote) return Error{{}, "invalid vote"};
         return zab::PeerMessage{*vote};
     }
-    wire::QuorumPackets packets(kind == Kind::OfLeader, LongestPacket);
+    wire::QuorumPackets packets(kind == Kind::OfLeader, MaxPacketBytes);
     packets.admit();  // the packet is any one of its connection
     packets.feed(bytes);
     auto packet = packets.next();

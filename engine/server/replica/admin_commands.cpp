@@ -403,7 +403,7 @@ std::string AdminCommands::describe(std::string_view word, const Surroundings& a
     out.put("connection_drop_count", around.connectionsDropped);
     out.put("sessionless_connections_expired", around.sessionlessExpired);
     out.put("open_file_descriptor_count", around.openDescriptors);
-    out.put("max_file_descriptor_count", around.mostDescriptors);
+    out.put("max_file_descriptor_count", around.maxDescriptors);
     return out.take();
 }
 

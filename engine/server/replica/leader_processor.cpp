@@ -67,7 +67,7 @@ tree::TxnBody LeaderProcessor::prepare(const zab::Request& request, const tree::
     if (reconfig && ctx.config.zab.reconfigEnabled)
         return prepareReconfig(*reconfig, request.who, m_speculative, ctx.replication.peer(), ctx.config);
     if (std::holds_alternative<tree::CloseSessionRequest>(write))
-        return prepareClose(request.session, ctx.config.longestTxn());
+        return prepareClose(request.session, ctx.config.maxTxnBytes());
     return tree::prepare(m_speculative, {request.session, request.who}, write, ctx.config.rules);
 }
 
@@ -92,7 +92,7 @@ void LeaderProcessor::propose(SessionId session, std::int32_t cxid, tree::TxnBod
         txn->timeMs += static_cast<std::int64_t>(reinterpret_cast<std::uintptr_t>(txn.get()) >> 4U & 63U);
     txn->body = std::move(body);
     std::size_t size = codec::encodeTxn(*txn).size();
-    if (size + codec::DigestBytes > ctx.config.longestTxn() && !QS_MUTANT(TooLongIsProposed)) {
+    if (size + codec::DigestBytes > ctx.config.maxTxnBytes() && !QS_MUTANT(TooLongIsProposed)) {
         // Learners would reject the transaction. A closeSession cannot fail, so it loses its list of ephemerals.
         const bool closes = std::holds_alternative<tree::CloseSessionTxn>(txn->body);
         txn->body = closes ? tree::TxnBody(tree::CloseSessionTxn{}) : tree::ErrorTxn{tree::ErrorCode::MarshallingError};
@@ -178,7 +178,7 @@ void LeaderProcessor::drainExpired(StepContext& ctx) {
         if (!ctx.replication.peer().proposes()) continue;
         ++ctx.statistics.staleSessionsExpired;
         ctx.emitEvent(trace::SessionExpired{session});
-        propose(session, 0, prepareClose(session, ctx.config.longestTxn()), ctx);
+        propose(session, 0, prepareClose(session, ctx.config.maxTxnBytes()), ctx);
     }
 }
 

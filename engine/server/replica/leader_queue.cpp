@@ -23,13 +23,13 @@ bool keepOrder(const LeaderQueue::Entry& a, const LeaderQueue::Entry& b) {
 }  // namespace
 
 void LeaderQueue::push(Entry next) {
-    constexpr std::size_t MostOvertaken = 4096;
+    constexpr std::size_t MaxOvertaken = 4096;
     auto place = m_entries.end();
     for (auto it = place; it != m_entries.begin() && !next.isLong;) {
         --it;
         if (keepOrder(*it, next)) break;
         if (!it->isLong) continue;
-        if (++it->overtaken > MostOvertaken) break;
+        if (++it->overtaken > MaxOvertaken) break;
         place = it;
     }
     m_entries.insert(place, std::move(next));

@@ -26,8 +26,8 @@ bool Listing::handles(const codec::Request& request) {
            std::holds_alternative<codec::MultiReadRequest>(request);
 }
 
-void Listing::goOn(const Task& task, std::size_t most) {
-    m_most = m_worked + std::min(most, SIZE_MAX - m_worked);
+void Listing::goOn(const Task& task, std::size_t maxWork) {
+    m_workLimit = m_worked + std::min(maxWork, SIZE_MAX - m_worked);
     if (const auto* list = std::get_if<codec::GetChildrenRequest>(&task.request)) {
         m_isDone = children(task, *list);
     } else if (const auto* count = std::get_if<codec::GetAllChildrenNumberRequest>(&task.request)) {
@@ -125,7 +125,7 @@ bool Listing::add(const Task& task, std::string_view name, std::size_t extra, st
 
 bool Listing::fits(const Task& task, std::size_t bytes) {
     m_size += bytes;
-    if (m_size > task.longest) m_error = ErrorCode::MarshallingError;
+    if (m_size > task.maxBytes) m_error = ErrorCode::MarshallingError;
     return m_error == ErrorCode::Ok;
 }
 

@@ -25,13 +25,13 @@ public:
         const tree::Tree& tree;
         SessionId session;
         std::function<bool(const tree::AclList&)> mayRead;
-        std::size_t longest = 0;  ///< see ReplicaConfig::maxResponseBytes()
+        std::size_t maxBytes = 0;  ///< see ReplicaConfig::maxResponseBytes()
     };
 
     static bool handles(const codec::Request& request);
 
     /// Goes on until the answer is complete, or about `most` more work is done. Requires: !isDone().
-    void goOn(const Task& task, std::size_t most);
+    void goOn(const Task& task, std::size_t maxWork);
     /// The work so far, in the unit of ReplicaConfig::turn.
     std::size_t work() const { return m_worked; }
     bool isDone() const { return m_isDone; }
@@ -55,7 +55,7 @@ private:
     bool add(const Task& task, std::string_view name, std::size_t extra, std::size_t work);
     bool fits(const Task& task, std::size_t bytes);
     bool endNames();
-    bool hasTime() const { return m_worked < m_most; }
+    bool hasTime() const { return m_worked < m_workLimit; }
 
     codec::ReplyWriter m_reply;
     tree::ErrorCode m_error = tree::ErrorCode::Ok;
@@ -63,9 +63,9 @@ private:
     std::optional<std::string> m_next;  ///< name or path with which an unfinished list or count goes on
     std::size_t m_parts = 0;            ///< multiRead: number of parts that are complete
     std::int32_t m_count = 0;           ///< getAllChildrenNumber: znodes so far
-    std::size_t m_size = 0;    ///< bytes of data and names so far. Invariant: above Task::longest only with an error
-    std::size_t m_worked = 0;  ///< see work()
-    std::size_t m_most = 0;    ///< limit for m_worked in the present call of goOn()
+    std::size_t m_size = 0;       ///< bytes of data and names so far. Invariant: above Task::longest only with an error
+    std::size_t m_worked = 0;     ///< see work()
+    std::size_t m_workLimit = 0;  ///< limit for m_worked in the present call of goOn()
 };
 
 }  // namespace qs::node

@@ -16,7 +16,7 @@ using tree::ErrorCode;
 namespace {
 
 /// Greatest length of a configuration text in bytes. Notifications carry the text, and their size is limited.
-constexpr std::size_t LongestText = std::size_t{64} * 1024;
+constexpr std::size_t MaxConfigBytes = std::size_t{64} * 1024;
 
 /// The requested configuration. `beyond`: a joining server has an id above NodeId::Max and is left out of `list`.
 struct Wanted {
@@ -115,7 +115,7 @@ tree::TxnBody prepareReconfig(const tree::ReconfigRequest& request, const tree::
     if (const auto* problem = std::get_if<ErrorCode>(&result)) return refuse(*problem);
     auto& wanted = std::get<Wanted>(result);
     const Membership membership = wanted.list.membership();
-    if (membership.voters.size() < config.leastVoters) return refuse(ErrorCode::BadArguments);
+    if (membership.voters.size() < config.minVoters) return refuse(ErrorCode::BadArguments);
     NodeSet synced = peer.asLeader()->syncedFollowers();
     synced.insert(config.zab.self);
     if (!membership.isQuorum(synced)) return refuse(ErrorCode::NewConfigNoQuorum);
@@ -125,8 +125,8 @@ tree::TxnBody prepareReconfig(const tree::ReconfigRequest& request, const tree::
     if (wanted.beyond) return refuse(ErrorCode::BadArguments);
     wanted.list.version = peer.asLeader()->nextZxid().value;
     const std::string text = wanted.list.text();
-    return text.size() <= LongestText && zab::readEnsemble(text) ? tree::TxnBody(tree::ReconfigTxn{tree::Data(text)})
-                                                                 : tree::TxnBody(refuse(ErrorCode::BadArguments));
+    return text.size() <= MaxConfigBytes && zab::readEnsemble(text) ? tree::TxnBody(tree::ReconfigTxn{tree::Data(text)})
+                                                                    : tree::TxnBody(refuse(ErrorCode::BadArguments));
 }
 
 }  // namespace qs::node

@@ -81,7 +81,7 @@ std::size_t Replica::unreadBytes(ConnectionId connection) const {
     return c ? c->frames.bufferedSize() : 0;
 }
 
-VirtualTime Replica::longestSilence(ConnectionId connection) const {
+VirtualTime Replica::idleTimeout(ConnectionId connection) const {
     const ClientConnection* c = m_connections.find(connection);
     return c ? c->idleTimeout() : SessionlessTimeout;
 }

@@ -63,7 +63,7 @@ public:
     /// Returns the session's connection to this server, or a null id if there is none.
     ConnectionId connectionOf(SessionId session) const { return m_sessions.connectionOf(session); }
     /// Returns the session timeout of the connection, or SessionlessTimeout if it has no session.
-    VirtualTime longestSilence(ConnectionId connection) const;
+    VirtualTime idleTimeout(ConnectionId connection) const;
     /// Returns the response to the four-letter word of an AskSurroundings. For mntr, returns only the process metrics.
     std::string describe(std::string_view word, const Surroundings& around) const {
         return AdminCommands::describe(word, around, m_config, peer().core());

@@ -33,7 +33,7 @@ struct ReplicaConfig {
     /// The whitelist of four-letter words, or nullopt to allow all.
     std::optional<std::set<std::string, std::less<>>> words;
     trace::Level traced = trace::Level::Full;  ///< detail of the trace about clients; Off: only events of the peer
-    int leastVoters = 1;                       ///< fewest voters that a reconfiguration may leave
+    int minVoters = 1;                         ///< fewest voters that a reconfiguration may leave
     bool standalone = false;                   ///< a server without an ensemble; four-letter words report it as such
     std::string superDigest;                   ///< digest identity "super:hash" of the superuser; empty: none
     std::string sessionSecret;                 ///< see codec::sessionPassword()
@@ -48,7 +48,7 @@ struct ReplicaConfig {
         return std::clamp(wantedMs, minSessionTimeoutMs.value_or(ticks(2)), maxSessionTimeoutMs.value_or(ticks(20)));
     }
     /// The maximum size of a transaction in bytes. ZooKeeper's learners reject larger ones.
-    std::size_t longestTxn() const { return 2 * maxFrame; }
+    std::size_t maxTxnBytes() const { return 2 * maxFrame; }
     /// The maximum size of the data and names in a reply, in bytes. A znode can have any number of children, and a
     /// multiRead can name the same znode thousands of times.
     std::size_t maxResponseBytes() const { return 16 * maxFrame; }

@@ -23,7 +23,7 @@ struct Surroundings {
     std::uint64_t logBytes = 0;
     std::vector<std::pair<std::string, std::string>> environment;
     std::optional<std::uint64_t> openDescriptors;
-    std::optional<std::uint64_t> mostDescriptors;
+    std::optional<std::uint64_t> maxDescriptors;
     // Figures since the start of the process, or since the last srst.
     std::optional<Summary> logSyncs;                  ///< durations of the syncs of the transaction log, in ms
     std::optional<Summary> snapshots;                 ///< durations of the writing of snapshots, in ms

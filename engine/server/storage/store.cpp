@@ -14,7 +14,7 @@ namespace qs::storage {
 namespace {
 
 /// Most transactions that a quiet server keeps in memory.
-constexpr std::size_t MostHeld = 10'000;
+constexpr std::size_t MaxHeldTxns = 10'000;
 
 void writeFile(const std::string& name, std::string bytes, Steps& steps) {
     steps.push_back({Create{name}});
@@ -115,7 +115,7 @@ void Store::serveAlone(bool quiet) {
 }
 
 bool Store::keepsInMemory(const tree::Txn& txn) const {
-    return m_held && m_held->size() < MostHeld &&
+    return m_held && m_held->size() < MaxHeldTxns &&
            (std::holds_alternative<tree::CreateSessionTxn>(txn.body) ||
             std::holds_alternative<tree::CloseSessionTxn>(txn.body) ||
             std::holds_alternative<tree::ErrorTxn>(txn.body));

@@ -39,13 +39,13 @@ public:
     /// `fromLeader`: the other end is the leader. `longest`: limit for the data of a packet or znode, in bytes. The
     /// first packet of a learner may have 1 KB, so that nobody fills the memory without saying who he is.
     /// `extendedTypes`: see tree::kindOf().
-    QuorumPackets(bool fromLeader, std::size_t longest, bool extendedTypes = true)
+    QuorumPackets(bool fromLeader, std::size_t maxBytes, bool extendedTypes = true)
         : m_fromLeader(fromLeader),
-          m_longest(longest),
-          m_reader(fromLeader ? longest : LongestIntroduction, extendedTypes) {}
+          m_maxBytes(maxBytes),
+          m_reader(fromLeader ? maxBytes : MaxFirstPacketBytes, extendedTypes) {}
 
     /// Lifts the limit for a learner's first packet: it has said who it is.
-    void admit() { m_reader.limit(m_longest); }
+    void admit() { m_reader.limit(m_maxBytes); }
     void feed(std::string_view bytes) { m_reader.feed(bytes); }
     /// The next message; nullopt when more bytes are needed or after an error.
     std::optional<zab::QuorumPacket> next();
@@ -66,10 +66,10 @@ private:
     std::optional<zab::EnsembleId> idOf(const codec::RawPacket& raw);
     std::nullopt_t fail(std::string text);
 
-    static constexpr std::size_t LongestIntroduction = 1024;
+    static constexpr std::size_t MaxFirstPacketBytes = 1024;
 
     bool m_fromLeader;
-    std::size_t m_longest;
+    std::size_t m_maxBytes;
     codec::PacketReader m_reader;
     NodeId m_learner;
     std::optional<Zxid> m_snapshot;  ///< last zxid of the tree that comes next; nullopt: a packet comes next

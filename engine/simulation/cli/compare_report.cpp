@@ -41,7 +41,7 @@ nlohmann::json jsonOf(const compare::Share& share) {
 }
 
 nlohmann::json jsonOf(const compare::Latency& latency) {
-    return {{"count", latency.count}, {"medianUs", latency.median.us}, {"p99Us", latency.most99.us}};
+    return {{"count", latency.count}, {"medianUs", latency.median.us}, {"p99Us", latency.p99.us}};
 }
 
 nlohmann::json jsonOf(const compare::Operation& op) {
@@ -115,7 +115,7 @@ std::string lostText(const compare::Lost& lost) {
 }
 
 std::string latencyText(const compare::Latency& latency) {
-    return latency.count == 0 ? "none" : millis(latency.median) + " median, p99 " + millis(latency.most99);
+    return latency.count == 0 ? "none" : millis(latency.median) + " median, p99 " + millis(latency.p99);
 }
 
 /// The clients at each distance from a quorum, a line each; empty: it never changed.

@@ -14,7 +14,7 @@ class InputFile {
 public:
     /// `kind`: what the file should be, for errors. `longest`: the size limit for a pipe. Fails if the file cannot be
     /// read, is a device, or is a pipe that exceeds the limit.
-    static Result<InputFile> open(const std::string& file, const std::string& kind, std::size_t longest);
+    static Result<InputFile> open(const std::string& file, const std::string& kind, std::size_t maxPipeBytes);
     /// Valid as long as this object or a copy of it exists.
     std::string_view bytes() const { return {m_bytes.get(), m_size}; }
 

@@ -31,7 +31,7 @@ using namespace qs;
 constexpr int ExpectationFailed = 1;
 constexpr int BadInput = 2;
 constexpr int Violation = 3;
-constexpr std::size_t LongestPiped = std::size_t{1} << 31;  ///< trace or log that comes from a pipe
+constexpr std::size_t MaxPipeBytes = std::size_t{1} << 31;  ///< trace or log that comes from a pipe
 constexpr std::uint64_t MaxTraceRecords = 10'000'000;       ///< `run` keeps the trace in memory until the end.
 /// Number of failures shrunk per swarm; the others most likely have the same cause.
 constexpr std::size_t ShrunkFailures = 3;
@@ -115,7 +115,7 @@ Result<scenario::Scenario> readScenario(const std::string& file, const std::vect
         if (equals == std::string::npos || equals == 0) return Error{"--set", "expected NAME=VALUE, found " + set};
         settings.insert_or_assign(set.substr(0, equals), set.substr(equals + 1));
     }
-    const auto text = campaign::InputFile::open(file, "scenario", scenario::LongestText);
+    const auto text = campaign::InputFile::open(file, "scenario", scenario::MaxScenarioBytes);
     if (!text) return text.error();
     return scenario::parse(text->bytes(), file, settings);
 }
@@ -157,7 +157,7 @@ struct RecordedOptions {
 };
 
 int printTrace(const RecordedOptions& options) {
-    const auto stream = campaign::InputFile::open(options.file, "trace", LongestPiped);
+    const auto stream = campaign::InputFile::open(options.file, "trace", MaxPipeBytes);
     if (!stream) return refuse(stream.error().message());
     const auto error = campaign::printTrace(stream->bytes(), options.json, std::cout);
     std::cout.flush();
@@ -165,7 +165,7 @@ int printTrace(const RecordedOptions& options) {
 }
 
 int judgeTrace(const RecordedOptions& options) {
-    const auto stream = campaign::InputFile::open(options.file, "trace", LongestPiped);
+    const auto stream = campaign::InputFile::open(options.file, "trace", MaxPipeBytes);
     if (!stream) return refuse(stream.error().message());
     const auto judged = campaign::judgeTrace(stream->bytes());
     if (!judged) return refuse(options.file + ": " + judged.error().message());
@@ -182,7 +182,7 @@ int judgeTrace(const RecordedOptions& options) {
 // --- replay --------------------------------------------------------------------------------------------------------
 
 int replayInputs(const std::string& file) {
-    const auto log = campaign::InputFile::open(file, "recorded input", LongestPiped);
+    const auto log = campaign::InputFile::open(file, "recorded input", MaxPipeBytes);
     if (!log) return refuse(log.error().message());
     const auto outcome = replay::replay(log->bytes());
     if (!outcome) return refuse(file + ": " + outcome.error().message());
@@ -311,7 +311,7 @@ struct CompareArguments {
 };
 
 int compareSystems(const CompareArguments& args) {
-    const auto text = campaign::InputFile::open(args.file, "comparison", scenario::LongestText);
+    const auto text = campaign::InputFile::open(args.file, "comparison", scenario::MaxScenarioBytes);
     if (!text) return refuse(text.error().message());
     const auto plan = compare::parsePlan(text->bytes(), args.file);
     if (!plan) return refuse(plan.error().message());

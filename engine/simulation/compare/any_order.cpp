@@ -159,8 +159,8 @@ bool mayFollow(const History& ops, unsigned done, std::size_t next) {
 }  // namespace
 
 std::optional<bool> someOrderExplains(const History& history) {
-    constexpr std::size_t MostSearched = 12;
-    if (history.size() > MostSearched) return std::nullopt;
+    constexpr std::size_t MaxSearchSize = 12;
+    if (history.size() > MaxSearchSize) return std::nullopt;
     History ops = history;
     std::erase_if(ops, [](const Operation& op) {
         const bool mayBeDone = op.isWrite && (op.outcome == Outcome::Open || op.outcome == Outcome::Unknown);

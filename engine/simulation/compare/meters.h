@@ -32,7 +32,7 @@ Availability availabilityOf(const History& history, VirtualTime deadline, Virtua
 struct Latency {
     std::size_t count = 0;
     VirtualTime median;
-    VirtualTime most99;  ///< 99 of 100 took no longer
+    VirtualTime p99;  ///< 99 of 100 took no longer
 };
 Latency latencyOf(const History& history, bool ofWrites, VirtualTime from = {});
 

@@ -9,7 +9,7 @@ namespace qs::compare {
 
 namespace {
 
-constexpr std::size_t MostSystems = 4;
+constexpr std::size_t MaxSystems = 4;
 /// Every system keeps each of its requests in memory until the comparison ends.
 constexpr std::int64_t MaxRequests = 200'000;
 
@@ -27,7 +27,7 @@ public:
             if (m_error) return *m_error;
             steps += '\n';
         }
-        if (m_out.systems.size() < 2 || m_out.systems.size() > MostSystems)
+        if (m_out.systems.size() < 2 || m_out.systems.size() > MaxSystems)
             return Error{m_file, "a comparison needs two to four `system` lines"};
         for (const SystemPlan& system : m_out.systems)
             if (system.config.membership().all() != m_out.systems.front().config.membership().all())
@@ -86,8 +86,8 @@ private:
         if (const auto* delay = std::get_if<scenario::Delay>(&step.action)) {
             const VirtualTime next = delay->absolute ? delay->time : m_out.end + delay->time;
             if (next < m_out.end) return refuse(step, "this time is earlier than the previous step");
-            if (next > sim::bounds::LongestRun)
-                return refuse(step, "a run cannot be longer than " + formatDuration(sim::bounds::LongestRun));
+            if (next > sim::bounds::MaxRunDuration)
+                return refuse(step, "a run cannot be longer than " + formatDuration(sim::bounds::MaxRunDuration));
             m_out.end = next;
         } else if (const auto* command = std::get_if<scenario::Do>(&step.action)) {
             for (int i = 0; i < command->times; ++i)

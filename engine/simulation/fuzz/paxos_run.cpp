@@ -66,7 +66,7 @@ private:
     }
 
     void storm() {
-        const VirtualTime end{m_rng.between(LongestStorm.us / 8, LongestStorm.us)};
+        const VirtualTime end{m_rng.between(MaxFaultPhase.us / 8, MaxFaultPhase.us)};
         while (!over() && m_simulator.now() < end) {
             if (m_rng.chance(1, 12)) propose();
             if (m_rng.chance(1, 6) && execute(drawStormFault(Kinds))) ++m_result.totals.faults;

@@ -17,11 +17,11 @@ namespace {
 
 constexpr VirtualTime Slice = VirtualTime::ofMs(50);
 constexpr VirtualTime FaultPhase = VirtualTime::ofMs(25000);
-constexpr VirtualTime LongestFaultPhase = VirtualTime::ofMs(120000);
+constexpr VirtualTime MaxFaultPhase = VirtualTime::ofMs(120000);
 constexpr int Clients = 4;
 constexpr int MaxPending = 4;
-constexpr int MostOfTheRude = 12;      ///< requests without an answer that a rude client may have
-constexpr std::uint64_t AskOneIn = 5;  ///< a client sends a request in one of 5 time slices on average
+constexpr int MaxPendingWhenMisbehaving = 12;  ///< requests without an answer that a rude client may have
+constexpr std::uint64_t AskOneIn = 5;          ///< a client sends a request in one of 5 time slices on average
 constexpr std::uint64_t EnoughWrites = 60;
 constexpr std::uint64_t EnoughEpochs = 2;  ///< epochs established after the first one
 /// Maximum number of forced changes of the leader. With two voters the first forced change may only establish the first
@@ -159,7 +159,8 @@ private:
     void load() {
         if (m_simulator.now() >= m_pauseFrom && m_simulator.now() < m_pauseUntil) return;
         for (ClientProgram& client : m_clients) {
-            if (client.pending() >= (m_rudeClients ? MostOfTheRude : MaxPending) || !m_rng.chance(1, AskOneIn))
+            if (client.pending() >= (m_rudeClients ? MaxPendingWhenMisbehaving : MaxPending) ||
+                !m_rng.chance(1, AskOneIn))
                 continue;
             if (m_rudeClients) askMore(client);
             ask(client, client.draw(m_rng));
@@ -243,8 +244,7 @@ private:
         advance(VirtualTime::ofMs(2000));
         startClients();
         VirtualTime nextFault = m_simulator.now() + VirtualTime::ofMs(1000);
-        while (!over() && m_simulator.now() < LongestFaultPhase &&
-               (m_simulator.now() < FaultPhase || !enoughHappened())) {
+        while (!over() && m_simulator.now() < MaxFaultPhase && (m_simulator.now() < FaultPhase || !enoughHappened())) {
             load();
             if (m_rottenDisks && m_rng.chance(1, m_outsideFaults.lying() ? 20 : 60)) harmADisk();
             if (m_hostileClients && m_rng.chance(1, 40)) hostileConnection();

@@ -19,8 +19,8 @@ sim::SimulatorConfig drawStoreConfig(const SeedOptions& options, Rng& rng) {
     c.snapCount = static_cast<std::size_t>(rng.between(5, 100));
     // In every third run several servers take part in each request, up to a majority.
     if (const auto turn = static_cast<int>(options.seed / 3 % 1000); options.seed % 3 == 0) {
-        const int most = c.voters / 2 + 1;
-        c.eventual.rules = {1 + turn % most, 1 + turn / most % most};
+        const int majority = c.voters / 2 + 1;
+        c.eventual.rules = {1 + turn % majority, 1 + turn / majority % majority};
     }
     c.eventual.rules.keepsSiblings = options.seed % 7 == 0;
     return c;
@@ -87,9 +87,9 @@ private:
 
     /// A short storm goes on until the seed says something.
     void storm() {
-        const VirtualTime end{m_rng.between(LongestStorm.us / 8, LongestStorm.us)};
+        const VirtualTime end{m_rng.between(MaxFaultPhase.us / 8, MaxFaultPhase.us)};
         const auto isShort = [this] { return m_result.totals.acknowledged < SeedResult::MinResponses; };
-        while (!over() && (m_simulator.now() < end || (isShort() && m_simulator.now() < LongestStorm))) {
+        while (!over() && (m_simulator.now() < end || (isShort() && m_simulator.now() < MaxFaultPhase))) {
             if (m_rng.chance(1, 3)) ask();
             if (m_rng.chance(1, 12) && execute(drawFault())) ++m_result.totals.faults;
             advance(Slice);

@@ -11,7 +11,7 @@ namespace qs::campaign {
 class StormRun : protected JudgedRun {
 protected:
     static constexpr VirtualTime Slice = VirtualTime::ofMs(10);
-    static constexpr VirtualTime LongestStorm = VirtualTime::ofMs(4000);
+    static constexpr VirtualTime MaxFaultPhase = VirtualTime::ofMs(4000);
 
     StormRun(const SeedOptions& options, std::uint64_t salt, DrawConfig drawConfig)
         : JudgedRun(options, salt, drawConfig) {}

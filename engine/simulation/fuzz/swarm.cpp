@@ -50,8 +50,8 @@ void SwarmResult::foundByMeta(const char* check, std::uint64_t seed, const std::
     failures.push_back(std::move(found));
 }
 
-void SwarmResult::shrinkFailures(std::size_t most) {
-    const std::size_t count = std::min(most, failures.size());
+void SwarmResult::shrinkFailures(std::size_t maxFailures) {
+    const std::size_t count = std::min(maxFailures, failures.size());
     for (std::size_t i = 0; i < count; ++i) {
         const auto failing = scenario::parse(failures[i].scenario, "");
         if (!failing) continue;

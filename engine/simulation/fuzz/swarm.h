@@ -101,7 +101,7 @@ struct SwarmResult {
 
     /// Shrinks the scenarios of the first `most` failures. Adds an M-05 failure for each shrunk scenario that does not
     /// break the same check as the original.
-    void shrinkFailures(std::size_t most);
+    void shrinkFailures(std::size_t maxFailures);
     void foundByMeta(const char* check, std::uint64_t seed, const std::optional<std::string>& text);
 };
 

@@ -22,7 +22,7 @@ Fingerprint computeFingerprint(const T& value) {
 
 ZabModel::ZabModel(const zab::Config& config, int voters, Caching caching)
     : m_membership(Membership::ofSize(voters, 0)), m_ids(m_membership.voters.nodes()), m_caching(caching) {
-    QS_CHECK(voters >= 1 && voters <= static_cast<int>(MostVoters));
+    QS_CHECK(voters >= 1 && voters <= static_cast<int>(MaxVoters));
     for (std::uint64_t i = 0; i <= EndOfConnection; ++i)
         m_messages.number(zab::PeerMessage{}, fingerprintOf({{i}}));
     numberOf(Queue{});
@@ -163,10 +163,10 @@ void ZabModel::input(State& state, NodeId id, const NodeInput& input, std::uint3
 /// The result of a step. With Caching::On it is computed only once for each state of a node and each input. `argument`
 /// tells inputs of one kind apart: it is the number of a message, a node, a timer or a transaction.
 const ZabModel::Result& ZabModel::stepped(std::uint32_t node, const NodeInput& input, std::uint32_t argument) {
-    constexpr std::uint32_t MostArguments = 1U << 24U;
+    constexpr std::uint32_t MaxArguments = 1U << 24U;
     const auto* message = std::get_if<TakeMessage>(&input);
     const std::uint64_t from = message ? message->from.value : 0;
-    QS_CHECK(argument < MostArguments && node < (1U << 28U));
+    QS_CHECK(argument < MaxArguments && node < (1U << 28U));
     const std::uint64_t key = std::uint64_t{node} << 36U | from << 32U | input.index() << 24U | argument;
     if (m_caching == Caching::Off) return m_last = worked(node, input);
     const auto it = m_results.find(key);
@@ -339,7 +339,7 @@ Fingerprint ZabModel::fingerprintOfGhost(std::uint32_t ghost) const {
 
 Fingerprint ZabModel::fingerprint(const State& state) const {
     // 2 words for each node, 4 for each link, 2 for the ghost, and 2 for the used limits and the broken property.
-    std::array<std::uint64_t, 2 * MostVoters + 4 * MostVoters * MostVoters + 4> words;
+    std::array<std::uint64_t, 2 * MaxVoters + 4 * MaxVoters * MaxVoters + 4> words;
     std::size_t n = 0;
     const auto add = [&](const Fingerprint& f) {
         words[n++] = f.high;

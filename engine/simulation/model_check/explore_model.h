@@ -27,21 +27,21 @@ enum class Caching : std::uint8_t { On, Off };
 
 class ZabModel {
 public:
-    static constexpr std::size_t MostVoters = 5;
+    static constexpr std::size_t MaxVoters = 5;
 
     struct State {
-        std::array<std::uint32_t, MostVoters> nodes{};  ///< indices in m_nodes
+        std::array<std::uint32_t, MaxVoters> nodes{};  ///< indices in m_nodes
         /// Votes under way, as indices in m_messages; 0: none. linkOf() gives the position for sender and receiver.
-        std::array<std::uint32_t, MostVoters * MostVoters> votes{};
+        std::array<std::uint32_t, MaxVoters * MaxVoters> votes{};
         /// Messages under way on quorum connections, as indices in m_queues. Positions are as in `votes`.
-        std::array<std::uint32_t, MostVoters * MostVoters> queues{};
+        std::array<std::uint32_t, MaxVoters * MaxVoters> queues{};
         std::uint32_t ghost = 0;   ///< index in m_ghosts
         std::uint32_t broken = 0;  ///< index in m_broken; 0: all properties hold
         ExploreBounds used;
     };
     using Event = ExploreEvent;
 
-    /// Starts all processes on empty disks. Requires: 1 to MostVoters voters.
+    /// Starts all processes on empty disks. Requires: 1 to MaxVoters voters.
     ZabModel(const zab::Config& config, int voters, Caching caching = Caching::On);
     ZabModel(const ZabModel&) = delete;
     ZabModel& operator=(const ZabModel&) = delete;
@@ -98,7 +98,7 @@ private:
     using Queue = std::vector<std::uint32_t>;  ///< indices in m_messages
 
     static std::size_t indexOf(NodeId id) { return id.value - std::size_t{1}; }
-    static std::size_t linkOf(NodeId from, NodeId to) { return indexOf(from) * MostVoters + indexOf(to); }
+    static std::size_t linkOf(NodeId from, NodeId to) { return indexOf(from) * MaxVoters + indexOf(to); }
 
     const SharedNode& at(const State& state, NodeId id) const { return m_nodes[state.nodes[indexOf(id)]].value; }
     bool isOpen(const State& state, NodeId end, NodeId peer) const {

@@ -42,7 +42,7 @@ bool PaxosModel::fits(const PaxosRules& rules, std::size_t values) {
     // A promise for a ballot reports nothing, or a value of a lower ballot.
     const std::size_t promises = ballots + values * ballots * (ballots - 1) / 2;
     const std::size_t messages = ballots + ballots * values + acceptors * (promises + ballots * values);
-    return acceptors <= MostAcceptors && values <= Values.size() && messages <= MostMessages;
+    return acceptors <= MaxAcceptors && values <= Values.size() && messages <= MaxMessages;
 }
 
 PaxosModel::PaxosModel(const PaxosRules& rules, std::size_t values)
@@ -86,7 +86,7 @@ std::uint32_t PaxosModel::numberOf(SentMessage message) {
     words.add(message.from);
     appendState(message.message, words);
     const std::uint32_t out = m_messages.number(std::move(message), fingerprintOf(words));
-    QS_CHECK(out < MostMessages);
+    QS_CHECK(out < MaxMessages);
     const paxos::Message& kept = m_messages[out].value.message;
     if (const auto* promise = std::get_if<paxos::Promise>(&kept)) m_promises[indexOf(promise->ballot)].insert(out);
     if (const auto* accepted = std::get_if<paxos::Accepted>(&kept)) {
@@ -251,7 +251,7 @@ PaxosModel::State PaxosModel::apply(const State& state, const Event& event) {
 }
 
 Fingerprint PaxosModel::fingerprint(const State& state) const {
-    std::array<std::uint64_t, MostMessages / 64 + MostAcceptors> words;
+    std::array<std::uint64_t, MaxMessages / 64 + MaxAcceptors> words;
     std::size_t n = 0;
     for (const std::uint64_t word : state.sent.words)
         words[n++] = word;

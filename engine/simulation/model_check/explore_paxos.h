@@ -25,12 +25,12 @@ namespace qs::explorer {
 
 class PaxosModel {
 public:
-    static constexpr std::size_t MostAcceptors = 9;
-    static constexpr std::size_t MostMessages = 256;
+    static constexpr std::size_t MaxAcceptors = 9;
+    static constexpr std::size_t MaxMessages = 256;
 
     /// A set of messages, by their indices in m_messages.
     struct Messages {
-        std::array<std::uint64_t, MostMessages / 64> words{};
+        std::array<std::uint64_t, MaxMessages / 64> words{};
         bool contains(std::uint32_t n) const { return (words[n / 64] >> (n % 64) & 1U) != 0; }
         void insert(std::uint32_t n) { words[n / 64] |= std::uint64_t{1} << (n % 64); }
         bool containsAll(const Messages& other) const;
@@ -39,7 +39,7 @@ public:
         std::vector<std::uint32_t> common(const Messages& other) const;
     };
     struct State {
-        std::array<std::uint16_t, MostAcceptors> acceptors{};  ///< indices in m_acceptors
+        std::array<std::uint16_t, MaxAcceptors> acceptors{};  ///< indices in m_acceptors
         Messages sent;
     };
     struct Event {

@@ -12,8 +12,8 @@ namespace {
 
 using Kind = ExploreEvent::Kind;
 
-constexpr std::size_t MostCalmEvents = 10000;
-constexpr unsigned MostOfABound = 100;
+constexpr std::size_t MaxFaultFreeEvents = 10000;
+constexpr unsigned MaxBound = 100;
 constexpr std::array<std::pair<std::string_view, std::uint8_t ExploreBounds::*>, 5> Bounds{
     {{"crashes", &ExploreBounds::crashes},
      {"resets", &ExploreBounds::resets},
@@ -35,7 +35,7 @@ public:
         plan.voters = m_scenario.config.voters;
         if (m_scenario.config.protocol != Protocol::Zab)
             return Error{m_scenario.file, "the model checker requires the zab protocol here"};
-        if (plan.voters > static_cast<int>(ZabModel::MostVoters) || m_scenario.config.observers > 0)
+        if (plan.voters > static_cast<int>(ZabModel::MaxVoters) || m_scenario.config.observers > 0)
             return Error{m_scenario.file, "the model checker supports 1 to 5 replicas and no observers"};
         if (!m_scenario.branches.empty()) return Error{m_scenario.file, "the model checker does not support branches"};
         for (const scenario::Parameter& p : m_scenario.parameters)
@@ -57,7 +57,7 @@ private:
 
     void bound(const scenario::Parameter& p) {
         const auto known = std::ranges::find(Bounds, p.name, [](const auto& b) { return b.first; });
-        const auto value = scenario::parseNumber(p.value, 0, MostOfABound);
+        const auto value = scenario::parseNumber(p.value, 0, MaxBound);
         if (known == Bounds.end()) {
             fail("unknown bound " + p.name + "; expected crashes, resets, transactions, timeouts or resends");
         } else if (!value) {
@@ -163,7 +163,7 @@ private:
     /// Lets the ensemble work without faults until `done`: messages first, then syncs, finalizeWait and redial.
     template <class Done>
     void calm(Done&& done) {
-        for (std::size_t i = 0; i < MostCalmEvents && !m_error && !done(); ++i) {
+        for (std::size_t i = 0; i < MaxFaultFreeEvents && !m_error && !done(); ++i) {
             std::vector<ExploreEvent> all;
             m_model.possible(m_state, all);
             const auto rank = [](const ExploreEvent& e) {

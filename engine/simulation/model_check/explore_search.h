@@ -37,7 +37,7 @@ concept Model = requires(M& model, const typename M::State& state, typename M::E
 template <class M>
 concept Guided = Model<M> && requires(M& model, const typename M::State& state) {
     /// Least number of events from the state to a violation. One event lowers it by no more than 1.
-    { model.leastLeft(state) } -> std::same_as<std::uint32_t>;
+    { model.minStepsToViolation(state) } -> std::same_as<std::uint32_t>;
 };
 
 struct SearchLimits {
@@ -149,7 +149,7 @@ private:
 
     bool isTooFar(const State& state, std::uint32_t depth) {
         if constexpr (Guided<M>) {
-            if (m_limits.depth - depth >= m_model.leastLeft(state)) return false;
+            if (m_limits.depth - depth >= m_model.minStepsToViolation(state)) return false;
             m_hasLeftOut = true;
             return true;
         }

@@ -6,7 +6,7 @@ namespace qs::explorer {
 
 namespace {
 
-constexpr std::uint32_t MostGameStates = 100'000;
+constexpr std::uint32_t MaxGameStates = 100'000;
 
 }  // namespace
 
@@ -60,9 +60,9 @@ std::vector<PaxosMove> PaxosCoach::way(const std::stop_token& stop) const {
     SearchResult<PaxosGame::Event> found;
     std::uint32_t states = 0;
     // A search that allows few moves is quick, for it leaves out all states from which more are needed.
-    for (std::uint32_t moves = game.leastLeft(state); !found.violation && !found.complete; ++moves) {
-        if (states >= MostGameStates || stop.stop_requested()) break;
-        found = Search<PaxosGame>(game, {moves, MostGameStates - states, stop}).run();
+    for (std::uint32_t moves = game.minStepsToViolation(state); !found.violation && !found.complete; ++moves) {
+        if (states >= MaxGameStates || stop.stop_requested()) break;
+        found = Search<PaxosGame>(game, {moves, MaxGameStates - states, stop}).run();
         states += static_cast<std::uint32_t>(found.states);
     }
     std::vector<PaxosMove> out;

@@ -260,7 +260,7 @@ Fingerprint PaxosGame::fingerprint(const State& state) const {
     return fingerprintOf(whole);
 }
 
-std::uint32_t PaxosGame::leastLeft(const State& state) const {
+std::uint32_t PaxosGame::minStepsToViolation(const State& state) const {
     struct Way {
         std::uint32_t moves;
         std::optional<paxos::Value> value;  ///< value that it gets chosen; nullopt: still open
@@ -287,12 +287,12 @@ std::uint32_t PaxosGame::leastLeft(const State& state) const {
         }));
         ways.push_back({missing(answered + promises) + missing(answered) + m_quorum, std::nullopt});
     }
-    std::uint32_t least = UINT32_MAX;
+    std::uint32_t best = UINT32_MAX;
     for (auto one = ways.begin(); one != ways.end(); ++one)
         for (auto other = ways.begin(); other != one; ++other)
             if (!one->value || !other->value || *one->value != *other->value)
-                least = std::min(least, one->moves + other->moves);
-    return least;
+                best = std::min(best, one->moves + other->moves);
+    return best;
 }
 
 std::optional<Broken> PaxosGame::violated(const State& state) const {

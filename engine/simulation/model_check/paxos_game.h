@@ -71,7 +71,7 @@ public:
     /// Acceptors are alike: states in which they have only changed places have the same fingerprint.
     Fingerprint fingerprint(const State& state) const;
     /// Least number of moves to two chosen values: the deliveries that the ballots closest to it still need.
-    std::uint32_t leastLeft(const State& state) const;
+    std::uint32_t minStepsToViolation(const State& state) const;
     /// P-01: two values are chosen. That ends the game.
     std::optional<Broken> violated(const State& state) const;
 

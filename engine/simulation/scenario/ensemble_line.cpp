@@ -135,8 +135,8 @@ private:
     template <class T, class B>
     bool number(std::string_view key, T& out, const sim::Bounds<B>& may) {
         if (!LineReader::hasKey(m_token, key)) return false;
-        const auto least = static_cast<std::uint64_t>(may.least);
-        out = static_cast<T>(m_in.numberIn(m_token, key, least, static_cast<std::uint64_t>(may.most)));
+        const auto min = static_cast<std::uint64_t>(may.min);
+        out = static_cast<T>(m_in.numberIn(m_token, key, min, static_cast<std::uint64_t>(may.max)));
         return true;
     }
     bool time(std::string_view key, VirtualTime& out) {
@@ -149,8 +149,8 @@ private:
         const auto found = parseDuration(value(key));
         if (!found || !may.contain(*found))
             m_in.failValue(m_token, key,
-                           "a duration from " + formatDuration(may.least) + " to " + formatDuration(may.most));
-        out = found.value_or(may.least);
+                           "a duration from " + formatDuration(may.min) + " to " + formatDuration(may.max));
+        out = found.value_or(may.min);
         return true;
     }
     bool zabVariant() {
@@ -196,7 +196,7 @@ std::optional<Weights> parseWeights(std::string_view text) {
         const auto colon = part.find(':');
         if (colon == std::string_view::npos) return false;
         const auto node = nodeOf(part.substr(0, colon));
-        const auto weight = parseNumber(part.substr(colon + 1), 0, bounds::MostWeight);
+        const auto weight = parseNumber(part.substr(colon + 1), 0, bounds::MaxWeight);
         return node && weight && out.emplace(*node, static_cast<std::uint32_t>(*weight)).second;
     });
     return good ? std::optional(out) : std::nullopt;

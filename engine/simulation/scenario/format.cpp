@@ -104,7 +104,7 @@ std::string text(const Action& action, const std::string& indent) {
             [](const ExpectLearned& s) {
                 return "expect learned " + sentence(s.value) + " on " + s.node + within(s.within);
             },
-            [](const ExpectBallots& s) { return "expect ballots >= " + std::to_string(s.least) + within(s.within); },
+            [](const ExpectBallots& s) { return "expect ballots >= " + std::to_string(s.min) + within(s.within); },
             [](const ExpectViolation& s) { return "expect violation " + s.check + within(s.within); },
             [](const WaitClient& s) { return "wait client " + s.client + within(s.within); },
             [](const Verify& s) {

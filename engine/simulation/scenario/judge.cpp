@@ -238,7 +238,7 @@ public:
         return holdsForAll(s.node, [&](NodeId n) { return m_judge.m_observed.knows(n, s.value); });
     }
 
-    Result<bool> operator()(const ExpectBallots& s) { return m_judge.m_observed.ballots() >= s.least; }
+    Result<bool> operator()(const ExpectBallots& s) { return m_judge.m_observed.ballots() >= s.min; }
 
     Result<bool> operator()(const ExpectViolation& s) {
         for (const trace::CheckStatus& c : m_checks) {

@@ -7,7 +7,7 @@ namespace qs::scenario {
 
 namespace {
 
-constexpr std::size_t MostChoices = 4;
+constexpr std::size_t MaxChoices = 4;
 
 /// Whether the step makes sure of something about the run.
 bool isExpectation(const Action& action) {
@@ -40,7 +40,7 @@ private:
         m_hasTask = false;
         m_isShown = false;
         const auto right = std::ranges::count_if(ask.choices, &Choice::isRight);
-        const bool good = right == 1 && ask.choices.size() >= 2 && ask.choices.size() <= MostChoices;
+        const bool good = right == 1 && ask.choices.size() >= 2 && ask.choices.size() <= MaxChoices;
         return good ? nullptr : "expected 2 to 4 choices indented below the question, exactly one of them `right`";
     }
 

@@ -16,8 +16,8 @@ namespace {
 using command::Token;
 
 constexpr VirtualTime DefaultPatience = VirtualTime::ofMs(10000);
-constexpr std::uint64_t MostEvents = 1'000'000'000;
-constexpr std::uint64_t MostRepeats = 10000;
+constexpr std::uint64_t MaxEvents = 1'000'000'000;
+constexpr std::uint64_t MaxRepeats = 10000;
 constexpr std::size_t MaxParameters = 100;
 constexpr std::size_t MaxBranches = 100;
 constexpr std::string_view ByteOrderMark = "\xef\xbb\xbf";
@@ -29,8 +29,8 @@ public:
     Parser(std::string_view text, std::string file, Settings settings, bool ofAll)
         : m_text(text), m_settings(std::move(settings)), m_ofAll(ofAll) {
         m_out.file = std::move(file);
-        if (text.size() > LongestText) {
-            m_error = Error{m_out.file, say<Phrase::ScenarioTooLong>(LongestText >> 20U)};
+        if (text.size() > MaxScenarioBytes) {
+            m_error = Error{m_out.file, say<Phrase::ScenarioTooLong>(MaxScenarioBytes >> 20U)};
         } else if (text.starts_with(ByteOrderMark)) {
             m_text.remove_prefix(ByteOrderMark.size());
         }
@@ -101,7 +101,7 @@ private:
         if (verb.text == "ask" || verb.text == "task") return openLesson(in, verb.text == "ask");
         if (verb.text == "explain") return add(in, Explain{sentence(in, "quoted text")});
         if (verb.text == "step") {
-            return add(in, HandleEvents{in.atEnd() ? 1 : in.number("a number of events", 1, MostEvents)});
+            return add(in, HandleEvents{in.atEnd() ? 1 : in.number("a number of events", 1, MaxEvents)});
         }
         if (verb.text == "settle") return add(in, HandleEvents{0});
         if (verb.text == "by") return add(in, By{in.keyword(SourceKeywords)});
@@ -109,7 +109,7 @@ private:
         if (verb.text == "expect") return expect(in);
         if (verb.text == "on") return on(in);
         if (verb.text == "repeat") {
-            const auto times = static_cast<int>(in.number("a repeat count", 1, MostRepeats));
+            const auto times = static_cast<int>(in.number("a repeat count", 1, MaxRepeats));
             Do repeated{in.commandText(), times};
             in.expand(verb, repeated.text.size() * static_cast<std::uint64_t>(times - 1));
             return add(in, std::move(repeated));
@@ -303,8 +303,7 @@ private:
             in.expectKnown(command::KeywordKind::Role, in.peek());
             add(in, ExpectRole{node, in.keyword(RoleKeywords), within(in)});
         } else if (what.text == "fired") {
-            add(in,
-                ExpectFired{in.valueOf("path"), static_cast<int>(in.number("a count", 0, MostRepeats)), within(in)});
+            add(in, ExpectFired{in.valueOf("path"), static_cast<int>(in.number("a count", 0, MaxRepeats)), within(in)});
         } else if (what.text == "epoch") {
             add(in, ExpectEpoch{static_cast<std::uint32_t>(in.number("an epoch", 1, UINT32_MAX)), within(in)});
         } else {
@@ -320,7 +319,7 @@ private:
             add(in, ExpectChosen{});  // fails at once if a value is chosen, so it has no time limit
         } else if (what == "ballots") {
             if (!in.take(">=")) return in.failHere("expected >=");
-            add(in, ExpectBallots{in.number("a number of ballots", 1, MostEvents), within(in)});
+            add(in, ExpectBallots{in.number("a number of ballots", 1, MaxEvents), within(in)});
         } else {
             const std::string value = in.next("a value").text;
             if (what == "chosen") return add(in, ExpectChosen{value, within(in)});

@@ -226,8 +226,8 @@ void Runner::tell(const BilingualText& text) {
 
 Runner::Progress Runner::attempt(const Delay& s) {
     const VirtualTime due = s.absolute ? s.time : m_stepStart + s.time;
-    if (due > sim::bounds::LongestRun)
-        return fail("a run cannot be longer than " + formatDuration(sim::bounds::LongestRun));
+    if (due > sim::bounds::MaxRunDuration)
+        return fail("a run cannot be longer than " + formatDuration(sim::bounds::MaxRunDuration));
     if (s.absolute && m_stepStart > due) return fail("at " + formatDuration(due) + " is in the past");
     // Events due at the end of the delay come first: a replay of the recorded commands must find the same order.
     const auto next = m_simulator.nextEventAt();

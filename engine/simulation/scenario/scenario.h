@@ -187,7 +187,7 @@ struct ExpectLearned {
 };
 /// Waits until the proposers have begun at least so many ballots.
 struct ExpectBallots {
-    std::uint64_t least = 1;
+    std::uint64_t min = 1;
     VirtualTime within;
     bool operator==(const ExpectBallots&) const = default;
 };
@@ -274,7 +274,7 @@ struct Scenario {
 
 /// Maximum size of a scenario in bytes, for those that write one and those that read it. A saved run contains
 /// everything that outside clients sent: a day with 15 writes a second fits.
-inline constexpr std::size_t LongestText = std::size_t{1} << 28U;
+inline constexpr std::size_t MaxScenarioBytes = std::size_t{1} << 28U;
 
 /// Errors: the place is "file:line:column", with the name `file`, or `file` alone if no line is at fault; the text says
 /// what was expected there. `ofAll`: takes the words of every protocol (command/protocol_words.h), since the text is

@@ -6,13 +6,13 @@
 namespace qs::scenario {
 
 namespace {
-constexpr int MostOfAKind = 12;
+constexpr int MaxRecordsPerKind = 12;
 }
 
 void Transcript::add(const trace::Batch& batch, const trace::Tables& tables) {
     for (const trace::Record& r : batch.records) {
         if (!trace::isNotable(r)) continue;
-        if (++m_lines[r.event.index()] > MostOfAKind) {
+        if (++m_lines[r.event.index()] > MaxRecordsPerKind) {
             ++m_leftOut;
         } else {
             m_text += trace::transcriptLine(r, tables) + "\n";

@@ -10,9 +10,9 @@ namespace qs::sim {
 
 template <class T>
 struct Bounds {
-    T least;
-    T most;
-    constexpr bool contain(T value) const { return value >= least && value <= most; }
+    T min;
+    T max;
+    constexpr bool contain(T value) const { return value >= min && value <= max; }
 };
 
 namespace bounds {
@@ -30,14 +30,14 @@ inline constexpr Bounds<VirtualTime> Grace{VirtualTime{}, VirtualTime::ofMs(24LL
 /// Range of latency and fsync: above zero, and at most the longest duration that a scenario file can express.
 inline constexpr Bounds<VirtualTime> Duration{VirtualTime{1}, VirtualTime::ofMs(1000LL * 24 * 3600 * 1000)};
 /// Range of the periodic timers retry and entropy. A shorter period would flood the network.
-inline constexpr Bounds<VirtualTime> Period{VirtualTime::ofMs(1), Duration.most};
+inline constexpr Bounds<VirtualTime> Period{VirtualTime::ofMs(1), Duration.max};
 /// Range of tick. Timeouts of sessions are whole milliseconds in 32 bits, and the longest one is 20 ticks.
 inline constexpr Bounds<VirtualTime> Tick{VirtualTime::ofMs(1), VirtualTime::ofMs(24LL * 3600 * 1000)};
 /// Longest virtual time of a run. Far below the range of VirtualTime, so that no sum of times within a run overflows.
-inline constexpr VirtualTime LongestRun = VirtualTime::ofMs(10'000LL * 24 * 3600 * 1000);
+inline constexpr VirtualTime MaxRunDuration = VirtualTime::ofMs(10'000LL * 24 * 3600 * 1000);
 /// The limit for Simulator::messagesInFlight(). Held and delayed messages can accumulate without end.
 inline constexpr std::size_t MaxMessagesInFlight = 1'000'000;
-inline constexpr std::uint32_t MostWeight = 1000;  ///< greatest weight of a voter
+inline constexpr std::uint32_t MaxWeight = 1000;  ///< greatest weight of a voter
 
 }  // namespace bounds
 

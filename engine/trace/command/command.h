@@ -430,15 +430,15 @@ struct ClientRequest {
 
 /// Lets clients of this program run a recipe, or changes how they run it. A setting without a value stays as it is.
 struct RunRecipe {
-    static constexpr std::uint32_t MostClients = 100;
-    static constexpr std::uint32_t MostNames = 100;
+    static constexpr std::uint32_t MaxClients = 100;
+    static constexpr std::uint32_t MaxNames = 100;
     Recipe recipe = Recipe::Lock;
     std::string path;                           ///< Config: the znode with the value; others: parent of the znodes
-    std::optional<std::uint32_t> clients = {};  ///< number of clients that run, 1 to MostClients
+    std::optional<std::uint32_t> clients = {};  ///< number of clients that run, 1 to MaxClients
     std::optional<bool> wakesAll = {};  ///< Lock, Election: a place that gets free wakes all that wait; at first false
     std::optional<bool> hasFence = {};  ///< Lock: the file of the holder refuses older tokens; at first true
     std::optional<std::string> value = {};   ///< Config: value to publish, 1 to 100 bytes; at first none
-    std::optional<std::uint32_t> each = {};  ///< Names: names that each client takes, 1 to MostNames; at first 1
+    std::optional<std::uint32_t> each = {};  ///< Names: names that each client takes, 1 to MaxNames; at first 1
     bool operator==(const RunRecipe&) const = default;
 };
 /// Acts on the process of a client of this program.

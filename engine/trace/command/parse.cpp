@@ -140,7 +140,7 @@ Command Parser::fire() {
 Command Parser::propose() {
     Propose out{nodes(), {}};
     const Token value = next(Phrase::AValue);
-    if (value.text.empty() || value.text.size() > LongestValue) fail(value, Phrase::AValue);
+    if (value.text.empty() || value.text.size() > MaxValueBytes) fail(value, Phrase::AValue);
     out.value = value.text;
     return out;
 }

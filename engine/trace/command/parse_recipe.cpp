@@ -48,20 +48,20 @@ void Parser::recipeSetting(RunRecipe& out) {
     const std::string_view text = token.text;
     const bool isQueue = out.recipe == Recipe::Lock || out.recipe == Recipe::Election;
     /// Takes the number behind `name`, if the word begins so and the setting has no value yet.
-    const auto takeNumber = [&](std::string_view name, std::optional<std::uint32_t>& setting, std::uint32_t most) {
+    const auto takeNumber = [&](std::string_view name, std::optional<std::uint32_t>& setting, std::uint32_t limit) {
         std::uint32_t count = 0;
         if (setting || !text.starts_with(name) || !number(text.substr(name.size()), count)) return false;
-        if (count >= 1 && count <= most) setting = count;
+        if (count >= 1 && count <= limit) setting = count;
         return setting.has_value();
     };
-    if (takeNumber("clients=", out.clients, RunRecipe::MostClients)) return;
-    if (out.recipe == Recipe::Names && takeNumber("each=", out.each, RunRecipe::MostNames)) return;
+    if (takeNumber("clients=", out.clients, RunRecipe::MaxClients)) return;
+    if (out.recipe == Recipe::Names && takeNumber("each=", out.each, RunRecipe::MaxNames)) return;
     if (isQueue && !out.wakesAll && (text == "wake=next" || text == "wake=all")) {
         out.wakesAll = text == "wake=all";
     } else if (out.recipe == Recipe::Lock && !out.hasFence && (text == "fence=on" || text == "fence=off")) {
         out.hasFence = text == "fence=on";
     } else if (out.recipe == Recipe::Config && !out.value && text.starts_with("value=") && text.size() > 6 &&
-               text.size() <= 6 + LongestValue) {
+               text.size() <= 6 + MaxValueBytes) {
         out.value = text.substr(6);
     } else {
         fail(token, expected);

@@ -19,7 +19,7 @@ public:
     Result<Selection> parseNodes();
 
 private:
-    static constexpr std::size_t LongestValue = 100;  ///< of a value that is proposed or published, in bytes
+    static constexpr std::size_t MaxValueBytes = 100;  ///< of a value that is proposed or published, in bytes
 
     Command dispatch(const Token& verb);
     Command disk();

@@ -39,14 +39,14 @@ TextRef Interner::intern(const Text& text) {
     m_texts.push_back(text);
     m_textIndex.insertNew(text, index);
     m_textBytes += text.english.size();
-    if (m_textIndex.size() > MostTexts || m_textBytes > MostTextBytes) retireTexts();
+    if (m_textIndex.size() > MaxTexts || m_textBytes > MaxTextBytes) retireTexts();
     return {index};
 }
 
 void Interner::retireTexts() {
     if (!m_roles.all().empty()) return;
     const auto newest = static_cast<std::uint32_t>(textCount() - 1);
-    const auto isFull = [this] { return m_textIndex.size() > MostTexts / 2 || m_textBytes > MostTextBytes / 2; };
+    const auto isFull = [this] { return m_textIndex.size() > MaxTexts / 2 || m_textBytes > MaxTextBytes / 2; };
     while (isFull() && m_textsRetired + 1 < newest) {
         const Text& oldest = said({++m_textsRetired});
         m_textBytes -= oldest.english.size();
@@ -109,7 +109,7 @@ void Interner::forget() {
 
     constexpr std::uint32_t AtOnce = 4'096;
     if (m_unheld >= m_past.size() + AtOnce) forgetTxns();
-    while (m_unheld + LeastTxns + 1 < txnCount() && !isHeldElsewhere(m_unheld + 1))
+    while (m_unheld + MinRetainedTxns + 1 < txnCount() && !isHeldElsewhere(m_unheld + 1))
         ++m_unheld;
 }
 

@@ -86,11 +86,11 @@ private:
 /// Writing side of the tables: finds an entry, or adds it.
 class Interner : public Tables {
 public:
-    static constexpr std::size_t MostTexts = 32'768;                     ///< texts that are looked up
-    static constexpr std::size_t MostTextBytes = std::size_t{8} << 20U;  ///< length of these texts together
-    static constexpr std::uint32_t LeastTxns = 8'192;                    ///< newest transactions, which always stay
+    static constexpr std::size_t MaxTexts = 32'768;                     ///< texts that are looked up
+    static constexpr std::size_t MaxTextBytes = std::size_t{8} << 20U;  ///< length of these texts together
+    static constexpr std::uint32_t MinRetainedTxns = 8'192;             ///< newest transactions, which always stay
 
-    /// Beyond MostTexts or MostTextBytes the older half of the texts is looked up no more: such a text gets a new entry
+    /// Beyond MaxTexts or MaxTextBytes the older half of the texts is looked up no more: such a text gets a new entry
     /// when it comes again. That depends on the texts alone, so that the same run gives the same references. The texts
     /// of Paxos are looked up for ever, because checks compare values by reference.
     TextRef intern(const Text& text);

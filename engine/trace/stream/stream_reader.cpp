@@ -18,8 +18,8 @@ namespace qs::trace {
 
 namespace {
 
-constexpr VirtualTime LongestTime = VirtualTime::ofMs(24LL * 3600 * 1000);  ///< longest duration that a header may name
-constexpr std::uint32_t MostTicks = 1'000'000;
+constexpr VirtualTime MaxDuration = VirtualTime::ofMs(24LL * 3600 * 1000);  ///< longest duration that a header may name
+constexpr std::uint32_t MaxTicks = 1'000'000;
 constexpr int DeepestText = 4;  ///< how many phrases may stand inside each other
 
 #ifdef FUZZING_BUILD_MODE_UNSAFE_FOR_PRODUCTION
@@ -269,12 +269,12 @@ void readMembership(Cursor& c, Membership& members) {
 void readLimits(Cursor& c, TimeLimits& limits) {
     const auto duration = [&] {
         const VirtualTime out{c.integer<std::int64_t>()};
-        if (out.us < 0 || out.us > LongestTime.us) c.refuse("duration out of range");
+        if (out.us < 0 || out.us > MaxDuration.us) c.refuse("duration out of range");
         return out;
     };
     const auto ticks = [&] {
         const auto out = c.integer<std::uint32_t>();
-        if (out > MostTicks) c.refuse("tick limit out of range");
+        if (out > MaxTicks) c.refuse("tick limit out of range");
         return static_cast<int>(out);
     };
     limits.tick = duration();

@@ -8,7 +8,7 @@ namespace {
 
 constexpr std::int64_t OneAddress = -65536;
 constexpr std::int64_t SeveralAddresses = -65535;
-constexpr std::size_t LongestAddresses = 2048;
+constexpr std::size_t MaxAddressBytes = 2048;
 constexpr std::int32_t NotificationVersion = 2;
 constexpr std::size_t WithoutEpoch = 28;
 
@@ -39,7 +39,7 @@ Result<std::optional<ElectionGreeting>> readGreeting(std::string_view bytes, std
     if (bytes.size() < 20) return Out();
     out.sid = r.i64();
     const std::int32_t length = r.i32();
-    if (length < 1 || static_cast<std::size_t>(length) > LongestAddresses)
+    if (length < 1 || static_cast<std::size_t>(length) > MaxAddressBytes)
         return Error{"byte 16", "invalid address length in the handshake"};
     if (r.remaining() < static_cast<std::size_t>(length)) return Out();
     used = 20 + static_cast<std::size_t>(length);

@@ -17,7 +17,7 @@
 
 namespace qs::codec {
 
-inline constexpr std::size_t LongestNotification = 524288;
+inline constexpr std::size_t MaxNotificationBytes = 524288;
 
 struct ElectionGreeting {
     std::int64_t sid = 0;

@@ -7,14 +7,14 @@
 namespace qs::codec {
 
 Result<std::string> unpacked(std::string_view file) {
-    constexpr std::size_t LeastBytes = 18;     // header and trailer of a member
-    constexpr std::size_t MostPerByte = 1032;  // the greatest ratio of the compression
+    constexpr std::size_t MinFileSize = 18;            // header and trailer of a member
+    constexpr std::size_t MaxCompressionRatio = 1032;  // the greatest ratio of the compression
     const Error damaged{{}, "corrupt or truncated gzip file"};
-    if (file.size() < LeastBytes) return damaged;
+    if (file.size() < MinFileSize) return damaged;
     std::size_t size = 0;  // the last four bytes, the lowest first
     for (int i = 1; i <= 4; ++i)
         size = size << 8U | static_cast<unsigned char>(file[file.size() - static_cast<std::size_t>(i)]);
-    if (size / MostPerByte > file.size()) return damaged;
+    if (size / MaxCompressionRatio > file.size()) return damaged;
     std::string out(size, '\0');
     const std::unique_ptr<libdeflate_decompressor, decltype(&libdeflate_free_decompressor)> work(
         libdeflate_alloc_decompressor(), libdeflate_free_decompressor);

@@ -72,14 +72,14 @@ std::optional<RawPacket> PacketReader::next() {
     out.zxid = r.zxid();
     Reader ahead = r;
     const std::int32_t length = ahead.i32();
-    if (ahead.ok() && (length < -1 || length > static_cast<std::int64_t>(m_longest))) {
+    if (ahead.ok() && (length < -1 || length > static_cast<std::int64_t>(m_maxDataBytes))) {
         fail(m_taken + r.offset(), fmt::format("invalid data length {}", length));
         return std::nullopt;
     }
     out.data = r.buffer();
     out.origin = r.identities();
     if (!r.ok()) {
-        if (left.size() > m_longest + Slack) fail(m_taken, "packet exceeds the size limit");
+        if (left.size() > m_maxDataBytes + Slack) fail(m_taken, "packet exceeds the size limit");
         return std::nullopt;
     }
     m_taken += r.offset();
@@ -99,7 +99,7 @@ std::optional<tree::Tree> PacketReader::nextSnapshot() {
         } else if (!m_snapshot->problem().empty()) {
             fail(m_taken, m_snapshot->problem());
         } else {
-            if (left.size() > m_longest + Slack) fail(m_taken, "snapshot item exceeds the size limit");
+            if (left.size() > m_maxDataBytes + Slack) fail(m_taken, "snapshot item exceeds the size limit");
             return std::nullopt;
         }
     }

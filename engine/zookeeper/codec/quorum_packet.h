@@ -66,12 +66,12 @@ class PacketReader {
 public:
     /// `longest`: greatest length of a packet's data, in bytes. A znode of a tree may take up to 1 MiB more than that.
     /// `extendedTypes`: see tree::kindOf().
-    explicit PacketReader(std::size_t longest, bool extendedTypes = true)
-        : m_longest(longest), m_extendedTypes(extendedTypes) {}
+    explicit PacketReader(std::size_t maxDataBytes, bool extendedTypes = true)
+        : m_maxDataBytes(maxDataBytes), m_extendedTypes(extendedTypes) {}
 
     void feed(std::string_view bytes);
     /// Replaces `longest` for the packets that come next.
-    void limit(std::size_t longest) { m_longest = longest; }
+    void limit(std::size_t maxDataBytes) { m_maxDataBytes = maxDataBytes; }
     /// The next whole packet; nullopt when more bytes are needed, a tree comes first, or the stream is broken.
     std::optional<RawPacket> next();
     /// Announces that a tree comes next in the stream; `zxid` is its last transaction.
@@ -84,7 +84,7 @@ public:
 private:
     void fail(std::size_t at, std::string text);
 
-    std::size_t m_longest;
+    std::size_t m_maxDataBytes;
     bool m_extendedTypes;
     std::string m_buffer;
     std::size_t m_taken = 0;     ///< bytes of m_buffer already decoded

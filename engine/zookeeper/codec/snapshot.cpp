@@ -284,7 +284,7 @@ bool TreeWriter::next(Writer& w) {
     std::size_t encoded = 0;  // bytes of the ACLs that this step has looked up
     bool isAll = true;
     m_tree.forEachFrom(m_at, [&](std::string_view path, const tree::Znode& node) {
-        isAll = seen < MostZnodes && w.bytes().size() + encoded < full;
+        isAll = seen < MaxZnodesPerStep && w.bytes().size() + encoded < full;
         if (!isAll) {
             m_at = path;
             return false;

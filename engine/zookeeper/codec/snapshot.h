@@ -42,7 +42,7 @@ Result<tree::Tree> decodeSnapshot(std::string_view file, Zxid zxid, bool extende
 /// share. Works in steps, so that other work can run between them.
 class TreeWriter {
 public:
-    static constexpr std::size_t MostZnodes = 4096;  ///< most znodes that one step looks at
+    static constexpr std::size_t MaxZnodesPerStep = 4096;  ///< most znodes that one step looks at
     static constexpr std::size_t PieceBytes =
         std::size_t{256} * 1024;  ///< bytes after which a step takes no further znode or ACL
 

@@ -10,8 +10,8 @@ namespace qs::config {
 
 namespace {
 
-constexpr std::int64_t MostWeight = 1'000'000;
-constexpr std::size_t LongestHost = 255;
+constexpr std::int64_t MaxWeight = 1'000'000;
+constexpr std::size_t MaxHostLength = 255;
 
 /// Splits at `separator`, but not within brackets.
 std::vector<std::string_view> split(std::string_view text, char separator) {
@@ -40,7 +40,7 @@ std::string textOf(const HostPort& at) {
 /// server from reading the list.
 bool isHost(std::string_view text) {
     constexpr std::string_view Others = "-._:%";
-    return !text.empty() && text.size() <= LongestHost && std::ranges::all_of(text, [&](char c) {
+    return !text.empty() && text.size() <= MaxHostLength && std::ranges::all_of(text, [&](char c) {
         const bool letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
         return letter || Others.find(c) != std::string_view::npos;
     });
@@ -155,8 +155,8 @@ std::string ServerList::take(std::string_view key, std::string_view value) {
     if (!id) return id.error().message();
     if (key.starts_with("weight.")) {
         const auto n = numberOf(value);
-        if (!n || *n < 0 || *n > MostWeight)
-            return fmt::format("{}: expected a number from 0 to {}, found \"{}\"", key, MostWeight, value);
+        if (!n || *n < 0 || *n > MaxWeight)
+            return fmt::format("{}: expected a number from 0 to {}, found \"{}\"", key, MaxWeight, value);
         weights[*id] = static_cast<std::uint32_t>(*n);
         return {};
     }

@@ -14,11 +14,11 @@ namespace qs::config {
 namespace {
 
 constexpr std::string_view SystemPrefix = "zookeeper.";
-constexpr std::int64_t LeastRetained = 3;
-constexpr std::int64_t LeastSnapCount = 2;
-constexpr std::int64_t MostInt = std::numeric_limits<std::int32_t>::max();
-constexpr std::int64_t LeastBuffer = 1024;
-constexpr std::int64_t MostBuffer = 1 << 30;  // a transaction may take twice that, and its length is an i32
+constexpr std::int64_t MinRetainedSnapshots = 3;
+constexpr std::int64_t MinSnapCount = 2;
+constexpr std::int64_t MaxInt = std::numeric_limits<std::int32_t>::max();
+constexpr std::int64_t MinBufferBytes = 1024;
+constexpr std::int64_t MaxBufferBytes = 1 << 30;  // a transaction may take twice that, and its length is an i32
 
 /// Keys that Apache knows and that have no effect here: the feature does not exist, is always on, or has fixed values.
 constexpr std::string_view Ignored[] = {
@@ -114,7 +114,7 @@ std::optional<std::int64_t> decoded(std::string_view text) {
         base = 8;
     }
     const auto n = parseInteger<std::uint32_t>(text, base);
-    if (!n || *n > MostInt + (negative ? 1 : 0)) return std::nullopt;
+    if (!n || *n > MaxInt + (negative ? 1 : 0)) return std::nullopt;
     return negative ? -std::int64_t{*n} : std::int64_t{*n};
 }
 
@@ -161,11 +161,11 @@ private:
     }
     void warn(std::string text) { m_out.warnings.push_back({m_file, m_line, std::move(text)}); }
 
-    std::int64_t number(const Property& p, std::int64_t least, std::int64_t most) {
+    std::int64_t number(const Property& p, std::int64_t minimum, std::int64_t maximum) {
         const auto n = numberOf(p.value);
-        if (n && *n >= least && *n <= most) return *n;
-        failValue(p, fmt::format("a number from {} to {}", least, most));
-        return least;
+        if (n && *n >= minimum && *n <= maximum) return *n;
+        failValue(p, fmt::format("a number from {} to {}", minimum, maximum));
+        return minimum;
     }
     /// The number that was read from `p`, or `usual` if there is none: Apache goes on with the default, too, where the
     /// value of a system property is not a number.
@@ -217,7 +217,7 @@ private:
     }
     bool takeTime(std::string_view key, const Property& p) {
         if (key == "tickTime") {
-            m_out.tick = VirtualTime::ofMs(number(p, 1, MostInt / 20));
+            m_out.tick = VirtualTime::ofMs(number(p, 1, MaxInt / 20));
         } else if (key == "initLimit") {
             m_out.initLimit = static_cast<int>(number(p, 0, 100'000));
         } else if (key == "syncLimit") {
@@ -239,7 +239,7 @@ private:
     }
     /// A session timeout in ms; nullopt for -1, which stands for the default in ticks.
     std::optional<std::int32_t> sessionTimeout(const Property& p) {
-        const auto ms = static_cast<std::int32_t>(number(p, -1, MostInt));
+        const auto ms = static_cast<std::int32_t>(number(p, -1, MaxInt));
         return ms < 0 ? std::nullopt : std::optional(ms);
     }
     bool takeStore(std::string_view key, const Property& p) {
@@ -249,24 +249,24 @@ private:
             m_out.dataLogDir = p.value;
         } else if (key == "snapCount") {
             const std::int64_t count = numberOr(static_cast<std::int64_t>(m_out.snapCount), decoded(p.value), p);
-            if (count < LeastSnapCount)
-                warn(fmt::format("{}: value is too small; using the minimum of {}", p.key, LeastSnapCount));
-            m_out.snapCount = static_cast<std::size_t>(std::max(count, LeastSnapCount));
+            if (count < MinSnapCount)
+                warn(fmt::format("{}: value is too small; using the minimum of {}", p.key, MinSnapCount));
+            m_out.snapCount = static_cast<std::size_t>(std::max(count, MinSnapCount));
         } else if (key == "autopurge.snapRetainCount") {
-            const std::int64_t count = number(p, -MostInt, MostInt);
-            m_retain = static_cast<std::size_t>(std::max<std::int64_t>(count, LeastRetained));
-            if (count < LeastRetained)
-                warn(fmt::format("{}: value is too small; retaining {} snapshots", p.key, LeastRetained));
+            const std::int64_t count = number(p, -MaxInt, MaxInt);
+            m_retain = static_cast<std::size_t>(std::max<std::int64_t>(count, MinRetainedSnapshots));
+            if (count < MinRetainedSnapshots)
+                warn(fmt::format("{}: value is too small; retaining {} snapshots", p.key, MinRetainedSnapshots));
         } else if (key == "autopurge.purgeInterval") {
-            m_purges = number(p, -MostInt, MostInt) > 0;
+            m_purges = number(p, -MaxInt, MaxInt) > 0;
         } else if (key == "preAllocSize") {
             const std::int64_t kib = numberOr(std::int64_t{64} * 1024, numberOf(p.value), p);
-            m_out.preAllocBytes = static_cast<std::uint64_t>(std::clamp<std::int64_t>(kib, 0, MostInt)) * 1024;
+            m_out.preAllocBytes = static_cast<std::uint64_t>(std::clamp<std::int64_t>(kib, 0, MaxInt)) * 1024;
         } else if (key == "jute.maxbuffer") {
             const auto bytes = decoded(p.value);
             const auto usual = static_cast<std::int64_t>(m_out.maxBuffer);
             m_out.maxBuffer = static_cast<std::size_t>(
-                std::min(numberOr(usual, bytes >= LeastBuffer ? bytes : std::nullopt, p), MostBuffer));
+                std::min(numberOr(usual, bytes >= MinBufferBytes ? bytes : std::nullopt, p), MaxBufferBytes));
         } else {
             return false;
         }
@@ -278,7 +278,7 @@ private:
         } else if (key == "clientPortAddress") {
             m_clientAddress = p.value.empty() ? "127.0.0.1" : std::string(withoutBrackets(p.value));
         } else if (key == "maxClientCnxns") {
-            m_out.maxClientConnections = static_cast<int>(number(p, -MostInt, MostInt));
+            m_out.maxClientConnections = static_cast<int>(number(p, -MaxInt, MaxInt));
         } else if (key == "globalOutstandingLimit") {
             const auto usual = static_cast<std::int64_t>(m_out.globalOutstandingLimit);
             m_out.globalOutstandingLimit =
@@ -342,9 +342,9 @@ private:
         if (m_clientPort) m_out.client = HostPort{m_clientAddress.value_or("0.0.0.0"), *m_clientPort};
         if (!m_clientPort && m_clientAddress)
             return failAt("clientPortAddress", "clientPortAddress is set but clientPort is not");
-        const auto least = m_out.minSessionTimeoutMs.value_or(static_cast<std::int32_t>(m_out.tick.ms() * 2));
-        const auto most = m_out.maxSessionTimeoutMs.value_or(static_cast<std::int32_t>(m_out.tick.ms() * 20));
-        if (least > most) {
+        const auto minimum = m_out.minSessionTimeoutMs.value_or(static_cast<std::int32_t>(m_out.tick.ms() * 2));
+        const auto maximum = m_out.maxSessionTimeoutMs.value_or(static_cast<std::int32_t>(m_out.tick.ms() * 20));
+        if (minimum > maximum) {
             return failAt(m_out.minSessionTimeoutMs ? "minSessionTimeout" : "maxSessionTimeout",
                           "minSessionTimeout is larger than maxSessionTimeout");
         }
@@ -375,7 +375,7 @@ private:
     std::optional<std::uint16_t> m_clientPort;
     std::optional<std::string> m_clientAddress;
     bool m_purges = false;
-    std::size_t m_retain = LeastRetained;
+    std::size_t m_retain = MinRetainedSnapshots;
 };
 
 }  // namespace

@@ -50,8 +50,8 @@ Address maskOf(unsigned bits) {
 
 /// Parses "a.b.c.d" or "a.b.c.d/bits"; nullopt for any other text.
 std::optional<Network> parseNetwork(std::string_view text) {
-    constexpr std::size_t Longest = 32;  // a number may begin with zeros, and each access would read them all
-    if (text.size() > Longest) return std::nullopt;
+    constexpr std::size_t MaxLength = 32;  // a number may begin with zeros, and each access would read them all
+    if (text.size() > MaxLength) return std::nullopt;
     const auto slash = text.find('/');
     const auto address = parseAddress(text.substr(0, slash));
     if (!address) return std::nullopt;

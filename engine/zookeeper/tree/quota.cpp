@@ -43,8 +43,8 @@ bool isTooDeepQuota(std::string_view path) {
 }
 
 QuotaNumbers parseQuota(std::string_view text) {
-    constexpr std::size_t Longest = 1024;  // any client may write these znodes, and each write below them reads them
-    text = text.substr(0, Longest);
+    constexpr std::size_t MaxLength = 1024;  // any client may write these znodes, and each write below them reads them
+    text = text.substr(0, MaxLength);
     QuotaNumbers out;
     for (std::size_t at = 0; at <= text.size();) {
         const auto end = std::min(text.find_first_of(",;", at), text.size());

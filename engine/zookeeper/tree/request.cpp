@@ -70,12 +70,12 @@ public:
         if (!parent) return refuse(ErrorCode::NoNode);
         if (!may(*parent, Perm::Create)) return refuse(ErrorCode::NoAuth);
         const std::string path = mode->sequential ? r.path + sequenceSuffix(sequenceNumber(*parent)) : r.path;
-        if (path.size() > LongestPath || pathProblem(path)) return refuse(ErrorCode::BadArguments);
+        if (path.size() > MaxPathBytes || pathProblem(path)) return refuse(ErrorCode::BadArguments);
         if (m_tree.find(path)) return refuse(ErrorCode::NodeExists);
         if (parent->kind == ZnodeKind::Ephemeral) return refuse(ErrorCode::NoChildrenForEphemerals);
         if (overQuota(path, 1, r.data.length())) return refuse(ErrorCode::QuotaExceeded);
         if (isTooDeepQuota(path)) return refuse(ErrorCode::BadArguments);
-        if (isQuotaStats(path) && ++m_shared.newQuotas > MostNewQuotas) return refuse(ErrorCode::BadArguments);
+        if (isQuotaStats(path) && ++m_shared.newQuotas > MaxNewQuotas) return refuse(ErrorCode::BadArguments);
         return CreateTxn{
             path, r.data, makeAcl(std::move(*acl)), mode->kind, oneMore(parent->cversion), ttl ? r.ttlMs : 0};
     }
@@ -237,7 +237,7 @@ std::size_t hiddenCost(const WriteRequest& request, const Identities& who) {
                         add},
                request);
     const std::size_t forAuth = auths == 0 ? 0 : std::min(auths * sizeOfAuth(who), RoomForAuth);
-    return parts * Part + forAuth * PerAuthByte + std::min(quotas, MostNewQuotas) * NewQuota;
+    return parts * Part + forAuth * PerAuthByte + std::min(quotas, MaxNewQuotas) * NewQuota;
 }
 
 }  // namespace qs::tree

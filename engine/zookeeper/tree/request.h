@@ -1,7 +1,7 @@
 // Write requests, and the leader's validation that turns a request into a transaction.
 // Source: ZooKeeper 3.8.6 PrepRequestProcessor; order of checks in zookeeper-protocol.md 9.3. Departs: the flags alone
-// decide the kind of a new znode (in 3.8, a `create` with the container flag makes a plain znode); LongestPath and
-// MostNewQuotas are limits that 3.8 does not have.
+// decide the kind of a new znode (in 3.8, a `create` with the container flag makes a plain znode); MaxPathBytes and
+// MaxNewQuotas are limits that 3.8 does not have.
 #pragma once
 
 #include <cstdint>
@@ -86,9 +86,9 @@ using WriteRequest =
                  CreateSessionRequest, CloseSessionRequest, RefusedRequest, ReconfigRequest>;
 
 /// Limit for the path of a new znode, in bytes. Every lookup that passes a znode reads its path, and a write copies it.
-inline constexpr std::size_t LongestPath = std::size_t{16} << 10U;
+inline constexpr std::size_t MaxPathBytes = std::size_t{16} << 10U;
 /// Limit for the stats znodes of quotas that one multi creates. Every server counts a whole subtree for each.
-inline constexpr std::size_t MostNewQuotas = 16;
+inline constexpr std::size_t MaxNewQuotas = 16;
 
 /// Sender of a request.
 struct Caller {

@@ -156,10 +156,10 @@ void Tree::forEachChild(std::string_view path, const std::function<bool(std::str
     });
 }
 
-std::vector<std::string> Tree::ephemeralsOf(SessionId session, std::size_t most) const {
+std::vector<std::string> Tree::ephemeralsOf(SessionId session, std::size_t limit) const {
     std::vector<std::string> out;
     forEachEphemeral(session, {}, [&](const std::string& path) {
-        if (out.size() == most) return false;
+        if (out.size() == limit) return false;
         out.push_back(path);
         return true;
     });
@@ -172,10 +172,10 @@ void Tree::forEachEphemeral(SessionId session, const std::string& from,
                              [&](const auto& key, bool) { return key.first == session && f(key.second); });
 }
 
-Tree::Outlived Tree::outlived(std::int64_t nowMs, std::string_view from, std::size_t most) const {
+Tree::Outlived Tree::outlived(std::int64_t nowMs, std::string_view from, std::size_t limit) const {
     Outlived out;
     m_mortals.forEachFrom(from, [&](std::string_view path, bool) {
-        if (most-- == 0) {
+        if (limit-- == 0) {
             out.next = path;
             return false;
         }

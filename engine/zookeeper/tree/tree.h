@@ -155,7 +155,7 @@ public:
 
     const PersistentMap<SessionId, SessionInfo>& sessions() const { return m_sessions; }
     /// Paths of the session's ephemerals in path order; the first `most` of them.
-    std::vector<std::string> ephemeralsOf(SessionId session, std::size_t most = SIZE_MAX) const;
+    std::vector<std::string> ephemeralsOf(SessionId session, std::size_t limit = SIZE_MAX) const;
     /// Calls f(path) for the session's ephemerals in the order of their bytes, from `from` on, until f returns false.
     void forEachEphemeral(SessionId session, const std::string& from,
                           const std::function<bool(const std::string&)>& f) const;
@@ -167,7 +167,7 @@ public:
     /// The znodes that the leader removes in a scan at `nowMs` (ms since 1970): empty containers that once had a child,
     /// and childless TTL znodes whose ttl has passed since their mtime. Looks at no more than `most` containers and TTL
     /// znodes, from the path `from` on.
-    Outlived outlived(std::int64_t nowMs, std::string_view from = {}, std::size_t most = SIZE_MAX) const;
+    Outlived outlived(std::int64_t nowMs, std::string_view from = {}, std::size_t limit = SIZE_MAX) const;
     /// Number of znodes below `path`, at any depth; 0 when there is no znode at `path`.
     std::int32_t descendants(std::string_view path) const;
     struct Counted {

@@ -30,8 +30,8 @@ std::string_view toString(WatchKind kind);
 
 /// Whether a server refuses the watch. Every change below a recursive one looks for watches on each level down to it.
 inline bool isTooDeep(WatchKind kind, std::string_view path) {
-    constexpr std::size_t MostLevels = 256;
-    return kind == WatchKind::PersistentRecursive && levelsOf(path) > MostLevels;
+    constexpr std::size_t MaxDepth = 256;
+    return kind == WatchKind::PersistentRecursive && levelsOf(path) > MaxDepth;
 }
 
 /// Selects the watches for removeWatches and checkWatches.

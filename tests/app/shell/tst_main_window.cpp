@@ -396,9 +396,9 @@ private slots:
         QFETCH(QString, language);
         m_language->choose(language);
         build();
-        const QSize least = m_window->centralWidget()->minimumSizeHint();
-        QVERIFY2(least.width() <= 1024 && least.height() <= 612,
-                 qPrintable(u"%1x%2"_s.arg(least.width()).arg(least.height())));
+        const QSize minimum = m_window->centralWidget()->minimumSizeHint();
+        QVERIFY2(minimum.width() <= 1024 && minimum.height() <= 612,
+                 qPrintable(u"%1x%2"_s.arg(minimum.width()).arg(minimum.height())));
         m_window->resize(1280, 720);
         QTRY_COMPARE(m_window->size(), QSize(1280, 720));
         const auto* topology = m_window->findChild<QWidget*>(u"picture"_s);
@@ -409,7 +409,7 @@ private slots:
         const int bandHeight = band->height();
         QTest::mouseDClick(m_window->findChild<TimeBand*>(), Qt::LeftButton, {}, {20, 20});
         QTRY_VERIFY(timeline->isVisible());
-        QTRY_VERIFY(timeline->viewport()->height() >= LaneLayout::RulerHeight + 4 * LaneLayout::LeastPitch);
+        QTRY_VERIFY(timeline->viewport()->height() >= LaneLayout::RulerHeight + 4 * LaneLayout::MinPitch);
         QVERIFY(topology->height() >= 200);
         QCOMPARE(band->height(), bandHeight);
         trigger(u"Ctrl+T"_s);

@@ -42,7 +42,7 @@ namespace {
 
 /// CPU time in ms after which an event counts as a hang. Far above what a busy machine or a sanitizer makes of an
 /// event; the test prints the longest time.
-constexpr double LongestMs = 10'000;
+constexpr double MaxEventCpuMs = 10'000;
 
 /// A Lab that executes the commands of the window. Only the test lets its virtual time pass.
 class SteppedSimulator : public CommandSink {
@@ -375,11 +375,11 @@ private slots:
             if (!window.isVisible()) window.show();
             const double took = test::cpuMs() - begun;
             longest = std::max(longest, took);
-            QVERIFY2(took < LongestMs, qPrintable(QStringLiteral("seed %1: event %2, %3, took %4 ms of CPU")
-                                                      .arg(seed)
-                                                      .arg(number)
-                                                      .arg(monkey.played())
-                                                      .arg(took)));
+            QVERIFY2(took < MaxEventCpuMs, qPrintable(QStringLiteral("seed %1: event %2, %3, took %4 ms of CPU")
+                                                          .arg(seed)
+                                                          .arg(number)
+                                                          .arg(monkey.played())
+                                                          .arg(took)));
         }
         qInfo("seed %llu: the longest event took %.0f ms of CPU; %llu records at the end",
               static_cast<unsigned long long>(seed), longest,

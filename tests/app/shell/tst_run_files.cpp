@@ -306,12 +306,12 @@ private slots:
         for (int i = 0; i < 12; ++i)
             m_files->remember(path(u"%1.scenario"_s.arg(i)), false);
         m_files->remember(path(u"5.scenario"_s), true);
-        QCOMPARE(recent().size(), RecentFiles::Most);
+        QCOMPARE(recent().size(), RecentFiles::MaxFiles);
         QCOMPARE(recent().at(0)->text(), u"&1  5.scenario (run)"_s);
         QCOMPARE(recent().at(0)->toolTip(), QDir::toNativeSeparators(path(u"5.scenario"_s)));
         QCOMPARE(recent().at(1)->text(), u"&2  11.scenario"_s);
         build();
-        QCOMPARE(recent().size(), RecentFiles::Most);
+        QCOMPARE(recent().size(), RecentFiles::MaxFiles);
         QCOMPARE(recent().at(0)->text(), u"&1  5.scenario (run)"_s);
     }
 

@@ -177,14 +177,14 @@ double Ensemble::cpuSeconds() const {
 
 double Ensemble::residentMiB() const {
     constexpr double KiBPerMiB = 1024;
-    double most = 0;
+    double peak = 0;
     for (const pid_t pid : m_pids) {
         if (pid == 0) continue;
         const std::string status = textOf("/proc/" + std::to_string(pid) + "/status");
         const auto at = status.find("VmRSS:");
-        if (at != std::string::npos) most = std::max(most, std::strtod(status.c_str() + at + 6, nullptr) / KiBPerMiB);
+        if (at != std::string::npos) peak = std::max(peak, std::strtod(status.c_str() + at + 6, nullptr) / KiBPerMiB);
     }
-    return most;
+    return peak;
 }
 
 }  // namespace qs::bench

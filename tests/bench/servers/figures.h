@@ -16,8 +16,8 @@ struct Figure {
     const char* description;
     const char* unit;
     bool moreIsBetter;
-    double bar;       ///< required advantage over Apache ZooKeeper, as a factor; 0: `most` applies instead
-    double most = 0;  ///< upper limit for quorumscope-replica alone, in `unit`; 0: none
+    double bar;        ///< required advantage over Apache ZooKeeper, as a factor; 0: `most` applies instead
+    double limit = 0;  ///< upper limit for quorumscope-replica alone, in `unit`; 0: none
 };
 /// All figures, in the order of the table.
 const std::vector<Figure>& allFigures();

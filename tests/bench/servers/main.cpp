@@ -17,7 +17,7 @@ using namespace qs::bench;
 
 /// Most failed measurements of Apache ZooKeeper in one run; each of them is repeated. One more ends the program. A
 /// failed measurement of quorumscope-replica ends it at once.
-constexpr std::size_t MostBroken = 5;
+constexpr std::size_t MaxRetries = 5;
 
 struct Options {
     std::string replica;
@@ -66,7 +66,7 @@ void print(const Samples& ours, const Samples& apache) {
             other = number(with);
             if (value > 0 && with > 0) ratio = number(f.moreIsBetter ? value / with : with / value) + "x";
         }
-        const std::string bar = f.bar > 0 ? "at least " + number(f.bar) + "x" : "at most " + number(f.most);
+        const std::string bar = f.bar > 0 ? "at least " + number(f.bar) + "x" : "at most " + number(f.limit);
         std::printf("| %s | %s | %s | %s | %s | %s |\n", f.description, f.unit, number(value).c_str(), other.c_str(),
                     ratio.c_str(), bar.c_str());
     }
@@ -85,7 +85,7 @@ int measure(const Options& options) {
             } catch (const std::runtime_error& problem) {
                 broken.push_back(std::string(group.description) + ": " + problem.what());
                 std::fprintf(stderr, "retrying the Apache measurement: %s\n", problem.what());
-                if (broken.size() > MostBroken) throw;
+                if (broken.size() > MaxRetries) throw;
             }
         }
     };

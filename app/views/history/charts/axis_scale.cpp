@@ -14,17 +14,17 @@ double niceCeiling(double value) {
     }
 }
 
-double niceStep(double seconds, int most) {
-    const double least = seconds / most;
+double niceStep(double seconds, int maxTicks) {
+    const double minStep = seconds / maxTicks;
     for (const double unit : {0.001, 0.01, 0.1, 1.0}) {
         for (const double step : {1.0, 2.0, 5.0}) {
-            if (step * unit >= least) return step * unit;
+            if (step * unit >= minStep) return step * unit;
         }
     }
     for (const double step : {10.0, 15.0, 30.0, 60.0, 120.0, 300.0, 600.0, 900.0, 1800.0, 3600.0}) {
-        if (step >= least) return step;
+        if (step >= minStep) return step;
     }
-    return niceCeiling(least / 3600) * 3600;
+    return niceCeiling(minStep / 3600) * 3600;
 }
 
 int decimalsOf(double step) {

@@ -14,7 +14,7 @@ inline double inSeconds(VirtualTime t) {
 double niceCeiling(double value);
 /// Seconds between two labels of a time axis: the smallest round span (0.001, 0.002, 0.005 ... 1, 2, 5, 10, 15, 30 s,
 /// 1 min ...) of which at most `most` fit into `seconds`. Requires: seconds > 0, most > 0.
-double niceStep(double seconds, int most);
+double niceStep(double seconds, int maxTicks);
 /// Number of decimals that a label needs for multiples of `step`, a result of niceStep().
 int decimalsOf(double step);
 

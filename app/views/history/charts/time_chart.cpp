@@ -22,9 +22,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int MostOfHeading = 4;       ///< a heading above the chart's height divided by this is shortened
-constexpr int LinesForQuarters = 16;   ///< least height of a plot with labels at the quarters, in lines of text
-constexpr double ColumnsPerLabel = 9;  ///< least distance of two labels of the time axis, in widths of a digit
+constexpr int HeadingHeightDivisor = 4;  ///< a heading above the chart's height divided by this is shortened
+constexpr int LinesForQuarters = 16;     ///< least height of a plot with labels at the quarters, in lines of text
+constexpr double ColumnsPerLabel = 9;    ///< least distance of two labels of the time axis, in widths of a digit
 
 QString coloured(const QColor& colour, const QString& text) {
     return u"<span style='color:%1'>%2</span>"_s.arg(colour.name(), text);
@@ -115,7 +115,7 @@ void TimeChart::sayHeading() {
             m_heading->setWrappedText(headingText(brief, true));
             m_brief = brief;
             m_headingRoom = headingHeight();
-            if (m_headingRoom <= height() / MostOfHeading) break;
+            if (m_headingRoom <= height() / HeadingHeightDivisor) break;
         }
     }
     m_heading->setWrappedText(headingText(m_brief, false));
@@ -129,8 +129,8 @@ QString TimeChart::headingText(bool brief, bool widest) const {
 void TimeChart::scaleTime(const TimeSpan& span) {
     m_span = span;
     const double length = inSeconds(span.length());
-    const int most = std::max(2, int(width() / (ColumnsPerLabel * fontMetrics().horizontalAdvance(u'0'))));
-    const double step = niceStep(length, most);
+    const int maxTicks = std::max(2, int(width() / (ColumnsPerLabel * fontMetrics().horizontalAdvance(u'0'))));
+    const double step = niceStep(length, maxTicks);
     m_time->setRange(inSeconds(span.from), inSeconds(span.to));
     m_time->setTickInterval(step);
     m_time->setLabelFormat(u"%.%1f s"_s.arg(decimalsOf(step)));

@@ -7,7 +7,7 @@ namespace qs::app {
 TimeSpan TimeWindow::span(VirtualTime now) const {
     switch (m_mode) {
         case Mode::LastMinute: {
-            const VirtualTime to = std::max(now, Least);
+            const VirtualTime to = std::max(now, MinLastMinuteSpan);
             return {std::max(to - Minute, VirtualTime{}), to};
         }
         case Mode::WholeRun:

@@ -18,7 +18,7 @@ public:
     enum class Mode { LastMinute, WholeRun, Zoomed };
     static constexpr VirtualTime Minute = VirtualTime::ofMs(60'000);
     /// Least span in Mode::LastMinute, also if the run is shorter.
-    static constexpr VirtualTime Least = VirtualTime::ofMs(10'000);
+    static constexpr VirtualTime MinLastMinuteSpan = VirtualTime::ofMs(10'000);
     /// Least span in the other modes.
     static constexpr VirtualTime Shortest = VirtualTime::ofMs(1'000);
 

@@ -28,14 +28,14 @@ namespace {
 
 constexpr int LinesShown = 8;
 constexpr int TellMs = 100;
-constexpr qsizetype MostHistory = 200;
-constexpr int MostPaths = 300;
+constexpr qsizetype MaxHistorySize = 200;
+constexpr int MaxPaths = 300;
 const QString HistoryKey = u"console/history"_s;
 
-/// Appends the paths of the znodes below `at`, parents first, until `out` has MostPaths.
+/// Appends the paths of the znodes below `at`, parents first, until `out` has MaxPaths.
 void addPaths(const tree::Tree& tree, const std::string& at, QStringList& out) {
     for (const std::string& name : tree.children(at)) {
-        if (out.size() >= MostPaths) return;
+        if (out.size() >= MaxPaths) return;
         const std::string path = std::string(at).append(at == "/" ? "" : "/").append(name);
         out.append(QString::fromStdString(path));
         addPaths(tree, path, out);
@@ -103,7 +103,7 @@ void CommandConsole::makeLog() {
     m_log->setAccessibleName(tr("Command log"));
     m_log->setReadOnly(true);
     m_log->setUndoRedoEnabled(false);
-    m_log->setMaximumBlockCount(static_cast<int>(LiveStatus::MostLines));
+    m_log->setMaximumBlockCount(static_cast<int>(LiveStatus::MaxLines));
     m_log->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_log->setFixedHeight(QFontMetrics(m_log->font()).lineSpacing() * LinesShown);
     m_log->setPlaceholderText(tr("Every command, typed or clicked, is logged here with its response."));
@@ -167,7 +167,7 @@ void CommandConsole::run() {
     if (text.isEmpty()) return;
     const QString kept = withoutPassword(text);
     if (m_history.isEmpty() || m_history.last() != kept) m_history.append(kept);
-    if (m_history.size() > MostHistory) m_history.removeFirst();
+    if (m_history.size() > MaxHistorySize) m_history.removeFirst();
     QSettings().setValue(HistoryKey, m_history);
     m_at = m_history.size();
     if (text.startsWith(u"say ")) {

@@ -18,8 +18,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int FilterDelayMs = 150;
-constexpr int RowAir = 6;     ///< room above and below the text of a row together
-constexpr int MostLines = 8;  ///< a longer text is cut; its tooltip has all of it
+constexpr int RowAir = 6;    ///< room above and below the text of a row together
+constexpr int MaxLines = 8;  ///< a longer text is cut; its tooltip has all of it
 
 /// Wraps the text of a row that is higher than others. Its first line stands where it stands in the other rows.
 class EventRow : public QStyledItemDelegate {
@@ -191,7 +191,7 @@ void EventList::fitRows() {
     const int one = rows.defaultSectionSize();
     const int line = m_view->fontMetrics().height();
     const int margin = 2 * (style()->pixelMetric(QStyle::PM_FocusFrameHMargin, nullptr, m_view) + 1);
-    const QRect room(0, 0, m_view->columnWidth(EventLogModel::What) - margin, MostLines * line);
+    const QRect room(0, 0, m_view->columnWidth(EventLogModel::What) - margin, MaxLines * line);
     const auto fit = [&](int row) {
         m_fitted.insert(row);
         const QString text = m_model.index(row, EventLogModel::What).data().toString();

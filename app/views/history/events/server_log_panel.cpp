@@ -22,7 +22,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int ReadEveryMs = 500;
-constexpr qint64 LongestRead =
+constexpr qint64 MaxReadBytes =
     qint64{256} * 1024;  ///< limit in bytes; of a larger addition to the log, only the end is read
 
 }  // namespace
@@ -47,7 +47,7 @@ ServerLogPanel::ServerLogPanel(std::map<NodeId, QString> logs, ViewState& state,
     m_view->setAccessibleName(tr("Server log"));
     m_view->setReadOnly(true);
     m_view->setWordWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
-    m_view->setMaximumBlockCount(static_cast<int>(MostLines));
+    m_view->setMaximumBlockCount(static_cast<int>(MaxLines));
     m_view->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     auto* open = new QPushButton(tr("Open &folder"), this);
     open->setToolTip(tr("Open the folder that contains this log"));
@@ -111,10 +111,10 @@ void ServerLogPanel::readNow() {
         m_partial.clear();
     }
     if (size == m_read || !file.open(QIODevice::ReadOnly)) return;
-    const bool skips = size - m_read > LongestRead;
-    if (skips) m_read = size - LongestRead;
+    const bool skips = size - m_read > MaxReadBytes;
+    if (skips) m_read = size - MaxReadBytes;
     file.seek(m_read);
-    QByteArray bytes = file.read(LongestRead);
+    QByteArray bytes = file.read(MaxReadBytes);
     m_read += bytes.size();
     if (skips) {
         m_partial.clear();
@@ -124,7 +124,7 @@ void ServerLogPanel::readNow() {
     qsizetype begin = 0;
     for (qsizetype end = m_partial.indexOf('\n'); end >= 0; end = m_partial.indexOf('\n', begin)) {
         m_lines.push_back(QString::fromUtf8(m_partial.constData() + begin, end - begin));
-        if (m_lines.size() > MostLines) m_lines.pop_front();
+        if (m_lines.size() > MaxLines) m_lines.pop_front();
         add(m_lines.back());
         begin = end + 1;
     }

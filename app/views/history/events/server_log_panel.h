@@ -21,7 +21,7 @@ class ServerLogPanel : public QWidget, public FindHere {
     Q_OBJECT
 public:
     /// Number of lines that are kept and can be filtered.
-    static constexpr std::size_t MostLines = 5000;
+    static constexpr std::size_t MaxLines = 5000;
 
     /// `logs`: path of each server's log file. The user chooses the server in the panel, or by selecting it in `state`.
     ServerLogPanel(std::map<NodeId, QString> logs, ViewState& state, QWidget* parent = nullptr);

@@ -11,18 +11,18 @@ namespace qs::app {
 
 namespace {
 
-constexpr double LeastGap = 26;    ///< least distance of two stops at different moments: room for a symbol
+constexpr double MinGap = 26;      ///< least distance of two stops at different moments: room for a symbol
 constexpr double LabelWidth = 92;  ///< least room for the words of a mark, and of a time without a leader
 constexpr double StepRoom = 124;   ///< room for the words of a mark after which the user goes on by hand
 constexpr VirtualTime Together = VirtualTime::ofMs(25);      ///< decisions, and faults, closer than this share a stop
 constexpr VirtualTime Succession = VirtualTime::ofMs(1000);  ///< decisions closer than this follow each other quickly
-constexpr int MostInARow = 4;
+constexpr int MaxConsecutiveCommits = 4;
 
 /// Distance of two stops between which this much time passed.
 double widthOf(VirtualTime passed) {
     constexpr double Unit = 50'000;  // microseconds that double the distance at first
     if (passed.us <= 0) return 0;
-    return std::min(BandIndex::Fold, LeastGap + LeastGap * std::log2(1 + static_cast<double>(passed.us) / Unit));
+    return std::min(BandIndex::Fold, MinGap + MinGap * std::log2(1 + static_cast<double>(passed.us) / Unit));
 }
 
 /// Distance of the stop from the mark before it, or from itself if it is a mark. No more than StepRoom.
@@ -110,9 +110,9 @@ double BandIndex::distance(std::size_t last, const BandStop& next) const {
     const auto later = std::ranges::upper_bound(m_reigns, last, {}, &Reign::stop);
     const bool nobodyLed = from.kind == BandStop::Kind::Leader && !std::prev(later)->leader;
     const bool needsLabel = from.isMark() && next.isMark() && (from.at != next.at || next.isStep);
-    const double least = nobodyLed || needsLabel ? LabelWidth : next.isStep ? LeastGap : 0;
+    const double minDistance = nobodyLed || needsLabel ? LabelWidth : next.isStep ? MinGap : 0;
     const double stepDistance = next.isStep && next.isMark() ? StepRoom - sinceMark(m_stops, last) : 0;
-    return std::max({widthOf(next.at - from.at), least, stepDistance});
+    return std::max({widthOf(next.at - from.at), minDistance, stepDistance});
 }
 
 /// By hand no time passes, so the present is as near to the newest mark as the words of both allow.
@@ -228,7 +228,7 @@ void BandIndex::takeDecision(const trace::Record& r) {
     const VirtualTime since = r.at - last.until;
     const bool follows = last.kind == BandStop::Kind::Decided && since < Succession;
     m_inARow = follows ? m_inARow : 0;
-    const bool joins = follows && (since < Together || m_inARow >= MostInARow);
+    const bool joins = follows && (since < Together || m_inARow >= MaxConsecutiveCommits);
     if (joins) {
         m_changed = true;
         ++last.count;

@@ -11,7 +11,7 @@ namespace qs::app {
 
 namespace {
 
-constexpr std::size_t MostOtherBars = 512;
+constexpr std::size_t MaxExternalBars = 512;
 
 struct HolderBars {
     Q_DECLARE_TR_FUNCTIONS(HolderBars)
@@ -39,8 +39,8 @@ void addOtherBars(std::vector<HolderBar>& out, const std::string& path, const Ba
     const VirtualTime end = index.live().now();
     const auto placeOf = [&](VirtualTime at) { return at >= end ? band.length() : band.placeOf(at, end); };
     const std::vector<Tenure>& tenures = clients.locks.tenures();
-    const std::size_t most = out.size() + MostOtherBars;
-    for (auto each = tenures.rbegin(); each != tenures.rend() && out.size() < most; ++each) {
+    const std::size_t limit = out.size() + MaxExternalBars;
+    for (auto each = tenures.rbegin(); each != tenures.rend() && out.size() < limit; ++each) {
         if (each->path != path || index.live().recipes().clientOf(each->session)) continue;
         const QString who = holderOf(*each, clients.requests);
         out.push_back({who, holderLabel(who, each->token), each->token, placeOf(each->from), placeOf(each->until)});

@@ -12,10 +12,10 @@ namespace qs::app {
 namespace {
 
 constexpr double DensePerPixel = 1.2;  ///< records per pixel above which a strip is dense
-constexpr double LeastColumn = 2;      ///< least width of a column of a dense strip, in pixels
+constexpr double MinColumnWidth = 2;   ///< least width of a column of a dense strip, in pixels
 constexpr double MessageWidth = 1;     ///< width of a message's line, in pixels; Qt paints thicker lines slowly
 constexpr double ArrowFrom = 14;       ///< least length of a line with an arrowhead, in pixels
-constexpr double LeastStretch = 0.6;   ///< stretches narrower than this many pixels are merged
+constexpr double MinSpanWidth = 0.6;   ///< stretches narrower than this many pixels are merged
 
 QColor colourOf(FaultKind kind, const Theme& t) {
     switch (kind) {
@@ -148,7 +148,7 @@ void StripPainter::paintStates(QPainter& p, double left, double right) const {
         while (it != all.end() && pixel(*it) < end) {
             const double from = std::max(left, pixel(*it));
             const auto next = std::partition_point(std::next(it), all.end(),
-                                                   [&](const Stretch& s) { return pixel(s) < from + LeastStretch; });
+                                                   [&](const Stretch& s) { return pixel(s) < from + MinSpanWidth; });
             const double to = next == all.end() ? end : std::min(end, pixel(*next));
             const Stretch& shown = *std::prev(next);
             paintStretch(p, shown, QRectF(from, y - LaneLayout::StripHalf, to - from, 2 * LaneLayout::StripHalf));
@@ -240,7 +240,7 @@ void StripPainter::paintDensity(QPainter& p, double left, double right) const {
     // Counts are known for whole blocks of records only, so a column covers at least one block on average.
     const auto records = static_cast<double>(std::max<std::uint64_t>(1, m_axis.firstAt(right) - first));
     const double width =
-        std::max(LeastColumn, (right - left) * static_cast<double>(TimelineIndex::BlockSize) / records);
+        std::max(MinColumnWidth, (right - left) * static_cast<double>(TimelineIndex::BlockSize) / records);
     std::array<std::vector<QRect>, static_cast<std::size_t>(Mark::Count)> bars;
     std::vector<MarkCounts> before;
     for (std::size_t lane = 0; lane < m_index.lanes().size(); ++lane)

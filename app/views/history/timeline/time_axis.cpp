@@ -15,9 +15,9 @@ double TimeAxis::length() const {
 }
 
 /// The scale at which the whole run fills the view. The run counts as at least 100 ms or 50 records long.
-double TimeAxis::leastScale() const {
-    const double least = m_mode == AxisMode::Time ? 100'000.0 : 50.0;
-    return std::max(1.0, m_width - EndMargin) / std::max(units(), least);
+double TimeAxis::minScale() const {
+    const double minUnits = m_mode == AxisMode::Time ? 100'000.0 : 50.0;
+    return std::max(1.0, m_width - EndMargin) / std::max(units(), minUnits);
 }
 
 double TimeAxis::pixelOf(VirtualTime at, std::uint64_t seq) const {
@@ -63,7 +63,7 @@ void TimeAxis::setMode(AxisMode mode) {
 
 void TimeAxis::zoom(double factor, double x) {
     const double unit = (m_left + x) / m_scale;
-    m_scale = std::clamp(m_scale * factor, leastScale(), std::max(leastScale(), mostScale()));
+    m_scale = std::clamp(m_scale * factor, minScale(), std::max(minScale(), maxScale()));
     scrollTo(unit * m_scale - x);
 }
 
@@ -72,7 +72,7 @@ void TimeAxis::scrollTo(double left) {
 }
 
 void TimeAxis::fit() {
-    m_scale = leastScale();
+    m_scale = minScale();
     scrollTo(0);
 }
 

@@ -51,8 +51,8 @@ public:
     void scrollToEnd() { scrollTo(length() + EndMargin - m_width); }
 
 private:
-    double leastScale() const;
-    double mostScale() const { return m_mode == AxisMode::Time ? 2.0 : 80.0; }
+    double minScale() const;
+    double maxScale() const { return m_mode == AxisMode::Time ? 2.0 : 80.0; }
     double units() const;
 
     const RecordStore* m_records;

@@ -104,8 +104,8 @@ void TimeBand::showCursor() {
 }
 
 void TimeBand::scrollTo(double back) {
-    const double most = std::max(0.0, m_band.length() + EndMargin - width() / typeScale());
-    const double wanted = std::clamp(back, 0.0, most);
+    const double maxOffset = std::max(0.0, m_band.length() + EndMargin - width() / typeScale());
+    const double wanted = std::clamp(back, 0.0, maxOffset);
     if (wanted == m_back) return;
     m_back = wanted;
     update();

@@ -19,14 +19,14 @@ namespace qs::app {
 namespace {
 
 constexpr double TickPixels = 90;
-constexpr int MostLabels = 200;
-constexpr int LongestChain = 64;
+constexpr int MaxLabels = 200;
+constexpr int MaxCauseChainLength = 64;
 
 /// The smallest number not below `least` that is 1, 2 or 5 times a power of ten.
-double niceStep(double least) {
-    const double power = std::pow(10.0, std::floor(std::log10(least)));
+double niceStep(double minStep) {
+    const double power = std::pow(10.0, std::floor(std::log10(minStep)));
     for (const double factor : {1.0, 2.0, 5.0}) {
-        if (power * factor >= least) return power * factor;
+        if (power * factor >= minStep) return power * factor;
     }
     return power * 10;
 }
@@ -136,9 +136,9 @@ void TimelineView::paintLabels(QPainter& p) const {
     };
     // Measuring text is slow, and most stretches are too narrow for their text. A cached lower bound of the text's
     // width rules these stretches out.
-    std::map<std::pair<trace::Role, bool>, double> least;
-    const auto leastWidth = [&](const Stretch& s) {
-        const auto [it, fresh] = least.try_emplace({s.role, s.frozen});
+    std::map<std::pair<trace::Role, bool>, double> minWidths;
+    const auto minWidth = [&](const Stretch& s) {
+        const auto [it, fresh] = minWidths.try_emplace({s.role, s.frozen});
         if (fresh) {
             Stretch shortest = s;
             shortest.epoch = Epoch{1};
@@ -155,11 +155,11 @@ void TimelineView::paintLabels(QPainter& p) const {
         const auto pixel = [&](const Stretch& s) { return m_axis.pixelOf(s.from, s.seq); };
         auto it = std::partition_point(all.begin(), all.end(), [&](const Stretch& s) { return pixel(s) <= left; });
         if (it != all.begin()) --it;
-        for (; it != all.end() && pixel(*it) < right && drawn < MostLabels; ++it) {
+        for (; it != all.end() && pixel(*it) < right && drawn < MaxLabels; ++it) {
             if (!it->alive) continue;
             const double from = std::max(left, pixel(*it)) + 3;
             const double to = std::next(it) == all.end() ? std::min(right, m_axis.length()) : pixel(*std::next(it));
-            if (leastWidth(*it) > to - from - 3) continue;
+            if (minWidth(*it) > to - from - 3) continue;
             const QString text = labelOf(*it);
             const double width = metrics.horizontalAdvance(text);
             if (width > to - from - 3) continue;
@@ -188,7 +188,7 @@ void TimelineView::paintSelection(QPainter& p) const {
     for (const std::uint64_t effect : records.effectsOf(seq))
         p.drawLine(here, point(effect));
     p.setPen(QPen(m_theme.accent, 2.4));
-    for (int i = 0; i < LongestChain && records.at(seq).cause != 0; ++i) {
+    for (int i = 0; i < MaxCauseChainLength && records.at(seq).cause != 0; ++i) {
         p.drawLine(point(records.at(seq).cause), point(seq));
         seq = records.at(seq).cause;
     }

@@ -16,7 +16,7 @@ namespace {
 
 constexpr double ZoomStep = 1.25;
 constexpr int MaxStrips = 24;
-constexpr int MostHeader = 160;  ///< greatest width of the names of the lanes
+constexpr int MaxHeaderWidth = 160;  ///< greatest width of the names of the lanes
 
 }  // namespace
 
@@ -53,9 +53,9 @@ void TimelineView::setTheme(const Theme& theme) {
     dropStrips();
 }
 
-int TimelineView::heightFor(int most) const {
-    const int lanes = 1 + std::min(most, m_index.membership().all().size());
-    return static_cast<int>(LaneLayout::RulerHeight + LaneLayout::LeastPitch * lanes);
+int TimelineView::heightFor(int maxReplicas) const {
+    const int lanes = 1 + std::min(maxReplicas, m_index.membership().all().size());
+    return static_cast<int>(LaneLayout::RulerHeight + LaneLayout::MinPitch * lanes);
 }
 
 // --- Following the run ---------------------------------------------------------------------------------------------
@@ -101,7 +101,7 @@ void TimelineView::relayout() {
     int widest = 0;
     for (std::size_t i = 0; i < m_timeline.lanes().size(); ++i)
         widest = std::max(widest, fontMetrics().horizontalAdvance(laneName(i)));
-    m_headerWidth = std::min(widest, MostHeader) + 22;
+    m_headerWidth = std::min(widest, MaxHeaderWidth) + 22;
     m_layout = LaneLayout::of(m_timeline.lanes(), viewport()->height());
     m_axis.setWidth(std::max(1.0, viewport()->width() - m_headerWidth));
     verticalScrollBar()->setRange(0, std::max(0, static_cast<int>(m_layout.height) - viewport()->height()));

@@ -78,7 +78,7 @@ private:
     static constexpr int StripWidth = 256;
 
     /// Height of the ruler, the lane of commands and the lanes of all replicas, but of `most` at most.
-    int heightFor(int most) const;
+    int heightFor(int maxReplicas) const;
     void onUpdated();
     void takeRecords();
     void dropStrips();

@@ -31,9 +31,9 @@ QString atomicityText(const WritePlan& plan) {
 DeleteDialog::DeleteDialog(const QStringList& paths, const WritePlan& plan, QWidget* parent)
     : QDialog(parent), m_count(plan.deletes) {
     setWindowTitle(tr("Delete"));
-    constexpr int MostNames = 5;
-    QString names = QStringList(paths.mid(0, MostNames)).join(u", "_s);
-    const auto others = static_cast<int>(paths.size()) - MostNames;
+    constexpr int MaxListedNames = 5;
+    QString names = QStringList(paths.mid(0, MaxListedNames)).join(u", "_s);
+    const auto others = static_cast<int>(paths.size()) - MaxListedNames;
     if (others > 0) names = tr("%1 and %n more znode(s)", nullptr, others).arg(names);
     const int below = m_count - static_cast<int>(paths.size());
     auto* question = named(wrappingLabel(below <= 0 ? tr("Delete %1?").arg(names)

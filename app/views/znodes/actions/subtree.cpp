@@ -16,8 +16,8 @@ using command::ClientVerb;
 namespace {
 
 /// Limits of one multi, well below ZooKeeper's packet limit of 1 MiB.
-constexpr std::size_t MostParts = 500;
-constexpr std::size_t MostBytes = 500'000;
+constexpr std::size_t MaxMultiOps = 500;
+constexpr std::size_t MaxMultiBytes = 500'000;
 
 bool isBelowOneOf(const std::set<std::string, std::less<>>& paths, std::string_view path) {
     for (auto end = path.rfind('/'); end != std::string_view::npos && end > 0; end = path.rfind('/', end - 1))
@@ -43,7 +43,7 @@ class Planner {
 public:
     void add(ClientPart p) {
         const std::size_t size = p.path.size() + p.data.size() + 64;
-        if (m_multi.parts.size() == MostParts || (m_bytes + size > MostBytes && !m_multi.parts.empty())) flush();
+        if (m_multi.parts.size() == MaxMultiOps || (m_bytes + size > MaxMultiBytes && !m_multi.parts.empty())) flush();
         m_bytes += size;
         m_multi.parts.push_back(std::move(p));
     }
@@ -179,7 +179,7 @@ std::vector<ClientRequest> aclRequestsBelow(const tree::Tree& tree, const std::s
 WritePlan movePlan(const tree::Tree& tree, const std::string& path, const std::string& target) {
     const std::vector<SubtreeZnode> znodes = subtreeOf(tree, path);
     const auto movable = [](const SubtreeZnode& z) { return isOpen(z) && z.kind == tree::ZnodeKind::Persistent; };
-    if (znodes.size() * 2 > MostParts || !std::all_of(znodes.begin(), znodes.end(), movable)) return {};
+    if (znodes.size() * 2 > MaxMultiOps || !std::all_of(znodes.begin(), znodes.end(), movable)) return {};
     WritePlan plan;
     Planner planner;
     for (const SubtreeZnode& znode : znodes) {

@@ -28,7 +28,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Largest file that importFrom() takes, as it reads the file as a whole.
-constexpr std::size_t MostFileBytes = std::size_t{256} * 1024 * 1024;
+constexpr std::size_t MaxFileBytes = std::size_t{256} * 1024 * 1024;
 const QString SubtreeMime = u"application/x-quorumscope-znodes"_s;
 constexpr qsizetype LongFileBytes =
     qsizetype{256} * 1024;  ///< size above which reading a file takes longer than a key may take
@@ -323,9 +323,9 @@ void ZnodeActions::writeDataFile() {
 void ZnodeActions::readDataFile() {
     const QString file = FileDialog(m_window, tr("Load data from file"), tr("All files (*)")).ask();
     if (file.isEmpty()) return;
-    constexpr std::size_t Most =
+    constexpr std::size_t MaxDataFileBytes =
         std::size_t{16} * 1024 * 1024;  // more than a znode can hold; the editor names the limit
-    const auto data = io::readFile(file.toStdString(), Most);
+    const auto data = io::readFile(file.toStdString(), MaxDataFileBytes);
     if (data) return emit dataRead(*data);
     QMessageBox::warning(m_window, tr("Could not read file"), QString::fromStdString(data.error().message()));
 }
@@ -383,7 +383,7 @@ void ZnodeActions::askImport() {
 
 void ZnodeActions::importFrom(const QString& file) {
     auto read = awaitAside(m_window, QFileInfo(file).size() > LongFileBytes, [file]() -> Result<SubtreeFile> {
-        const auto bytes = io::readFile(file.toStdString(), MostFileBytes);
+        const auto bytes = io::readFile(file.toStdString(), MaxFileBytes);
         if (!bytes) return Error{{}, bytes.error().text};
         return readSubtree(QByteArray::fromRawData(bytes->data(), static_cast<qsizetype>(bytes->size())));
     });

@@ -13,7 +13,7 @@ namespace {
 
 /// Number of transactions that grows() looks back for m_head. If m_head is farther back, the model walks the whole
 /// history again.
-constexpr int MostGrowth = 10'000;
+constexpr int MaxIncrementalTxns = 10'000;
 
 class Changes {
 public:
@@ -108,10 +108,10 @@ void HistoryModel::restart() {
     m_timer.start();
 }
 
-/// Whether `head` continues the listed history: m_head is at most MostGrowth transactions before it.
+/// Whether `head` continues the listed history: m_head is at most MaxIncrementalTxns transactions before it.
 bool HistoryModel::grows(trace::TxnRef head) const {
     trace::TxnRef at = head;
-    for (int i = 0; i < MostGrowth && at; ++i) {
+    for (int i = 0; i < MaxIncrementalTxns && at; ++i) {
         if (at == m_head) return true;
         at = m_tables.previous(at);
     }

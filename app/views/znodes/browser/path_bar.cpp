@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qsizetype MostNames = 200;
+constexpr qsizetype MaxCompletions = 200;
 
 }  // namespace
 
@@ -54,7 +54,7 @@ void PathBar::complete(const QString& typed) {
     QStringList names;
     m_tree().forEachChild(folder, [&](std::string_view name, const tree::Znode&) {
         if (name.starts_with(begin)) names.append(QString::fromStdString(childPath(folder, name)));
-        return names.size() < MostNames;
+        return names.size() < MaxCompletions;
     });
     m_names.setStringList(names);
 }

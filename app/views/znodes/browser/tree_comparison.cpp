@@ -5,7 +5,7 @@ namespace qs::app {
 void TreeComparison::compare(const tree::Tree& left, const tree::Tree& right) {
     if (m_latest && looksSame(m_latest->first, left) && looksSame(m_latest->second, right)) return;
     m_latest.emplace(left, right);
-    const bool isLong = left.size() + right.size() > MostAtOnce && !looksSame(left, right);
+    const bool isLong = left.size() + right.size() > MaxSynchronousZnodes && !looksSame(left, right);
     m_diff.make(isLong, [left, right] { return TreeDiff(left, right); });
 }
 

@@ -15,7 +15,7 @@ class TreeComparison : public QObject {
     Q_OBJECT
 public:
     /// Number of znodes in both trees together up to which compare() has its result at once.
-    static constexpr std::size_t MostAtOnce = 10'000;
+    static constexpr std::size_t MaxSynchronousZnodes = 10'000;
 
     /// Does nothing if the trees look the same as at the last call.
     void compare(const tree::Tree& left, const tree::Tree& right);

@@ -23,11 +23,11 @@ namespace {
 constexpr int NameWidth = 175;      ///< in pixels, if the data stand beside the names
 constexpr int MarkWidth = 96;       ///< in pixels
 constexpr int WidthWithData = 320;  ///< least width of the page, to be scaled, in which names leave room for data
-constexpr int LeastWidth = 220;     ///< in pixels: room for names at the fourth level
-constexpr int LeastRows = 3;        ///< the header among them
+constexpr int MinWidth = 220;       ///< in pixels: room for names at the fourth level
+constexpr int MinRows = 3;          ///< the header among them
 
 /// Most rows that one deed highlights. Qt goes through all highlighted cells at each change of the layout.
-constexpr int MostHighlighted = 1000;
+constexpr int MaxSelectedRows = 1000;
 
 /// Requires: all rows have one height.
 class LimitedView : public QTreeView {
@@ -49,7 +49,7 @@ protected:
 
 private:
     int rowPixels() const { return std::max(1, rowHeight(model()->index(0, 0))); }
-    bool isTooHigh(int pixels) const { return pixels / rowPixels() > MostHighlighted; }
+    bool isTooHigh(int pixels) const { return pixels / rowPixels() > MaxSelectedRows; }
 
     std::function<void()> m_refused;
 };
@@ -61,7 +61,7 @@ TreePage::TreePage(QWidget* parent)
       m_empty(wrappingLabel(m_stack)) {
     m_view->setObjectName(u"znodeTree"_s);
     m_view->setTextElideMode(Qt::ElideMiddle);
-    m_view->setMinimumHeight(fontMetrics().height() * LeastRows);
+    m_view->setMinimumHeight(fontMetrics().height() * MinRows);
     m_view->header()->setStretchLastSection(true);
     m_view->header()->resizeSection(TraceZnodeSource::Name, NameWidth);
     m_view->setColumnHidden(TraceZnodeSource::Marked, true);
@@ -75,7 +75,7 @@ TreePage::TreePage(QWidget* parent)
     m_empty->setForegroundRole(QPalette::PlaceholderText);
     m_stack->addWidget(m_empty);
     layout()->setSpacing(4);
-    setMinimumWidth(LeastWidth);
+    setMinimumWidth(MinWidth);
 
     connect(m_view, &QTreeView::activated, this, &TreePage::activated);
     connect(m_results, &QTreeView::activated, this, [this](const QModelIndex& row) {
@@ -97,7 +97,7 @@ TreePage::TreePage(QWidget* parent)
 
 void TreePage::sayTooMany() {
     emit said(tr("You can select at most %1 znodes at a time. To include all children, select their parent.")
-                  .arg(MostHighlighted));
+                  .arg(MaxSelectedRows));
 }
 
 void TreePage::resizeEvent(QResizeEvent* event) {

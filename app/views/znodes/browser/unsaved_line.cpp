@@ -23,13 +23,14 @@ std::vector<std::string> joined(std::vector<std::string> first, const std::vecto
 }
 
 QString formatPathList(const std::vector<std::string>& paths) {
-    constexpr std::size_t Most = 5;
+    constexpr std::size_t MaxListed = 5;
     QStringList out;
     for (const std::string& path : paths) {
-        if (static_cast<std::size_t>(out.size()) == Most) break;
+        if (static_cast<std::size_t>(out.size()) == MaxListed) break;
         out << abbreviated(QString::fromStdString(path));
     }
-    if (paths.size() > Most) out << UnsavedLine::tr("%n more", nullptr, static_cast<int>(paths.size() - Most));
+    if (paths.size() > MaxListed)
+        out << UnsavedLine::tr("%n more", nullptr, static_cast<int>(paths.size() - MaxListed));
     return out.join(u", "_s);
 }
 
@@ -65,8 +66,8 @@ void UnsavedLine::resizeEvent(QResizeEvent* event) {
 
 /// Shortens long paths in their middle, so that each has a share of the width.
 void UnsavedLine::showPaths() {
-    constexpr std::size_t Most = 3;
-    const std::size_t count = std::min(m_paths.size(), Most);
+    constexpr std::size_t MaxListed = 3;
+    const std::size_t count = std::min(m_paths.size(), MaxListed);
     if (count == 0) return clear();
     const QString line = tr("Could not save the report: %1");
     const int more = static_cast<int>(m_paths.size() - count);

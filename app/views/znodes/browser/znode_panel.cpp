@@ -38,7 +38,7 @@ namespace {
 constexpr int BarRoom = 10;  ///< room for the scroll bar of the details, in the right margin of the panel
 constexpr int DataTab = 0;
 constexpr int HistoryTab = 2;
-constexpr int LeastDetails = 4;  ///< least height of the details in lines of text
+constexpr int MinDetailsLines = 4;  ///< least height of the details in lines of text
 constexpr int RefreshMs = 120;
 constexpr int HiddenRefreshMs = 1000;  ///< a hidden panel still has actions in the menu, which need a tree
 /// After an update the panel waits this many times as long as the update took, so that a znode with very many children
@@ -148,14 +148,14 @@ QTabWidget* ZnodePanel::makeDetails() {
     m_details->addTab(m_stat, tr("St&at"));
     addDetails(m_history, tr("Histor&y"));
     addDetails(m_watches, tr("&Watches"));
-    m_stat->setMinimumHeight(LeastDetails * fontMetrics().height());
+    m_stat->setMinimumHeight(MinDetailsLines * fontMetrics().height());
     return m_details;
 }
 
 /// Adds a page that scrolls where the panel is low, so that the tree keeps its room.
 void ZnodePanel::addDetails(QWidget* page, const QString& title) {
     auto* area = new SteadyScrollArea;
-    area->setMinimumHeight(LeastDetails * fontMetrics().height());
+    area->setMinimumHeight(MinDetailsLines * fontMetrics().height());
     area->setMinimumWidth(page->minimumSizeHint().width() + BarRoom);
     area->setWidget(page);
     m_details->addTab(area, title);

@@ -91,7 +91,7 @@ void ZnodeSearch::visit(const std::string& path, const tree::Znode& znode) {
     ++m_visited;
     const QString text = QString::fromStdString(path);
     if (matches(text, *znode.data)) m_found.push_back({text, previewOf(znode.data)});
-    if (m_found.size() == MostMatches) finish(State::Done);
+    if (m_found.size() == MaxMatches) finish(State::Done);
 }
 
 void ZnodeSearch::report() {
@@ -108,8 +108,8 @@ QString ZnodeSearch::statusText() const {
     const QString counts = running()                   ? tr("%1 found, %2 searched…")
                            : m_state == State::Stopped ? tr("Stopped: %1 found, %2 searched.")
                                                        : tr("%1 found, %2 searched.");
-    QStringList sentences{m_rows == MostMatches ? tr("First %1 matches. Refine the search.").arg(m_rows)
-                                                : counts.arg(m_rows).arg(m_visited)};
+    QStringList sentences{m_rows == MaxMatches ? tr("First %1 matches. Refine the search.").arg(m_rows)
+                                               : counts.arg(m_rows).arg(m_visited)};
     if (m_skipped > 0) sentences << tr("%1 skipped (access denied).").arg(m_skipped);
     if (!m_problem.isEmpty()) sentences << m_problem;
     return sentences.join(u' ');

@@ -16,7 +16,7 @@ class ZnodeSearch : public TableModel {
 public:
     enum Column { Path, Content };
     /// The search ends at this number of matches.
-    static constexpr int MostMatches = 10'000;
+    static constexpr int MaxMatches = 10'000;
 
     explicit ZnodeSearch(ZnodeSource& source, QObject* parent = nullptr);
 

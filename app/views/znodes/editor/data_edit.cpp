@@ -12,8 +12,8 @@ namespace {
 constexpr int PauseMs = 400;
 
 std::optional<FormatProblem> mistakeIn(const QString& text, DataView view) {
-    constexpr qsizetype LongestChecked = 4 << 20;  // no znode holds more, even as hex
-    return text.size() > LongestChecked ? std::nullopt : problemIn(text, view.format);
+    constexpr qsizetype MaxValidatedLength = 4 << 20;  // no znode holds more, even as hex
+    return text.size() > MaxValidatedLength ? std::nullopt : problemIn(text, view.format);
 }
 
 }  // namespace

@@ -17,8 +17,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr std::size_t MostCharacters = std::size_t{64} * 1024;  ///< bytes shown one by one
-constexpr std::size_t MostUnpacked =
+constexpr std::size_t MaxHexDumpBytes = std::size_t{64} * 1024;  ///< bytes shown one by one
+constexpr std::size_t MaxDecompressedBytes =
     std::size_t{2} * 1024 * 1024;                         ///< a small file can unpack to a thousand times its size
 constexpr std::string_view GzipBegin("\x1f\x8b\x08", 3);  ///< RFC 1952: two bytes of every file, and the only method
 
@@ -46,7 +46,7 @@ QString characters(const std::string& bytes) {
         while (digits-- > 0)
             out += QLatin1Char("0123456789abcdef"[number >> (4 * digits) & 0xfU]);
     };
-    for (std::size_t from = 0; from < std::min(bytes.size(), MostCharacters); from += Each) {
+    for (std::size_t from = 0; from < std::min(bytes.size(), MaxHexDumpBytes); from += Each) {
         const std::string_view part = std::string_view(bytes).substr(from, Each);
         if (from > 0) out += u'\n';
         addHex(from, OffsetDigits);
@@ -59,9 +59,9 @@ QString characters(const std::string& bytes) {
         for (const char c : part)
             out += c >= 0x20 && c < 0x7f ? QChar(QLatin1Char(c)) : QChar(u'·');
     }
-    if (bytes.size() <= MostCharacters) return out;
+    if (bytes.size() <= MaxHexDumpBytes) return out;
     return out + u'\n' +
-           ReadOnlyFormatText::tr("… %n more byte(s)", nullptr, static_cast<int>(bytes.size() - MostCharacters));
+           ReadOnlyFormatText::tr("… %n more byte(s)", nullptr, static_cast<int>(bytes.size() - MaxHexDumpBytes));
 }
 
 /// Text that need not be UTF-8: printable characters of Latin-1, most of them letters of ASCII.
@@ -147,7 +147,7 @@ std::optional<std::size_t> unpackedSize(std::string_view bytes) {
     constexpr std::size_t Length = 4;
     if (!bytes.starts_with(GzipBegin) || bytes.size() < Length) return std::nullopt;
     const std::size_t size = numberOf(std::string(bytes.substr(bytes.size() - Length)), false);
-    return size <= MostUnpacked ? std::optional(size) : std::nullopt;
+    return size <= MaxDecompressedBytes ? std::optional(size) : std::nullopt;
 }
 
 std::optional<std::string> unpackedData(std::string_view bytes) {

@@ -189,7 +189,7 @@ std::string formattedJson(std::string_view text) {
         if (closes) --depth;
         const std::string_view token = walk.token();
         const std::size_t indent = 2 * std::min(depth, MaxIndentLevels);
-        if (const std::size_t most = at + indent + 1 + token.size(); most > out.size()) out.resize(2 * most, ' ');
+        if (const std::size_t needed = at + indent + 1 + token.size(); needed > out.size()) out.resize(2 * needed, ' ');
         if (hasOpened != closes || last == Comma) {
             out[at] = '\n';
             at += indent + 1;

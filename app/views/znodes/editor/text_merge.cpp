@@ -11,7 +11,7 @@ namespace {
 
 /// Limit of the pairs of lines that matchBetween() compares. Above it, all lines between the common beginning and the
 /// common end count as changed.
-constexpr int MostPairs = 1'000'000;
+constexpr int MaxComparisons = 1'000'000;
 
 /// Notes in `out` for each line of `a` the line of `b` that it matches, plus `offset`.
 /// The work grows with the changed lines of the shorter text, so that a long paste costs little. Source: Wu, Manber,
@@ -43,7 +43,7 @@ void matchBetween(std::span<const QStringView> a, std::span<const QStringView> b
     };
     const int last = n - m;
     for (int p = 0; snakes[on(last)].end < n; ++p) {
-        if (pairs >= MostPairs) return;
+        if (pairs >= MaxComparisons) return;
         for (int k = std::min(0, last) - p; k < last; ++k)
             extend(k);
         for (int k = std::max(0, last) + p; k >= last; --k)

@@ -71,10 +71,10 @@ class TstKeptServer : public QObject {
     std::unique_ptr<KeptServer> m_server;
     std::unique_ptr<test::Batches> m_batches;
 
-    void keep(qint64 most = KeptServer::MostKept) {
+    void keep(qint64 maxBytes = KeptServer::MaxTraceBytes) {
         m_handle = std::make_unique<BackendHandle>(std::make_unique<Idle>());
         m_desk = std::make_unique<EnsembleDesk>(*m_handle);
-        m_server = std::make_unique<KeptServer>(m_folder.path(), settingOf(m_options), *m_handle, *m_desk, most);
+        m_server = std::make_unique<KeptServer>(m_folder.path(), settingOf(m_options), *m_handle, *m_desk, maxBytes);
         m_batches = std::make_unique<test::Batches>();
         QVERIFY(m_server->listen().empty());
     }

@@ -30,7 +30,7 @@ private slots:
         QCOMPARE(report->mode, QStringLiteral("leader"));
         QVERIFY(report->zxid == Zxid::of(Epoch{1}, 7));
         QCOMPARE(report->latencyMs, 1.25);
-        QCOMPARE(report->mostLatencyMs, qint64{37});
+        QCOMPARE(report->maxLatencyMs, qint64{37});
         QCOMPARE(report->connections, 2);
         QCOMPARE(report->outstanding, 1);
         QCOMPARE(report->znodes, qint64{1004});

@@ -251,7 +251,7 @@ private slots:
     void aLongLogIsKeptInAFile() {
         SpooledText text;
         std::string whole;
-        for (int i = 0; whole.size() < 4 * SpooledText::MostInMemory; ++i) {
+        for (int i = 0; whole.size() < 4 * SpooledText::MaxInMemoryBytes; ++i) {
             const std::string piece = std::to_string(i) + std::string(static_cast<std::size_t>(i % 3000), 'x');
             text.append(piece);
             if (i % 5 == 0) {

@@ -302,7 +302,7 @@ private slots:
         QVERIFY(passed(c) == request(1) + "<close>");
     }
 
-    void longestFramePasses() {
+    void acceptsMaxSizeFrame() {
         OutsideConnection c = established();
         const std::string longest = frame(int32(1) + int32(1) + std::string(codec::MaxFrame - 8, 'x'));
         c.fromClient(longest, Start);

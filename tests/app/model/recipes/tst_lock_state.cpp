@@ -214,7 +214,7 @@ private slots:
             b.join("a", "x__lock__" + QString::number(i).rightJustified(10, u'0').toStdString());
         const LockState lock = b.look();
         QCOMPARE(lock.length, std::size_t{250});
-        QCOMPARE(lock.queue.size(), LockState::MostPlaces);
+        QCOMPARE(lock.queue.size(), LockState::MaxEntries);
     }
 
     /// A client that waited has lost no lock, though its session is over, too.
@@ -377,7 +377,7 @@ private slots:
             b.ensemble.remove("/lock/" + name);
         }
         b.ensemble.flush();
-        QVERIFY(b.clients.locks.tenures().size() <= LockLedger::MostTenures);
+        QVERIFY(b.clients.locks.tenures().size() <= LockLedger::MaxLockHolds);
     }
 
     void the_newest_path_comes_first() {

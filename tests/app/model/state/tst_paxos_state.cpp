@@ -316,7 +316,7 @@ private slots:
             for (const NodeId acceptor : rules.acceptors.nodes())
                 add(acceptor, trace::BallotPromised{ballot});
         }
-        QCOMPARE(state.ballots().size(), PaxosState::MostBallots);
+        QCOMPARE(state.ballots().size(), PaxosState::MaxBallots);
         QVERIFY(state.outlook(tables).isKnown && state.outlook(tables).any);
     }
 };

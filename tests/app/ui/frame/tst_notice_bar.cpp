@@ -22,7 +22,7 @@ private slots:
         bar.setGeometry(0, 0, 500, 40);
         window.show();
         const QSize hint = bar.sizeHint();
-        const QSize least = bar.minimumSizeHint();
+        const QSize minHint = bar.minimumSizeHint();
         auto* close = bar.findChild<QToolButton*>(u"noticeClose"_s);
         QVERIFY(!close->isVisible() && bar.plate().isEmpty());
         bar.setNotice(u"Port 2181 is in use."_s);
@@ -31,7 +31,7 @@ private slots:
         bar.setNotice(u"This is a very long notice. "_s.repeated(20));
         QCOMPARE(bar.plate(), QRect(0, 2, 500, 36));
         QCOMPARE(bar.sizeHint(), hint);
-        QCOMPARE(bar.minimumSizeHint(), least);
+        QCOMPARE(bar.minimumSizeHint(), minHint);
         QVERIFY(close->isVisible() && bar.plate().contains(close->geometry()));
         const QSignalSpy closed(&bar, &NoticeBar::closeAsked);
         QTest::mouseClick(close, Qt::LeftButton);

@@ -45,12 +45,12 @@ private slots:
         SentenceBar bar({&back, &forward, &why, &present});
         bar.say({u"A title."_s, u"What happened."_s, u"Why."_s});
         const QSize hint = bar.sizeHint();
-        const QSize least = bar.minimumSizeHint();
+        const QSize minHint = bar.minimumSizeHint();
         const QString much = u"Many things happened to many nodes. "_s.repeated(100);
         bar.say({much, much, much});
         present.setEnabled(false);
         QCOMPARE(bar.sizeHint(), hint);
-        QCOMPARE(bar.minimumSizeHint(), least);
+        QCOMPARE(bar.minimumSizeHint(), minHint);
         QVERIFY(bar.accessibleDescription().contains(much.trimmed()));
     }
 };

@@ -73,11 +73,11 @@ private slots:
         bench.order("propose P2 coffee");
         const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
         MessageCards cards(bench.index, bench.view);
-        std::size_t most = 0;
+        std::size_t maxCards = 0;
         for (int i = 0; i < 200; ++i) {
             bench.pass(1);
             cards.place(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(), MessageCards::Motion::Moves);
-            most = std::max(most, cards.cards().size());
+            maxCards = std::max(maxCards, cards.cards().size());
             for (std::size_t a = 0; a < cards.cards().size(); ++a) {
                 for (std::size_t b = 0; b < a; ++b)
                     QVERIFY(!cards.cards()[a].box.intersects(cards.cards()[b].box));
@@ -85,7 +85,7 @@ private slots:
                     QVERIFY(!boxOf(layout, node).contains(cards.cards()[a].box.center()));
             }
         }
-        QVERIFY(most >= 6);
+        QVERIFY(maxCards >= 6);
     }
 
     /// The words below a proposer can be read while its messages wait, however many acceptors it writes to.

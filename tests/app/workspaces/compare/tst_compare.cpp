@@ -96,7 +96,7 @@ QString figuresOf(const compare::Availability& available, compare::Consistency c
                .arg(lost.count())
                .arg(writes.count)
                .arg(writes.median.us) +
-           u"%1 reads in %2"_s.arg(reads.count).arg(reads.most99.us);
+           u"%1 reads in %2"_s.arg(reads.count).arg(reads.p99.us);
 }
 
 }  // namespace

@@ -223,7 +223,7 @@ private slots:
         if (isAsked) QTRY_VERIFY_WITH_TIMEOUT(server.childrenAsked > 0, PatienceMs);
         delete std::exchange(m_window, nullptr);
         QTRY_COMPARE_WITH_TIMEOUT(server.closedSessions.load(), 1, PatienceMs);
-        QCOMPARE(server.childrenAsked.load(), isAsked ? SubtreeWalk::MostAsked : 0);
+        QCOMPARE(server.childrenAsked.load(), isAsked ? SubtreeWalk::MaxInFlight : 0);
     }
 
     void aStoppedSearchAsksNoMoreAndKeepsItsHits() {
@@ -237,7 +237,7 @@ private slots:
         QCOMPARE(inSearch<QLabel>("znodeFindState")->text(), u"Stopped: 100 found, 101 searched."_s);
         delete std::exchange(m_window, nullptr);
         QTRY_COMPARE_WITH_TIMEOUT(server.closedSessions.load(), 1, PatienceMs);
-        QVERIFY(server.childrenAsked < 100 + SubtreeWalk::MostAsked);
+        QVERIFY(server.childrenAsked < 100 + SubtreeWalk::MaxInFlight);
     }
 
     void anOversizedFourLetterResponseIsDiscarded() {

@@ -176,10 +176,10 @@ private slots:
     }
 
     void longNamesWidenNothing() {
-        const int least = m_page->minimumSizeHint().width();
+        const int minimum = m_page->minimumSizeHint().width();
         const QString name(255, u'W');
         show({{{name, name, u"/s"_s, {}, 2}}, {{name, u"run"_s, u"/a"_s}, {name, u"run"_s, u"/b"_s}}});
-        QCOMPARE(m_page->minimumSizeHint().width(), least);
+        QCOMPARE(m_page->minimumSizeHint().width(), minimum);
         QCOMPARE(m_page->widget()->width(), m_page->viewport()->width());
         const auto* file = m_page->findChild<PageButton*>(u"startFile1"_s);
         QVERIFY(file->isElided());

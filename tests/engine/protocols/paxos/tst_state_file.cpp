@@ -25,7 +25,7 @@ private slots:
         faulty.accepted.reset();
         faulty.isFaulty = true;
         Durable longest = state();
-        longest.accepted->value = std::string(LongestValue, 'x');
+        longest.accepted->value = std::string(MaxValueBytes, 'x');
         for (const Durable& each : {Durable{}, state(), faulty, longest}) {
             const auto read = decodeState(encodeState(each));
             QVERIFY(read.ok());

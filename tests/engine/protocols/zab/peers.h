@@ -39,7 +39,7 @@ inline NodeSet setOf(std::initializer_list<std::uint8_t> ids) {
 /// Times between the faults of a storm, in ms.
 struct Faults {
     std::int64_t first = 1000;
-    std::int64_t mostBetween = 1500;
+    std::int64_t maxIntervalMs = 1500;
     /// Some servers run for a while without taking part in agreeing on an id, as Apache's servers do.
     bool mixed = false;
     /// This server loses its leader as soon as it serves. All servers have the pauses and the tick of server processes.
@@ -154,7 +154,7 @@ private:
     void later(VirtualTime delay, std::function<void()> what) {
         m_events.emplace(std::pair{m_now.us + delay.us, ++m_seq}, std::move(what));
     }
-    VirtualTime soon(std::int64_t most) { return VirtualTime{m_rng.between(100, most * 1000)}; }
+    VirtualTime soon(std::int64_t maxMs) { return VirtualTime{m_rng.between(100, maxMs * 1000)}; }
     void runUntil(VirtualTime end) {
         while (!m_events.empty() && m_events.begin()->first.first <= end.us && m_problem.empty()) {
             auto event = m_events.extract(m_events.begin());
@@ -401,7 +401,7 @@ private:
     }
     void disturb() {
         if (!m_storm) return;
-        later(soon(m_faults.mostBetween), [this] { disturb(); });
+        later(soon(m_faults.maxIntervalMs), [this] { disturb(); });
         Machine& m = m_machines.at(NodeId{static_cast<std::uint8_t>(m_rng.between(1, Servers))});
         const NodeId other{static_cast<std::uint8_t>(m_rng.between(1, Servers))};
         if (m_rng.chance(1, 3)) {

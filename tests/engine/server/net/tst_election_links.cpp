@@ -16,7 +16,7 @@ namespace {
 
 /// Highest number of connections that two servers may open before they settle on one. One or two are usual; a busy
 /// machine may need more.
-constexpr int MostConnections = 4;
+constexpr int MaxConnections = 4;
 
 std::uint16_t freePort(asio::io_context& loop, const std::string& address) {
     return asio::ip::tcp::acceptor(loop, {asio::ip::make_address(address), 0}).local_endpoint().port();
@@ -153,8 +153,8 @@ private slots:
             QVERIFY2(small.received > 0 && large.received > 0, "the servers did not exchange votes");
             // 30 ms are enough to exceed the limit if the servers keep replacing their connections.
             loop.run_for(std::chrono::milliseconds(30));
-            QVERIFY2(small.connections <= MostConnections, qPrintable(QString::number(small.connections)));
-            QVERIFY2(large.connections <= MostConnections, qPrintable(QString::number(large.connections)));
+            QVERIFY2(small.connections <= MaxConnections, qPrintable(QString::number(small.connections)));
+            QVERIFY2(large.connections <= MaxConnections, qPrintable(QString::number(large.connections)));
         }
     }
 };

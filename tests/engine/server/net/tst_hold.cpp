@@ -16,14 +16,14 @@ struct Held {
     asio::io_context loop;
     Turns::Clock::time_point now;
     int chores = 100;
-    int mostInARow = 0;  ///< chores between two rounds of the clients
+    int maxInARow = 0;  ///< chores between two rounds of the clients
     int inARow = 0;
     std::optional<Turns::Clock::duration> waited;  ///< by the packet
     Turns turns;
 
     /// `round`: time that the clients take between two turns.
-    Held(Turns::Clock::duration round, Turns::Clock::duration longestHold)
-        : turns(loop, longestHold,
+    Held(Turns::Clock::duration round, Turns::Clock::duration maxHold)
+        : turns(loop, maxHold,
                 {[this, round] {
                      now += round;
                      inARow = 0;
@@ -39,7 +39,7 @@ struct Held {
     bool doChore() {
         if (chores == 0) return false;
         now += 1ms;
-        mostInARow = std::max(mostInARow, ++inARow);
+        maxInARow = std::max(maxInARow, ++inARow);
         turns.hold(--chores > 0);
         turns.hurry(chores > 0);
         return chores > 0;
@@ -59,12 +59,12 @@ private slots:
     void busyClientsAndTheChoresGetTheSameTime() {
         const Held held(20ms, 1h);
         QVERIFY(*held.waited >= 200ms && *held.waited <= 220ms);
-        QCOMPARE(held.mostInARow, 20);
+        QCOMPARE(held.maxInARow, 20);
     }
 
-    void idleClientsWaitForOneChore() { QCOMPARE(Held(10us, 1h).mostInARow, 1); }
+    void idleClientsWaitForOneChore() { QCOMPARE(Held(10us, 1h).maxInARow, 1); }
 
-    void packetsPassAfterTheLongestHold() {
+    void packetsPassAfterMaxHold() {
         const Held held(5ms, 50ms);
         QVERIFY(*held.waited >= 50ms && *held.waited <= 56ms);
         QCOMPARE(held.chores, 0);

@@ -148,10 +148,10 @@ private slots:
         gathering.synced(30, 400us, 12);
         QCOMPARE(gathering.enough(), std::size_t{31});
         gathering.synced(500, 80ms, 300);
-        QCOMPARE(gathering.enough(), Gathering::MostGathered);
-        QVERIFY(gathering.patience() == Gathering::MostPatience);
+        QCOMPARE(gathering.enough(), Gathering::MaxBatchSize);
+        QVERIFY(gathering.patience() == Gathering::MaxDelay);
         gathering.synced(60, 80ms, 0);  // the estimated number of writers falls slowly
-        QCOMPARE(gathering.enough(), Gathering::MostGathered);
+        QCOMPARE(gathering.enough(), Gathering::MaxBatchSize);
         std::size_t rounds = 0;
         for (; gathering.enough() > 1; ++rounds)
             gathering.synced(1, 400us, 0);
@@ -209,10 +209,10 @@ private slots:
     }
 
     void whatNeedsNoSyncIsWrittenAtOnce() {
-        constexpr int Most = 10'000;
+        constexpr int MaxAttempts = 10'000;
         const QTemporaryDir folder;
         Disk disk(folder, false);
-        for (int i = 0; i < Most && !disk.wroteItself(); ++i) {
+        for (int i = 0; i < MaxAttempts && !disk.wroteItself(); ++i) {
             disk.append();
             QVERIFY(disk.heardOfAll());
         }

@@ -72,7 +72,7 @@ private slots:
         QVERIFY(file.open(QIODevice::ReadOnly));
         const node::Surroundings after = surroundings(config, nullptr);
         QCOMPARE(*after.openDescriptors, *before + 1);
-        QVERIFY(*after.mostDescriptors > *after.openDescriptors);
+        QVERIFY(*after.maxDescriptors > *after.openDescriptors);
     }
 };
 

@@ -340,7 +340,7 @@ private slots:
         server.around.logBytes = 8;
         server.around.environment = {{"host.name", "h"}, {"os.name", "Linux"}};
         server.around.openDescriptors = 12;
-        server.around.mostDescriptors = 1024;
+        server.around.maxDescriptors = 1024;
         server.around.logSyncs.emplace().add(7);
         server.around.connectionsRefused = 3;
         SAME(server.word("conf"),

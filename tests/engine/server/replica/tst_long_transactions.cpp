@@ -12,9 +12,9 @@ using namespace qs::node;
 namespace {
 
 /// Greatest size of a transaction that ZooKeeper's learners accept by default.
-constexpr std::size_t Longest = 2 * codec::MaxFrame;
+constexpr std::size_t MaxTxnBytes = 2 * codec::MaxFrame;
 
-std::size_t longestOf(const std::vector<tree::TxnPtr>& txns) {
+std::size_t maxSizeOf(const std::vector<tree::TxnPtr>& txns) {
     std::size_t out = 0;
     for (const tree::TxnPtr& txn : txns)
         out = std::max(out, codec::encodeTxn(*txn).size());
@@ -49,7 +49,7 @@ private slots:
                        codec::AuthRequest{0, "digest", tree::Data("somebody" + std::to_string(i) + ":secret")});
         const tree::AclList mine = tree::makeAcl({{tree::AllPerms, "auth", ""}});
         server.ask(client, 1, creates(0, 2000, 8, mine, 0));
-        QVERIFY2(longestOf(server.logged()) <= Longest, qPrintable(QString::number(longestOf(server.logged()))));
+        QVERIFY2(maxSizeOf(server.logged()) <= MaxTxnBytes, qPrintable(QString::number(maxSizeOf(server.logged()))));
         const auto* refused = std::get_if<tree::ErrorTxn>(&server.logged().back()->body);
         QVERIFY(refused && refused->code == tree::ErrorCode::MarshallingError);
         server.ask(client, 2, creates(0, 200, 8, mine, 0));
@@ -63,7 +63,7 @@ private slots:
             server.ask(client, i + 1, creates(1000 * i, 1000, 250, tree::openAcl(), 1));
         QVERIFY(server.replica().tree().find("/" + std::string(250, '0')));
         server.ask(client, 10, tree::CloseSessionRequest{});
-        QVERIFY2(longestOf(server.logged()) <= Longest, qPrintable(QString::number(longestOf(server.logged()))));
+        QVERIFY2(maxSizeOf(server.logged()) <= MaxTxnBytes, qPrintable(QString::number(maxSizeOf(server.logged()))));
         QVERIFY(std::holds_alternative<tree::CloseSessionTxn>(server.logged().back()->body));
         QVERIFY(server.closed(client));
         QVERIFY(!server.replica().tree().find("/" + std::string(250, '0')));

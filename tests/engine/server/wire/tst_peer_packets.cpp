@@ -15,7 +15,7 @@ using captured::hex;
 namespace {
 
 const Speaker Two{NodeId{2}, "server.1=a:1:2:participant\nversion=0"};
-constexpr std::size_t Longest = 1U << 20U;
+constexpr std::size_t MaxPacketBytes = 1U << 20U;
 
 /// Everything in a packet that its receiver sees, as 64-bit words, so that packets can be compared.
 std::vector<std::uint64_t> stateOf(const zab::QuorumPacket& packet) {
@@ -26,7 +26,7 @@ std::vector<std::uint64_t> stateOf(const zab::QuorumPacket& packet) {
 
 struct End {
     QuorumPackets packets;
-    explicit End(bool fromLeader, const std::string& all) : packets(fromLeader, Longest) { packets.feed(all); }
+    explicit End(bool fromLeader, const std::string& all) : packets(fromLeader, MaxPacketBytes) { packets.feed(all); }
 };
 
 tree::TxnPtr txn(std::uint32_t counter) {
@@ -226,7 +226,7 @@ private slots:
         for (std::uint32_t piece = 1; piece <= 3; ++piece)
             stream += encodeQuorumPacket(zab::SnapData{txn(1)->zxid, piece}, true, Two);
         stream += encodeQuorumPacket(zab::NewLeader{Epoch{2}}, true, Two);
-        QuorumPackets packets(true, Longest);
+        QuorumPackets packets(true, MaxPacketBytes);
         packets.feed(std::string_view(stream).substr(0, 100));
         QVERIFY(!packets.next());
         packets.feed(std::string_view(stream).substr(100));

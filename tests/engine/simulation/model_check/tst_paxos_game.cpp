@@ -123,7 +123,7 @@ private slots:
             PaxosGame game(rules);
             PaxosGame::State state = game.initial();
             for (int i = 0; i < 60; ++i) {
-                const std::uint32_t left = game.leastLeft(state);
+                const std::uint32_t left = game.minStepsToViolation(state);
                 const bool isWon = game.violated(state).has_value();
                 QCOMPARE(left == 0, isWon);
                 won += isWon;
@@ -131,7 +131,7 @@ private slots:
                 game.enabled(state, events);
                 if (events.empty() || isWon) break;
                 for (const PaxosGame::Event& event : events)
-                    QVERIFY(game.leastLeft(game.apply(state, event)) + 1 >= left);
+                    QVERIFY(game.minStepsToViolation(game.apply(state, event)) + 1 >= left);
                 state = game.apply(state, events[rng.below(events.size())]);
             }
         }

@@ -407,7 +407,8 @@ private slots:
     }
 
     void hugeTextIsRefused() {
-        QCOMPARE(message(std::string(LongestText + 1, '#')), QString("f.scenario: a scenario must not exceed 256 MiB"));
+        QCOMPARE(message(std::string(MaxScenarioBytes + 1, '#')),
+                 QString("f.scenario: a scenario must not exceed 256 MiB"));
     }
 
     void aByteOrderMarkIsSkipped() {

@@ -58,13 +58,13 @@ private slots:
             QVERIFY(tables.txn({old})->zxid == again->zxid);
         }
         QVERIFY(!tables.txn({10}));
-        QVERIFY(tables.txn({static_cast<std::uint32_t>(all.size() - Interner::LeastTxns)}));
+        QVERIFY(tables.txn({static_cast<std::uint32_t>(all.size() - Interner::MinRetainedTxns)}));
     }
 
     /// What a reader was handed last stays, even if nobody else holds it any more.
     void aTransactionThatIsNamedAgainStaysForItsReader() {
         Interner tables;
-        for (std::uint32_t i = 1; i < 2 * Interner::LeastTxns; ++i)
+        for (std::uint32_t i = 1; i < 2 * Interner::MinRetainedTxns; ++i)
             tables.intern(txnOf(1, i), TxnRef{i - 1});
         tables.forget();
         QVERIFY(tables.txn({5}));
@@ -81,7 +81,7 @@ private slots:
         Interner tables;
         const TextRef first = tables.intern(Text("first"));
         TextRef newest;
-        for (std::size_t i = 0; i < Interner::MostTexts; ++i)
+        for (std::size_t i = 0; i < Interner::MaxTexts; ++i)
             newest = tables.intern(Text(std::to_string(i)));
         QCOMPARE(QByteArray(tables.text(first).c_str()), QByteArray("first"));  // the records so far may name it
         tables.forget();
@@ -91,15 +91,15 @@ private slots:
         tables.forget();
         QVERIFY(tables.text(first).empty());
         QCOMPARE(QByteArray(tables.text(again).c_str()), QByteArray("first"));
-        QVERIFY(tables.intern(Text(std::to_string(Interner::MostTexts - 1))) == newest);
-        QCOMPARE(tables.textCount(), Interner::MostTexts + 3);
+        QVERIFY(tables.intern(Text(std::to_string(Interner::MaxTexts - 1))) == newest);
+        QCOMPARE(tables.textCount(), Interner::MaxTexts + 3);
     }
 
     void valuesOfPaxosAreNeverForgotten() {
         Interner tables;
         tables.setRoles(PaxosRules::apart(1, 3, 1));
         const TextRef value = tables.intern(Text("tea"));
-        for (std::size_t i = 0; i < 2 * Interner::MostTexts; ++i)
+        for (std::size_t i = 0; i < 2 * Interner::MaxTexts; ++i)
             tables.intern(Text(std::to_string(i)));
         QVERIFY(tables.intern(Text("tea")) == value);
     }

@@ -41,7 +41,7 @@ private slots:
         QCOMPARE(r.buffered(), std::string("th"));
     }
 
-    void longestFrameIsTakenAndOneByteMoreIsNot() {
+    void enforcesMaxFrameSize() {
         FrameReader r;
         r.feed(captured::frame(std::string(MaxFrame, 'x')));
         QCOMPARE(r.next().value().size(), MaxFrame);

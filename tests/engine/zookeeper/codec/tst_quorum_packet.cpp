@@ -16,10 +16,10 @@ using captured::hex;
 
 namespace {
 
-constexpr std::size_t Longest = 1U << 20U;
+constexpr std::size_t MaxPacketBytes = 1U << 20U;
 
 std::optional<RawPacket> readOne(const std::string& all) {
-    PacketReader reader(Longest);
+    PacketReader reader(MaxPacketBytes);
     reader.feed(all);
     return reader.next();
 }
@@ -95,7 +95,7 @@ private slots:
         const std::string ping = bytes("00000005 0000000100000000 00000000 ffffffff");
         const std::string all = encodeSnapshotStream(tree) + ping;
         for (const std::size_t piece : {std::size_t{1}, std::size_t{7}, std::size_t{1000}, all.size()}) {
-            PacketReader reader(Longest);
+            PacketReader reader(MaxPacketBytes);
             reader.expectSnapshot(tree.lastZxid());
             std::optional<tree::Tree> read;
             for (std::size_t at = 0; at < all.size(); at += piece) {
@@ -111,16 +111,16 @@ private slots:
     }
 
     void damageNamesItsPlace() {
-        PacketReader type(Longest);
+        PacketReader type(MaxPacketBytes);
         type.feed(bytes("00000005 0000000100000000 00000000 ffffffff 00000063"));
         QVERIFY(type.next());
         QVERIFY(!type.next());
         QCOMPARE(type.problem()->message(), std::string("byte 20: unknown packet type 99"));
-        PacketReader length(Longest);
+        PacketReader length(MaxPacketBytes);
         length.feed(bytes("00000002 0000000100000000 7fffffff"));
         QVERIFY(!length.next());
         QCOMPARE(length.problem()->message(), std::string("byte 12: invalid data length 2147483647"));
-        PacketReader signature(Longest);
+        PacketReader signature(MaxPacketBytes);
         std::string stream = encodeSnapshotStream(furnished());
         stream.back() = 'x';
         signature.expectSnapshot({});
@@ -137,7 +137,7 @@ private slots:
             for (int i = 0; i < 3; ++i)
                 changed[static_cast<std::size_t>(rng.between(0, static_cast<std::int64_t>(changed.size()) - 1))] =
                     static_cast<char>(rng.between(0, 255));
-            PacketReader reader(Longest);
+            PacketReader reader(MaxPacketBytes);
             if (round % 2 == 0) reader.expectSnapshot({});
             reader.feed(changed);
             while (reader.nextSnapshot() || reader.next()) {

@@ -199,7 +199,7 @@ private slots:
     }
 
     void aLargeTreeIsWrittenInSteps() {
-        constexpr int Znodes = 3 * codec::TreeWriter::MostZnodes;
+        constexpr int Znodes = 3 * codec::TreeWriter::MaxZnodesPerStep;
         History before = furnished();
         for (int i = 0; i < Znodes; ++i)
             before.create("/" + std::to_string(i), tree::ZnodeKind::Persistent, std::string(100, 'x'));
@@ -210,7 +210,7 @@ private slots:
             QVERIFY(w.bytes().size() < codec::TreeWriter::PieceBytes + 1000);
             all += w.take();
         }
-        QVERIFY(steps > 2 * Znodes / codec::TreeWriter::MostZnodes);  // all znodes are visited twice
+        QVERIFY(steps > 2 * Znodes / codec::TreeWriter::MaxZnodesPerStep);  // all znodes are visited twice
         codec::Writer whole;
         writeTree(before.tree, whole);
         QVERIFY(whole.bytes().starts_with(all));

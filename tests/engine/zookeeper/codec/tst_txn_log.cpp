@@ -36,9 +36,9 @@ std::string threeRecords(std::vector<std::size_t>& ends) {
     return file;
 }
 
-Result<codec::LogContent> readInPieces(std::string_view file, bool last, std::size_t most) {
+Result<codec::LogContent> readInPieces(std::string_view file, bool last, std::size_t maxChunk) {
     return codec::readLog([all = codec::bytesOf(file),
-                           most](std::span<char> into) { return all(into.first(std::min(most, into.size()))); },
+                           maxChunk](std::span<char> into) { return all(into.first(std::min(maxChunk, into.size()))); },
                           last);
 }
 
@@ -131,8 +131,8 @@ private slots:
                                         whole + std::string(100, '\0'), whole + std::string(100, '\0') + "x"}) {
             for (const bool last : {true, false}) {
                 const auto expected = codec::readLog(file, last);
-                for (const std::size_t most : {1U, 7U, 64U, 100'000U}) {
-                    const auto found = readInPieces(file, last, most);
+                for (const std::size_t maxChunk : {1U, 7U, 64U, 100'000U}) {
+                    const auto found = readInPieces(file, last, maxChunk);
                     QCOMPARE(found.ok(), expected.ok());
                     if (!found) {
                         QCOMPARE(found.error().message(), expected.error().message());

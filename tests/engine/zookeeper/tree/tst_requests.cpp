@@ -211,7 +211,7 @@ private slots:
             if (s.create(path, CreateMode::Persistent, -1, path).code == ErrorCode::Ok) paths.push_back(path);
         }
         MultiRequest quotas;
-        for (std::size_t i = 0; i < MostNewQuotas; ++i) {
+        for (std::size_t i = 0; i < MaxNewQuotas; ++i) {
             s.create(std::string(QuotaRoot) + paths[i]);
             quotas.parts.push_back(s.part(statsPath(paths[i])));
         }
@@ -223,7 +223,7 @@ private slots:
         }
         QVERIFY(calls > 30);
         std::move(application).finish(s.tree);
-        for (std::size_t i = 0; i < MostNewQuotas; ++i) {
+        for (std::size_t i = 0; i < MaxNewQuotas; ++i) {
             QuotaNumbers real{0, 0};
             s.tree.forEach([&](std::string_view path, const Znode& znode) {
                 if (path != paths[i] && !path.starts_with(paths[i] + "/")) return;
@@ -238,18 +238,18 @@ private slots:
     void aMultiCreatesFewQuotas() {
         Server s;
         MultiRequest many;
-        for (std::size_t i = 0; i <= MostNewQuotas; ++i) {
+        for (std::size_t i = 0; i <= MaxNewQuotas; ++i) {
             s.create("/zookeeper/quota/" + std::to_string(i));
             many.parts.push_back(s.part(statsPath("/" + std::to_string(i))));
         }
         QCOMPARE(codes(s.run(many)).back(), static_cast<int>(ErrorCode::BadArguments));
         many.parts.pop_back();
-        QCOMPARE(codes(s.run(many)), std::vector<int>(MostNewQuotas, 0));
+        QCOMPARE(codes(s.run(many)), std::vector<int>(MaxNewQuotas, 0));
     }
 
     void aNewPathHasALimit() {
         Server s;
-        const std::string longest = "/" + std::string(LongestPath - 1, 'x');
+        const std::string longest = "/" + std::string(MaxPathBytes - 1, 'x');
         QVERIFY(s.create(longest + "x").code == ErrorCode::BadArguments);
         QVERIFY(s.create(longest, CreateMode::PersistentSequential).code == ErrorCode::BadArguments);
         QVERIFY(s.create(longest).code == ErrorCode::Ok);

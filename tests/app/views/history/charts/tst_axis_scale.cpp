@@ -48,9 +48,9 @@ private slots:
     }
     void steps_are_round_and_few() {
         QFETCH(double, seconds);
-        QFETCH(int, most);
-        QTEST(niceStep(seconds, most), "step");
-        QTEST(decimalsOf(niceStep(seconds, most)), "decimals");
+        QFETCH(int, maxSteps);
+        QTEST(niceStep(seconds, maxSteps), "step");
+        QTEST(decimalsOf(niceStep(seconds, maxSteps)), "decimals");
     }
 
     void the_last_minute_moves_and_the_whole_run_grows() {

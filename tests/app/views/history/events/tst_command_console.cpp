@@ -132,13 +132,13 @@ private slots:
         RecordingSink sink;
         const TraceIndex index{{Membership::ofSize(3, 0)}};
         LiveStatus live;
-        for (std::size_t i = 0; i <= LiveStatus::MostLines; ++i)
+        for (std::size_t i = 0; i <= LiveStatus::MaxLines; ++i)
             live.tell(QString::number(i));
         const CommandConsole console(index, sink, live);
         const QStringList lines = console.findChild<QPlainTextEdit*>(u"consoleLog"_s)->toPlainText().split(u'\n');
-        QCOMPARE(lines.size(), static_cast<qsizetype>(LiveStatus::MostLines));
+        QCOMPARE(lines.size(), static_cast<qsizetype>(LiveStatus::MaxLines));
         QCOMPARE(lines.first(), u"1"_s);
-        QCOMPARE(lines.last(), QString::number(LiveStatus::MostLines));
+        QCOMPARE(lines.last(), QString::number(LiveStatus::MaxLines));
     }
 
     void the_history_outlives_the_window() {

@@ -79,7 +79,7 @@ private slots:
         append(1, much);
         const QStringList lines = read().split(u'\n');
         QCOMPARE(lines.last(), u"line 99999"_s);
-        QCOMPARE(lines.size(), static_cast<qsizetype>(ServerLogPanel::MostLines));
+        QCOMPARE(lines.size(), static_cast<qsizetype>(ServerLogPanel::MaxLines));
         QCOMPARE(lines.first(), u"line 95000"_s);
     }
 

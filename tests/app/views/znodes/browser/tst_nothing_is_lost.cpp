@@ -327,7 +327,8 @@ private:
     void undoAndRedo() {
         const QString before = text()->toPlainText();
         int steps = 0;
-        for (int most = 1 + static_cast<int>(m_rng.below(5)); steps < most && text()->document()->isUndoAvailable();)
+        for (int maxSteps = 1 + static_cast<int>(m_rng.below(5));
+             steps < maxSteps && text()->document()->isUndoAvailable();)
             ++steps, text()->undo();
         for (; steps > 0; --steps)
             text()->redo();

@@ -102,14 +102,14 @@ private slots:
 
     void too_many_matches_end_it() {
         test::SmallEnsemble e;
-        for (int i = 0; i < ZnodeSearch::MostMatches + 5; ++i)
+        for (int i = 0; i < ZnodeSearch::MaxMatches + 5; ++i)
             e.create("/n" + std::to_string(100000 + i));
         TraceZnodeSource source;
         source.setTrees(e.tree());
         ZnodeSearch search(source);
         search.start("/", u"n"_s, false);
         QTRY_VERIFY(!search.running());
-        QCOMPARE(search.rowCount(), ZnodeSearch::MostMatches);
+        QCOMPARE(search.rowCount(), ZnodeSearch::MaxMatches);
     }
 };
 

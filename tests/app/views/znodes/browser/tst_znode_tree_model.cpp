@@ -371,7 +371,7 @@ private slots:
     }
 
     void two_large_trees_are_listed_in_parts_and_compared_aside() {
-        constexpr int Count = TreeComparison::MostAtOnce;
+        constexpr int Count = TreeComparison::MaxSynchronousZnodes;
         const auto path = [](int number) { return "/" + std::to_string(100'000 + number); };
         Grower here;
         for (int i = 0; i < Count; i += 2)
