@@ -40,9 +40,9 @@ Theme themeFor(Scheme scheme) {
     t.goodSoft = pick(0xe9f5f0, 0x18312b);
     t.badSoft = pick(0xfbeeed, 0x37262a);
     t.clientSoft = pick(0xf9edf4, 0x3a2533);
-    t.goodIsland = pick(0xf0f8f5, 0x1a2b2b);
-    t.lookingIsland = pick(0xfbf8ec, 0x282925);
-    t.badIsland = pick(0xfcf4f3, 0x2b252c);
+    t.goodSide = pick(0xf0f8f5, 0x1a2b2b);
+    t.lookingSide = pick(0xfbf8ec, 0x282925);
+    t.badSide = pick(0xfcf4f3, 0x2b252c);
     return t;
 }
 

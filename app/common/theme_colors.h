@@ -50,9 +50,9 @@ struct Theme {
     QColor badSoft;
     QColor clientSoft;
     /// Grounds of the sides of a partition: one that can write, one that may soon, and one that cannot.
-    QColor goodIsland;
-    QColor lookingIsland;
-    QColor badIsland;
+    QColor goodSide;
+    QColor lookingSide;
+    QColor badSide;
 
     bool isDark() const { return scheme == Scheme::Dark; }
 };

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "app/model/store/text.h"
-#include "app/model/text/islands.h"
+#include "app/model/text/partition_sides.h"
 #include "app/model/text/paxos_text.h"
 #include "engine/base/check.h"
 

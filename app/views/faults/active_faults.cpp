@@ -1,5 +1,5 @@
 #include "app/model/store/text.h"
-#include "app/model/text/islands.h"
+#include "app/model/text/partition_sides.h"
 #include "app/model/text/paxos_text.h"
 #include "app/views/faults/fault_panel.h"
 #include "app/views/faults/fault_state.h"
@@ -109,11 +109,11 @@ QString delayText(const trace::LinkDelayed& d) {
 }
 
 /// The cuts that divide the ensemble into `sides`, as one fault.
-ActiveFault splitFault(const std::vector<Island>& sides, const TraceIndex& index) {
+ActiveFault splitFault(const std::vector<PartitionSide>& sides, const TraceIndex& index) {
     const command::Selection all{command::NodeSelector::all()};
     QStringList sizes;
     QStringList members;
-    for (const Island& side : sides) {
+    for (const PartitionSide& side : sides) {
         sizes << QString::number(side.nodes.size());
         members << listed(side.nodes);
     }
@@ -129,7 +129,7 @@ ActiveFault splitFault(const std::vector<Island>& sides, const TraceIndex& index
 }
 
 void addCuts(const TraceIndex& index, QList<ActiveFault>& faults) {
-    const std::vector<Island> sides = islandsOf(index.shown(), index.membership());
+    const std::vector<PartitionSide> sides = partitionSides(index.shown(), index.membership());
     if (!sides.empty()) {
         faults.append(splitFault(sides, index));
         return;

@@ -14,15 +14,15 @@ std::vector<QRectF> cardObstacles(const Scene& scene, const Layout& layout, Node
     Scene reserved;
     reserved.nodes = scene.nodes;
     reserved.reach = scene.reach;
-    for (std::size_t i = 0; i < layout.islands.size(); ++i) {
-        const IslandState state = scene.islands.empty() ? IslandState::CanWrite : scene.islands[i].state;
-        const NodeSet& members = layout.islands[i].nodes;
+    for (std::size_t i = 0; i < layout.sides.size(); ++i) {
+        const SideStatus state = scene.sides.empty() ? SideStatus::CanWrite : scene.sides[i].state;
+        const NodeSet& members = layout.sides[i].nodes;
         const auto leader = std::ranges::find_if(scene.nodes, [&members](const NodeItem& node) {
             return members.contains(node.id) && node.alive && node.role == trace::Role::Leading;
         });
         const bool isLed = leader != scene.nodes.end();
         const bool mayBeLed =
-            state == IslandState::CanWrite || state == IslandState::Electing || state == IslandState::LostLeader;
+            state == SideStatus::CanWrite || state == SideStatus::Electing || state == SideStatus::LostLeader;
         if (isLeaderless || (!isLed && !mayBeLed)) continue;  // This side makes no proposals.
         reserved.pies.emplace_back();
         reserved.pies.back().leader = isLed ? leader->id : members.nodes().front();
@@ -55,7 +55,7 @@ void CardLayer::place(Scene& scene, const Scene& painted, const Layout& layout, 
     if (scene.reach.has_value() != painted.reach.has_value() ||
         !std::ranges::equal(scene.links, painted.links, {}, faults, faults))
         reset();
-    if (scene.islands != painted.islands) m_attempted = {};  // Space reserved for proposals may have become free.
+    if (scene.sides != painted.sides) m_attempted = {};  // Space reserved for proposals may have become free.
     NodeSet nodes;
     for (const ClientCard& card : scene.cards)
         nodes.insert(card.node);

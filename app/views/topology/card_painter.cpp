@@ -41,9 +41,9 @@ qreal minWidthOf(const ClientCard& card, qreal scale) {
 
 /// Part of the scene in which a card of the node may stand.
 QRectF roomOf(NodeId node, const Layout& layout, const QRectF& area) {
-    const QRectF& box = layout.islandOf(node).box;
+    const QRectF& box = layout.sideOf(node).box;
     return box.isNull() ? area.adjusted(CardGap, CardGap, -CardGap, -CardGap)
-                        : box.adjusted(CardGap, IslandTitleHeight * layout.scale, -CardGap, -CardGap);
+                        : box.adjusted(CardGap, SideTitleHeight * layout.scale, -CardGap, -CardGap);
 }
 
 /// Looks for the best free place for the card of one node.
@@ -51,7 +51,7 @@ class PlaceSearch {
 public:
     PlaceSearch(NodeId node, const Layout& layout, const std::vector<QRectF>& taken)
         : m_centre(layout.centres.at(node)), m_layout(layout), m_taken(taken) {
-        const std::vector<NodeId> members = layout.islandOf(node).nodes.nodes();
+        const std::vector<NodeId> members = layout.sideOf(node).nodes.nodes();
         for (const NodeId a : members)
             for (const NodeId b : members)
                 if (a < b) m_links.emplace_back(layout.centres.at(a), layout.centres.at(b));

@@ -6,7 +6,7 @@
 namespace qs::app {
 
 QString ClockLayer::partitionAge(const Scene& scene, VirtualTime now) const {
-    return scene.islands.empty() ? QString() : SceneText::age(now - m_index.shown().cutAt());
+    return scene.sides.empty() ? QString() : SceneText::age(now - m_index.shown().cutAt());
 }
 
 /// The selected node shows all its timers. Other nodes show only the timer that ends an election.

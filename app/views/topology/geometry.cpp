@@ -100,8 +100,8 @@ std::optional<NodeId> nodeAt(const Layout& layout, QPointF point) {
 std::optional<DirectedLink> linkAt(const Layout& layout, QPointF point, qreal reach) {
     std::optional<DirectedLink> best;
     qreal nearest = reach;
-    for (const IslandPlace& island : layout.islands) {
-        const std::vector<NodeId> nodes = island.nodes.nodes();
+    for (const SideRegion& group : layout.sides) {
+        const std::vector<NodeId> nodes = group.nodes.nodes();
         for (const NodeId a : nodes) {
             for (const NodeId b : nodes) {
                 if (a == b) continue;

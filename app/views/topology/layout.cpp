@@ -21,8 +21,8 @@ constexpr int ManyNodes = 6;              ///< number of nodes on an island abov
 constexpr qreal LabelWidth = 110;         ///< space for the label beside a node, with the gap between them
 constexpr qreal LabelHeight = 48;         ///< space for the label below or above a node
 constexpr qreal ObserverWidth = 120;
-constexpr qreal IslandGap = 52;    ///< space between two islands, where the cut is shown
-constexpr qreal IslandBase = 104;  ///< part of an island's width that does not depend on its members
+constexpr qreal SideGap = 52;         ///< space between two islands, where the cut is shown
+constexpr qreal SideBaseWidth = 104;  ///< part of an island's width that does not depend on its members
 constexpr qreal Margin = 12;
 constexpr qreal ProposalsRoom = 112;    ///< half of the width of three proposals side by side, with a margin
 constexpr qreal MinWidthForCard = 340;  ///< width of an island that has room for proposals and a card side by side
@@ -211,7 +211,7 @@ QPointF placeNodes(Layout& out, NodeSet nodes, const Membership& membership, con
 /// Divides the area into one box for each side, from the left, in as many rows as they need.
 std::vector<QRectF> boxesOf(const std::vector<NodeSet>& sides, const QRectF& area, qreal scale) {
     if (sides.empty()) return {};
-    const qreal gap = IslandGap * scale;
+    const qreal gap = SideGap * scale;
     const qreal narrowest = std::clamp(area.width() * 0.24, 150.0, 200 * scale);
     const auto fit = std::max<std::size_t>(1, static_cast<std::size_t>((area.width() + gap) / (narrowest + gap)));
     const std::size_t rows = (sides.size() + fit - 1) / fit;
@@ -226,7 +226,7 @@ std::vector<QRectF> boxesOf(const std::vector<NodeSet>& sides, const QRectF& are
                                               sides.begin() + static_cast<std::ptrdiff_t>(end), qreal{0},
                                               [](qreal sum, const NodeSet& side) { return sum + side.size(); });
         // Each island has an equal part, and the rest of the width is divided by members.
-        const qreal equal = std::min(std::max(IslandBase * scale, width / count * 0.25), width / count);
+        const qreal equal = std::min(std::max(SideBaseWidth * scale, width / count * 0.25), width / count);
         qreal x = area.left();
         for (std::size_t i = first; i < end; ++i) {
             const qreal own = equal + (width - equal * count) * sides[i].size() / members;
@@ -257,18 +257,18 @@ qreal radiusFor(const Membership& membership, const std::vector<NodeSet>& sides,
 
 }  // namespace
 
-const IslandPlace& Layout::islandOf(NodeId node) const {
+const SideRegion& Layout::sideOf(NodeId node) const {
     const auto it =
-        std::find_if(islands.begin(), islands.end(), [node](const IslandPlace& i) { return i.nodes.contains(node); });
-    QS_CHECK(it != islands.end());
+        std::find_if(sides.begin(), sides.end(), [node](const SideRegion& i) { return i.nodes.contains(node); });
+    QS_CHECK(it != sides.end());
     return *it;
 }
 
 std::vector<QRectF> gapsOf(const Layout& layout) {
     std::vector<QRectF> out;
-    for (std::size_t i = 1; i < layout.islands.size(); ++i) {
-        const QRectF& left = layout.islands[i - 1].box;
-        const QRectF& right = layout.islands[i].box;
+    for (std::size_t i = 1; i < layout.sides.size(); ++i) {
+        const QRectF& left = layout.sides[i - 1].box;
+        const QRectF& right = layout.sides[i].box;
         if (left.right() < right.left()) out.emplace_back(left.topRight(), right.bottomLeft());
     }
     return out;
@@ -279,16 +279,15 @@ Layout layoutOf(const Membership& membership, const std::vector<NodeSet>& sides,
     const qreal margin = std::clamp(room * 0.053, 8.0, 32 * scale);
     const QRectF area = QRectF({}, size).adjusted(margin, margin, -margin, -margin);
     const std::vector<QRectF> boxes = boxesOf(sides, area, scale);
-    const auto inside = [scale](const QRectF& box) { return box.adjusted(0, IslandTitleHeight * scale, 0, -Margin); };
+    const auto inside = [scale](const QRectF& box) { return box.adjusted(0, SideTitleHeight * scale, 0, -Margin); };
     Layout out;
     out.scale = scale;
     out.nodeRadius = radiusFor(membership, sides, room, scale);
     for (const QRectF& box : boxes)
         out.nodeRadius = std::clamp((inside(box).height() - LabelHeight * scale) / 2.8, 1.0, out.nodeRadius);
-    if (sides.empty())
-        out.islands.push_back({membership.all(), {}, placeNodes(out, membership.all(), membership, area)});
+    if (sides.empty()) out.sides.push_back({membership.all(), {}, placeNodes(out, membership.all(), membership, area)});
     for (std::size_t i = 0; i < sides.size(); ++i)
-        out.islands.push_back({sides[i], boxes[i], placeNodes(out, sides[i], membership, inside(boxes[i]))});
+        out.sides.push_back({sides[i], boxes[i], placeNodes(out, sides[i], membership, inside(boxes[i]))});
     out.nodeRadius = std::min(out.nodeRadius, minNodeDistance(out) * RadiusOfDistance);
     return out;
 }

@@ -15,7 +15,7 @@ namespace qs::app {
 enum class LabelSide { Right, Left, Below, Above };
 
 /// The place of nodes that reach each other.
-struct IslandPlace {
+struct SideRegion {
     NodeSet nodes;
     QRectF box;      ///< frame of the island; null if the ensemble is whole
     QPointF middle;  ///< place between the nodes, for the proposals of their leader
@@ -24,21 +24,21 @@ struct IslandPlace {
 struct Layout {
     std::map<NodeId, QPointF> centres;
     std::map<NodeId, LabelSide> labels;
-    std::vector<IslandPlace> islands;  ///< the sides of a partition, from the left; one place if the ensemble is whole
-    std::map<NodeId, QSizeF> boxes;    ///< sizes of the nodes that are boxes; all others are discs
-    QRectF headline;                   ///< room for the headline; null: there is none
-    QRectF tallies;                    ///< room for the tallies of ballots; null: there are none
+    std::vector<SideRegion> sides;   ///< the sides of a partition, from the left; one place if the ensemble is whole
+    std::map<NodeId, QSizeF> boxes;  ///< sizes of the nodes that are boxes; all others are discs
+    QRectF headline;                 ///< room for the headline; null: there is none
+    QRectF tallies;                  ///< room for the tallies of ballots; null: there are none
     qreal nodeRadius = 0;
     qreal scale = 1;  ///< factor by which type is larger than its usual size
 
-    const IslandPlace& islandOf(NodeId node) const;
+    const SideRegion& sideOf(NodeId node) const;
 };
 
 /// The gaps between islands that stand side by side.
 std::vector<QRectF> gapsOf(const Layout& layout);
 
 /// Height of the title of an island at scale 1.
-constexpr qreal IslandTitleHeight = 56;
+constexpr qreal SideTitleHeight = 56;
 
 /// Places three voters as left, top and right, four as left, top, right and bottom, and five or more on a ring from its
 /// top; observers stand in columns at the right. `sides`: the sides of a partition; each gets an island, in which its

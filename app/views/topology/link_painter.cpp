@@ -88,7 +88,7 @@ void paintFaultIcon(QPainter& p, LinkFaultKind kind, QPointF c, const QColor& co
 /// link runs through their place.
 QPointF leanOf(const LinkItem& link, const Layout& layout, const QRectF& labels, const std::vector<QRectF>& taken) {
     if (std::ranges::none_of(taken, [&labels](const QRectF& each) { return each.intersects(labels); })) return {};
-    const QPointF away = labels.center() - layout.islandOf(link.from).middle;
+    const QPointF away = labels.center() - layout.sideOf(link.from).middle;
     const qreal length = std::hypot(away.x(), away.y());
     return length < layout.nodeRadius ? QPointF() : away / length;
 }

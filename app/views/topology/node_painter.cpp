@@ -223,7 +223,7 @@ QPointF satellitePoint(const Layout& layout, const NodeItem& node, std::size_t i
     const QPointF c = layout.centres.at(node.id);
     const qreal r = layout.nodeRadius + SatelliteGap;
     const bool aside = layout.labels.at(node.id) == LabelSide::Below;
-    const bool left = c.x() < layout.islandOf(node.id).middle.x();
+    const bool left = c.x() < layout.sideOf(node.id).middle.x();
     const qreal towards = !aside ? M_PI / 2 : left ? M_PI : 0;
     const auto count = static_cast<qreal>(std::min(node.clients.size(), MaxSatellites));
     const qreal angle = towards + (static_cast<qreal>(i) - (count - 1) / 2) * SatelliteStep / r;

@@ -44,7 +44,7 @@ public:
             placeBoxes(m_size.width() * 0.52);
             placeDiscs(m_rules.learners, m_size.width() - side);
         }
-        m_out.islands.push_back({m_rules.all(), {}, m_area.center()});
+        m_out.sides.push_back({m_rules.all(), {}, m_area.center()});
         return std::move(m_out);
     }
 

@@ -18,24 +18,24 @@ constexpr qreal PieLabelHeight = 42;
 constexpr qreal PieRim = 4;
 
 std::size_t neighbours(const Layout& layout, const std::vector<PieItem>& pies, std::size_t i) {
-    const NodeSet& island = layout.islandOf(pies[i].leader).nodes;
+    const NodeSet& side = layout.sideOf(pies[i].leader).nodes;
     return static_cast<std::size_t>(
-        std::count_if(pies.begin(), pies.end(), [&](const PieItem& pie) { return island.contains(pie.leader); }));
+        std::count_if(pies.begin(), pies.end(), [&](const PieItem& pie) { return side.contains(pie.leader); }));
 }
 
 /// The middle of the greatest triangle between the leader and two neighbours in which a proposal leaves the lines of
 /// the leader free. If there is none, it covers no node, at least.
 QPointF middleOf(const Layout& layout, NodeId leader) {
-    const IslandPlace& island = layout.islandOf(leader);
+    const SideRegion& side = layout.sideOf(leader);
     const QPointF from = layout.centres.at(leader);
     std::vector<QPointF> others;
-    for (const NodeId node : island.nodes.nodes())
+    for (const NodeId node : side.nodes.nodes())
         if (node != leader) others.push_back(layout.centres.at(node) - from);
     std::sort(others.begin(), others.end(),
               [](QPointF a, QPointF b) { return std::atan2(a.y(), a.x()) < std::atan2(b.y(), b.x()); });
     const QSizeF size(PieTextWidth * layout.scale, 2 * pieRadius(layout) + PieLabelHeight * layout.scale);
     const QPointF corner(size.width() / 2, size.height() / 2);
-    QPointF best = island.middle;
+    QPointF best = side.middle;
     std::pair<int, qreal> greatest{0, 0};
     const auto freedomAt = [&](QPointF middle) {
         const QRectF box(middle - corner, size);
@@ -168,10 +168,10 @@ QString pieTitle(const PieItem& pie, bool alone, qreal width) {
 }
 
 QPointF piePoint(const Layout& layout, const std::vector<PieItem>& pies, std::size_t i) {
-    const IslandPlace& island = layout.islandOf(pies[i].leader);
+    const SideRegion& side = layout.sideOf(pies[i].leader);
     const auto before =
         static_cast<qreal>(std::count_if(pies.begin(), pies.begin() + static_cast<std::ptrdiff_t>(i),
-                                         [&](const PieItem& pie) { return island.nodes.contains(pie.leader); }));
+                                         [&](const PieItem& pie) { return side.nodes.contains(pie.leader); }));
     const auto count = static_cast<qreal>(neighbours(layout, pies, i));
     return middleOf(layout, pies[i].leader) +
            QPointF(PieStep * (before - (count - 1) / 2), -PieLabelHeight / 2) * layout.scale;

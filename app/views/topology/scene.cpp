@@ -28,11 +28,11 @@ NodeItem nodeItem(const NodeView& n, const TraceIndex& index) {
 }
 
 /// The looking nodes whose votes can elect a leader: a quorum of voters reaches each other.
-NodeSet electorate(const std::vector<Island>& islands, const TraceIndex& index) {
+NodeSet electorate(const std::vector<PartitionSide>& sides, const TraceIndex& index) {
     NodeSet out;
-    for (const Island& island : islands)
-        if (island.state == IslandState::Electing) out = out.unite(island.voting);
-    if (!islands.empty()) return out;
+    for (const PartitionSide& side : sides)
+        if (side.state == SideStatus::Electing) out = out.unite(side.voting);
+    if (!sides.empty()) return out;
     for (const NodeId voter : index.membership().voters.nodes())
         if (index.node(voter).alive && !index.node(voter).frozen) out.insert(voter);
     return index.membership().isQuorum(out) ? out : NodeSet();
@@ -85,7 +85,7 @@ void addLinks(Scene& s, const TraceIndex& index, const ViewState& state, const S
         if (!s.passages.shows(flight, state)) continue;
         busy[std::min(flight.from, flight.message.to).value].insert(std::max(flight.from, flight.message.to));
     }
-    const bool whole = s.islands.empty();
+    const bool whole = s.sides.empty();
     const DirectedLink item = chosen(focus, state);
     for (const auto& [a, one] : index.nodes()) {
         for (const auto& [b, other] : index.nodes()) {
@@ -145,19 +145,19 @@ bool mayTalk(NodeId a, NodeId b, const PaxosRules& rules) {
 
 Scene sceneOf(const TraceIndex& index, const ViewState& state, const SceneFocus& focus, const RequestLedger& requests) {
     Scene s;
-    const std::vector<Island> islands = islandsOf(index.shown(), index.membership());
-    for (const Island& island : islands) {
-        const QString share = islandShare(island, index.membership());
-        s.islands.push_back({island.nodes, island.state, islandTitle(island, index.membership()),
-                             share + QLatin1Char('\n') + sideStatusText(island.state)});
+    const std::vector<PartitionSide> sides = partitionSides(index.shown(), index.membership());
+    for (const PartitionSide& side : sides) {
+        const QString share = sideShare(side, index.membership());
+        s.sides.push_back({side.nodes, side.state, sideTitle(side, index.membership()),
+                           share + QLatin1Char('\n') + sideStatusText(side.state)});
     }
     const bool isPaxos = index.setting().protocol == Protocol::Paxos;
     if (isPaxos) s.paxos = paxosSceneOf(index);
     if (!isPaxos) s.reach = reachOf(index.shown(), index.membership());
-    s.passages = Passages(index, !s.islands.empty());
+    s.passages = Passages(index, !s.sides.empty());
     if (focus.keyboard && !focus.item.second) s.focus = focus.item.first;
     if (focus.item.second) s.focused = focus.item;
-    const NodeSet voting = electorate(islands, index);
+    const NodeSet voting = electorate(sides, index);
     for (const auto& [id, node] : index.nodes()) {
         s.nodes.push_back(nodeItem(node, index));
         if (voting.contains(id) && node.zab.role == trace::Role::Looking && node.zab.vote.leader)
@@ -176,9 +176,9 @@ Scene sceneOf(const TraceIndex& index, const ViewState& state, const SceneFocus&
         if (it != s.nodes.end()) it->clients.push_back(symbolOf(client));
     }
     // An old write beside "cannot commit" would pass for a new one.
-    const auto misleads = [&islands](const ProposalView& p) {
-        return p.committed && std::ranges::any_of(islands, [&p](const Island& island) {
-                   return island.nodes.contains(p.leader) && island.state != IslandState::CanWrite;
+    const auto misleads = [&sides](const ProposalView& p) {
+        return p.committed && std::ranges::any_of(sides, [&p](const PartitionSide& side) {
+                   return side.nodes.contains(p.leader) && side.state != SideStatus::CanWrite;
                });
     };
     const auto& proposals = index.proposals();

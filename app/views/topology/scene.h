@@ -9,7 +9,7 @@
 
 #include "app/model/history/trace_index.h"
 #include "app/model/store/view_state.h"
-#include "app/model/text/islands.h"
+#include "app/model/text/partition_sides.h"
 #include "app/views/topology/client_cards.h"
 #include "app/views/topology/geometry.h"
 #include "app/views/topology/passages.h"
@@ -76,17 +76,17 @@ struct PieItem {
     bool operator==(const PieItem&) const = default;
 };
 
-struct IslandItem {
+struct SideItem {
     NodeSet nodes;
-    IslandState state = IslandState::Refuses;
+    SideStatus state = SideStatus::Refuses;
     QString title;
     QString narrowTitle;  ///< the same in two lines
-    bool operator==(const IslandItem&) const = default;
+    bool operator==(const SideItem&) const = default;
 };
 
 struct Scene {
-    std::vector<IslandItem> islands;  ///< the sides of a partition; empty if there are none
-    std::optional<Reach> reach;       ///< for cuts that make no sides
+    std::vector<SideItem> sides;  ///< the sides of a partition; empty if there are none
+    std::optional<Reach> reach;   ///< for cuts that make no sides
     std::vector<LinkItem> links;
     std::vector<NodeItem> nodes;
     std::vector<PieItem> pies;

@@ -16,12 +16,12 @@ const QPixmap& SceneCache::render(const Scene& scene, const CardLayer& cards, co
         m_pixmap.setDevicePixelRatio(device.devicePixelRatioF());
     }
     const bool linksChanged = isInvalid || scene.links != m_scene.links || scene.focused != m_scene.focused ||
-                              scene.islands != m_scene.islands || scene.reach != m_scene.reach;
+                              scene.sides != m_scene.sides || scene.reach != m_scene.reach;
     if (linksChanged) {
         m_links.fill(theme.surface);
         QPainter p(&m_links);
         p.setTransform(camera.transform());
-        paintIslands(p, scene, layout, theme);
+        paintSides(p, scene, layout, theme);
         paintLinks(p, scene, layout, theme);
     }
     if (linksChanged || scene != m_scene) {

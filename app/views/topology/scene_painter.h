@@ -9,9 +9,10 @@
 
 namespace qs::app {
 
-// --- island_painter.cpp --------------------------------------------------------------------------------------------
+// --- partition_painter.cpp
+// --------------------------------------------------------------------------------------------
 
-void paintIslands(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme);
+void paintSides(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme);
 /// Box of the words for cuts that make no sides; null: there are none.
 QRectF reachBox(const Scene& scene, const Layout& layout);
 /// Place of the age of the cut in a gap between islands.

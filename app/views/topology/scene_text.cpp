@@ -273,26 +273,26 @@ QString SceneText::explain(const ClientView& c, const RequestLedger& requests) {
     return lines.join(QLatin1Char('\n'));
 }
 
-QString SceneText::explain(IslandState state) {
+QString SceneText::explain(SideStatus state) {
     switch (state) {
-        case IslandState::CanWrite:
+        case SideStatus::CanWrite:
             return tr("This side has a quorum and an active leader, so writes are committed.");
-        case IslandState::Electing:
+        case SideStatus::Electing:
             return tr("This side has a quorum but no active leader yet. Clients wait until one is elected.");
-        case IslandState::LostLeader:
+        case SideStatus::LostLeader:
             return tr(
                 "This side has a quorum but cannot reach the leader. Its nodes will time out and elect a new one.");
-        case IslandState::CannotCommit:
+        case SideStatus::CannotCommit:
             return tr(
                 "The nodes on this side have not yet detected the loss of quorum. They still accept writes but cannot "
                 "commit them.");
-        case IslandState::ReadsOnly:
+        case SideStatus::ReadsOnly:
             return tr("This side has no quorum. It serves reads from local data, which may be stale.");
-        case IslandState::Unconfirmed:
+        case SideStatus::Unconfirmed:
             return tr(
                 "This side has too few nodes to acknowledge requests. It still stores writes, which may win when the "
                 "partition heals.");
-        case IslandState::Refuses:
+        case SideStatus::Refuses:
             return tr("This side has no quorum, so its nodes do not serve clients.");
     }
     return {};

@@ -7,7 +7,7 @@
 
 #include "app/model/clients/request_ledger.h"
 #include "app/model/history/trace_index.h"
-#include "app/model/text/islands.h"
+#include "app/model/text/partition_sides.h"
 #include "app/views/topology/geometry.h"
 
 namespace qs::app {
@@ -44,7 +44,7 @@ public:
     static QString explain(const FlightView& flight, const TraceIndex& index, VirtualTime now, bool byHand = false);
     static QString explain(const ProposalView& proposal, const TraceIndex& index);
     static QString explain(const ClientView& client, const RequestLedger& requests);
-    static QString explain(IslandState state);
+    static QString explain(SideStatus state);
     /// `age`: text of age().
     static QString cut(const QString& age);
     static QString explain(DirectedLink link, const TraceIndex& index);

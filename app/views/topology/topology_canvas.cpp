@@ -243,8 +243,8 @@ void TopologyCanvas::refreshScene(bool glide) {
     m_scene = m_requests ? sceneOf(m_index, m_state, focus, *m_requests) : sceneOf(m_index, m_state, focus);
     m_traffic = m_flights.traffic(m_scene.passages);
     std::vector<NodeSet> sides;
-    for (const IslandItem& island : m_scene.islands)
-        sides.push_back(island.nodes);
+    for (const SideItem& side : m_scene.sides)
+        sides.push_back(side.nodes);
     if (sides != m_sides) {
         m_sides = std::move(sides);
         placeNodes(glide && !m_reducedMotion && std::ranges::any_of(m_cache.scene().nodes, &NodeItem::alive));
@@ -345,10 +345,10 @@ QString TopologyCanvas::explain(QPointF point) const {
 
 /// Text for the title of an island, or for the cut between two.
 QString TopologyCanvas::explainBackground(QPointF scene) const {
-    for (std::size_t i = 0; i < m_cache.scene().islands.size(); ++i) {
-        QRectF title = m_layout.islands[i].box;
-        title.setHeight(IslandTitleHeight * m_layout.scale);
-        if (title.contains(scene)) return SceneText::explain(m_cache.scene().islands[i].state);
+    for (std::size_t i = 0; i < m_cache.scene().sides.size(); ++i) {
+        QRectF title = m_layout.sides[i].box;
+        title.setHeight(SideTitleHeight * m_layout.scale);
+        if (title.contains(scene)) return SceneText::explain(m_cache.scene().sides[i].state);
     }
     for (const QRectF& gap : gapsOf(m_layout))
         if (gap.contains(scene)) return SceneText::cut(m_clocks.partitionAge(m_scene, m_moment));

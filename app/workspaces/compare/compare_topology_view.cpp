@@ -49,8 +49,8 @@ void CompareTopologyView::showSystem(const ComparedSystem& system, bool glides) 
     if (system.scene == m_scene && system.status == m_status && system.values == m_values && system.key == m_key)
         return;
     const bool isFirst = m_scene.nodes.empty();
-    const auto sameSides = [](const IslandItem& a, const IslandItem& b) { return a.nodes == b.nodes; };
-    const bool stays = std::ranges::equal(system.scene.islands, m_scene.islands, sameSides) &&
+    const auto sameSides = [](const SideItem& a, const SideItem& b) { return a.nodes == b.nodes; };
+    const bool stays = std::ranges::equal(system.scene.sides, m_scene.sides, sameSides) &&
                        system.scene.reach.has_value() == m_scene.reach.has_value();
     m_scene = system.scene;
     m_status = system.status;
@@ -64,8 +64,8 @@ void CompareTopologyView::showSystem(const ComparedSystem& system, bool glides) 
 
 QString CompareTopologyView::accessibleText() const {
     QStringList out;
-    for (const IslandItem& island : m_scene.islands)
-        out << island.title;
+    for (const SideItem& side : m_scene.sides)
+        out << side.title;
     return out.isEmpty() ? m_status : out.join(u'\n');
 }
 
@@ -74,8 +74,8 @@ void CompareTopologyView::place(bool glides) {
     m_glide.stop();
     m_from = m_layout;
     std::vector<NodeSet> sides;
-    for (const IslandItem& island : m_scene.islands)
-        sides.push_back(island.nodes);
+    for (const SideItem& side : m_scene.sides)
+        sides.push_back(side.nodes);
     Layout corner;  // that of the words on cuts that make no sides
     corner.scale = typeScale();
     const int above = m_scene.reach   ? static_cast<int>(reachBox(m_scene, corner).bottom())
@@ -92,8 +92,8 @@ Layout CompareTopologyView::layoutNow() const {
 }
 
 QPointF CompareTopologyView::valueAt(std::size_t side) const {
-    const QRectF island = m_layout.islands[side].box;
-    const QRectF room = island.isNull() ? QRectF(rect()) : island;
+    const QRectF sideBox = m_layout.sides[side].box;
+    const QRectF room = sideBox.isNull() ? QRectF(rect()) : sideBox;
     return {room.center().x(), room.bottom() - scaled(ValueMargin) - scaled(ValueHeight) / 2.0};
 }
 
@@ -115,7 +115,7 @@ bool CompareTopologyView::event(QEvent* event) {
 QString CompareTopologyView::valueText(std::size_t side) const {
     const std::optional<QStringList>& values = m_values[side];
     if (values && !values->isEmpty()) return tr("key %1 = %2").arg(m_key).arg(values->join(u" | "_s));
-    const bool isRefused = !m_scene.islands.empty() && m_scene.islands[side].state == IslandState::Refuses;
+    const bool isRefused = !m_scene.sides.empty() && m_scene.sides[side].state == SideStatus::Refuses;
     return isRefused ? tr("rejected") : tr("no response");
 }
 
@@ -133,9 +133,9 @@ void CompareTopologyView::paintValue(QPainter& p, std::size_t side, const Theme&
     const auto same = std::ranges::find(m_values, m_values[side]);
     const auto number = static_cast<int>(same - m_values.begin());
     line.add(ValueItem{{}, number}, font).add(valueText(side), font, valueColour(number, theme));
-    const QRectF island = m_layout.islands[side].box;
-    const qreal usual = island.isNull() ? scaled(UsualValueWidth)
-                                        : std::min<qreal>(scaled(UsualValueWidth), island.width() - 2 * ValueMargin);
+    const QRectF sideBox = m_layout.sides[side].box;
+    const qreal usual = sideBox.isNull() ? scaled(UsualValueWidth)
+                                         : std::min<qreal>(scaled(UsualValueWidth), sideBox.width() - 2 * ValueMargin);
     const qreal wide = std::max(line.width() + scaled(ValueMargin), usual);
     p.setPen(QPen(valueColour(number, theme), 1.5));
     p.setBrush(theme.surface);
@@ -149,7 +149,7 @@ void CompareTopologyView::paintEvent(QPaintEvent*) {
     p.setRenderHint(QPainter::Antialiasing);
     const Theme theme = themeOf(palette());
     const Layout layout = layoutNow();
-    paintIslands(p, m_scene, layout, theme);
+    paintSides(p, m_scene, layout, theme);
     paintLinks(p, m_scene, layout, theme);
     for (const NodeItem& node : m_scene.nodes)
         paintDisc(p, node, layout, theme, groundOf(m_scene, node.id, theme));
@@ -160,7 +160,7 @@ void CompareTopologyView::paintEvent(QPaintEvent*) {
         p.setBrush(Qt::NoBrush);
         p.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 6, 6);
     }
-    if (!m_scene.islands.empty() || m_scene.reach) return;
+    if (!m_scene.sides.empty() || m_scene.reach) return;
     p.setFont(typeFont(Type::Text));
     p.setPen(theme.muted);
     p.drawText(QRect(0, 0, width(), scaled(StatusHeight)), Qt::AlignCenter, m_status);

@@ -74,10 +74,10 @@ Scene stillSceneOf(const TraceIndex& index) {
         node.clients.clear();
         node.details.clear();
     }
-    for (IslandItem& island : out.islands) {
-        if (hasRunningNode(out, island.nodes)) continue;
-        island.title = ComparisonStateText::tr("No node is running");
-        island.narrowTitle = ComparisonStateText::tr("No node\nis running");
+    for (SideItem& side : out.sides) {
+        if (hasRunningNode(out, side.nodes)) continue;
+        side.title = ComparisonStateText::tr("No node is running");
+        side.narrowTitle = ComparisonStateText::tr("No node\nis running");
     }
     return out;
 }
@@ -267,14 +267,14 @@ ComparedSystem comparedSystemOf(const compare::System& system, const TraceIndex&
     out.scene = stillSceneOf(index);
     out.status = statusSentence(index.shown(), index.membership());
     std::vector<NodeSet> sides;
-    for (const IslandItem& island : out.scene.islands)
-        sides.push_back(island.nodes);
+    for (const SideItem& side : out.scene.sides)
+        sides.push_back(side.nodes);
     if (sides.empty()) sides.push_back(index.membership().all());
     for (const NodeSet& side : sides)
         out.values.push_back(seenAt(side, key, system.history(), deadline, sidesSince(system.cuts(), now), now));
     // One register is read too seldom to tell in time that a side no longer answers.
-    for (std::size_t i = 0; i < out.scene.islands.size(); ++i)
-        if (out.scene.islands[i].state == IslandState::Refuses) out.values[i] = QStringList();
+    for (std::size_t i = 0; i < out.scene.sides.size(); ++i)
+        if (out.scene.sides[i].state == SideStatus::Refuses) out.values[i] = QStringList();
     for (std::size_t i = 0; i < sides.size(); ++i)
         if (!hasRunningNode(out.scene, sides[i])) out.values[i].reset();
     for (const auto& [id, node] : index.nodes())

@@ -20,13 +20,13 @@ constexpr std::size_t MaxSidesPerRow = 3;
 using Centres = std::map<NodeId, QPointF>;
 
 /// Boxes side by side. Of two sides the one with more nodes is wider; three need all their room for their titles.
-std::vector<IslandPlace> rowOf(const std::vector<NodeSet>& sides, const QRectF& area, qreal gap) {
+std::vector<SideRegion> rowOf(const std::vector<NodeSet>& sides, const QRectF& area, qreal gap) {
     const auto weightOf = [&sides](const NodeSet& side) { return sides.size() == 2 ? side.size() + 5 : 1; };
     int all = 0;
     for (const NodeSet& side : sides)
         all += weightOf(side);
     const qreal unit = (area.width() - gap * static_cast<qreal>(sides.size() - 1)) / all;
-    std::vector<IslandPlace> out;
+    std::vector<SideRegion> out;
     for (const NodeSet& side : sides) {
         const qreal left = out.empty() ? area.left() : out.back().box.right() + gap;
         out.push_back({side, QRectF(left, area.top(), unit * weightOf(side), area.height()), {}});
@@ -74,15 +74,14 @@ Layout paneLayoutOf(const Membership& membership, const std::vector<NodeSet>& si
                     qreal scale) {
     Layout out = layoutOf(membership, sides, area.size(), scale);
     if (sides.size() > MaxSidesPerRow) return out;
-    if (!sides.empty()) out.islands = rowOf(sides, area.adjusted(2, 2, -2, -EdgeGap), CutWidth * scale);
-    for (const IslandPlace& island : out.islands)
-        if (!island.box.isNull()) out.scale = std::clamp(island.box.width() / TitledWidth, 1.0, out.scale);
+    if (!sides.empty()) out.sides = rowOf(sides, area.adjusted(2, 2, -2, -EdgeGap), CutWidth * scale);
+    for (const SideRegion& box : out.sides)
+        if (!box.box.isNull()) out.scale = std::clamp(box.box.width() / TitledWidth, 1.0, out.scale);
     for (out.nodeRadius = LargestNode * scale;; --out.nodeRadius) {
         bool fits = true;
-        for (const IslandPlace& island : out.islands) {
-            const QRectF room =
-                island.box.isNull() ? area : island.box.adjusted(0, IslandTitleHeight * out.scale, 0, 0);
-            const Centres centres = stretched(island.nodes, room.adjusted(0, 0, 0, -below), out.nodeRadius);
+        for (const SideRegion& box : out.sides) {
+            const QRectF room = box.box.isNull() ? area : box.box.adjusted(0, SideTitleHeight * out.scale, 0, 0);
+            const Centres centres = stretched(box.nodes, room.adjusted(0, 0, 0, -below), out.nodeRadius);
             fits = fits && isClear(centres, out.nodeRadius);
             for (const auto& [node, centre] : centres)
                 out.centres[node] = centre;

@@ -40,8 +40,8 @@ void EnsembleSketch::refresh() {
     std::map<NodeId, std::vector<std::string>> clients;
     for (const PlacedClient& client : clientsAt(index.shown(), m_context.run.clients.requests))
         if (!client.name.empty() && client.connection) clients[client.node].push_back(client.name);
-    const auto sameSides = [](const IslandItem& a, const IslandItem& b) { return a.nodes == b.nodes; };
-    const bool stays = std::ranges::equal(scene.islands, m_scene.islands, sameSides) && clients == m_clients;
+    const auto sameSides = [](const SideItem& a, const SideItem& b) { return a.nodes == b.nodes; };
+    const bool stays = std::ranges::equal(scene.sides, m_scene.sides, sameSides) && clients == m_clients;
     if (stays && scene == m_scene) return;
     m_scene = std::move(scene);
     m_clients = std::move(clients);
@@ -51,8 +51,8 @@ void EnsembleSketch::refresh() {
 
 void EnsembleSketch::place() {
     std::vector<NodeSet> sides;
-    for (const IslandItem& island : m_scene.islands)
-        sides.push_back(island.nodes);
+    for (const SideItem& side : m_scene.sides)
+        sides.push_back(side.nodes);
     const qreal labels = sides.empty() ? LabelPart : 1;  // islands need the room for their titles
     m_layout = layoutOf(m_context.run.index.membership(), sides, size(), labels * typeScale());
     m_layout.scale = typeScale();
@@ -100,7 +100,7 @@ void EnsembleSketch::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.fillRect(rect(), theme.surface);
     p.setRenderHint(QPainter::Antialiasing);
-    paintIslands(p, m_scene, m_layout, theme);
+    paintSides(p, m_scene, m_layout, theme);
     paintLinks(p, m_scene, m_layout, theme);
     for (const NodeItem& node : m_scene.nodes)
         paintDisc(p, node, m_layout, theme, groundOf(m_scene, node.id, theme));

@@ -159,7 +159,7 @@ private slots:
         for (const auto& [key, sides] : {std::pair(Qt::Key_S, 0), {Qt::Key_C, 2}, {Qt::Key_H, 0}, {Qt::Key_M, 3}}) {
             QTest::keyClick(&window, key);
             const auto hasSides = [&, wanted = sides] {
-                return std::ssize(page->shown()->systems[0].scene.islands) == wanted;
+                return std::ssize(page->shown()->systems[0].scene.sides) == wanted;
             };
             QVERIFY(QTest::qWaitFor(hasSides, 60'000));
             const VirtualTime until = page->shown()->now + VirtualTime::ofMs(6000);
@@ -173,7 +173,7 @@ private slots:
                     wrong << line->text();
             constexpr int TitleRoom = 108;  // beside the sign of one of three sides
             for (const ComparedSystem& system : page->shown()->systems)
-                for (const IslandItem& side : system.scene.islands)
+                for (const SideItem& side : system.scene.sides)
                     if (sides == 3 &&
                         QFontMetrics(typeFont(Type::Text, true)).size(0, side.narrowTitle).width() > TitleRoom)
                         wrong << side.narrowTitle;

@@ -182,7 +182,7 @@ private slots:
             for (const QColor& foreground :
                  {t.text, t.muted, t.leading, t.following, t.looking, t.down, t.frozen, t.good, t.bad})
                 for (const QColor& ground :
-                     {t.background, t.surface, t.raised, t.soft, t.goodIsland, t.lookingIsland, t.badIsland})
+                     {t.background, t.surface, t.raised, t.soft, t.goodSide, t.lookingSide, t.badSide})
                     QVERIFY2(contrast(foreground, ground) >= 4.5, qPrintable(QStringLiteral("%1 on %2: %3")
                                                                                  .arg(foreground.name(), ground.name())
                                                                                  .arg(contrast(foreground, ground))));

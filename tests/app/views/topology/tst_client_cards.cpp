@@ -178,7 +178,7 @@ private slots:
         for (const auto& [node, place] : places) {
             for (const QRectF& box : taken)
                 QVERIFY(!box.intersects(place));
-            if (split) QVERIFY(layout.islandOf(node).box.contains(place));
+            if (split) QVERIFY(layout.sideOf(node).box.contains(place));
             QVERIFY(QRectF({}, size).contains(place));
         }
         QVERIFY(!places.at(NodeId{1}).intersects(places.at(NodeId{2})));

@@ -76,7 +76,7 @@ private slots:
         QVERIFY(at(5, 3).x() > at(5, 4).x());
     }
 
-    void islandsHoldTheirNodes_data() {
+    void partitionSidesContainTheirNodes_data() {
         QTest::addColumn<Membership>("membership");
         QTest::addColumn<QList<quint64>>("sides");
         QTest::addColumn<QSizeF>("size");
@@ -94,7 +94,7 @@ private slots:
             row("observers partitioned", 3, 2, {0b1110, 0b110000});
         }
     }
-    void islandsHoldTheirNodes() {
+    void partitionSidesContainTheirNodes() {
         QFETCH(Membership, membership);
         QFETCH(QList<quint64>, sides);
         QFETCH(QSizeF, size);
@@ -104,14 +104,14 @@ private slots:
         const Layout layout = layoutOf(membership, sets, size);
         QCOMPARE(layout.centres.size(), static_cast<std::size_t>(membership.all().size()));
         const qreal r = layout.nodeRadius;
-        for (const IslandPlace& island : layout.islands) {
-            QVERIFY(QRectF({}, size).contains(island.box));
-            for (const IslandPlace& other : layout.islands)
-                QVERIFY(&other == &island || !other.box.intersects(island.box));
-            for (const NodeId node : island.nodes.nodes()) {
+        for (const SideRegion& side : layout.sides) {
+            QVERIFY(QRectF({}, size).contains(side.box));
+            for (const SideRegion& other : layout.sides)
+                QVERIFY(&other == &side || !other.box.intersects(side.box));
+            for (const NodeId node : side.nodes.nodes()) {
                 const QPointF c = layout.centres.at(node);
-                QVERIFY(island.box.contains(QRectF(c.x() - r, c.y() - r, 2 * r, 2 * r)));
-                for (const NodeId other : island.nodes.nodes())
+                QVERIFY(side.box.contains(QRectF(c.x() - r, c.y() - r, 2 * r, 2 * r)));
+                for (const NodeId other : side.nodes.nodes())
                     QVERIFY(other == node || distance(c, layout.centres.at(other)) > 2 * r);
             }
         }

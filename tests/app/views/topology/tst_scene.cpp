@@ -233,7 +233,7 @@ private slots:
         bench.order("cut leader<->all");
         bench.pass(20);
         const Scene cut = sceneOf(bench.index, bench.view, {});
-        QCOMPARE(cut.islands.size(), std::size_t{2});
+        QCOMPARE(cut.sides.size(), std::size_t{2});
         QCOMPARE(cut.pies.size(), std::size_t{0});
     }
 

@@ -164,7 +164,7 @@ private slots:
             const QString sizes = sizesOf(*b.page.shown()->cut());
             QVERIFY2(entry->text().startsWith(sizes + u','), qPrintable(entry->text() + u" makes "_s + sizes));
             for (const ComparedSystem& system : b.page.shown()->systems)
-                QCOMPARE(system.scene.islands.size(), b.page.shown()->cut()->sides.size());
+                QCOMPARE(system.scene.sides.size(), b.page.shown()->cut()->sides.size());
             QVERIFY(b.passes(b.page.shown()->now + VirtualTime::ofMs(4000)));
         }
         b.press("compareHeal");
@@ -525,8 +525,8 @@ private slots:
         run.runFor(VirtualTime::ofMs(4000));
         const ComparedMomentPtr moment = run.moment();
         for (const ComparedSystem& system : moment->systems) {
-            QCOMPARE(system.scene.islands.at(0).title, u"3 of 5: has quorum"_s);
-            QCOMPARE(system.scene.islands.at(1).title, u"No node is running"_s);
+            QCOMPARE(system.scene.sides.at(0).title, u"3 of 5: has quorum"_s);
+            QCOMPARE(system.scene.sides.at(1).title, u"No node is running"_s);
             QVERIFY(!system.values.at(1));
         }
     }
@@ -628,8 +628,8 @@ private slots:
             run.runFor(VirtualTime::ofMs(100));
             const ComparedMomentPtr moment = run.moment();
             const ComparedSystem& zab = moment->systems[0];
-            for (std::size_t side = 0; side < zab.scene.islands.size(); ++side) {
-                if (zab.scene.islands[side].state != IslandState::Refuses) continue;
+            for (std::size_t side = 0; side < zab.scene.sides.size(); ++side) {
+                if (zab.scene.sides[side].state != SideStatus::Refuses) continue;
                 ++refusing;
                 QVERIFY(zab.values[side] && zab.values[side]->isEmpty());
             }

@@ -9,7 +9,7 @@
 
 namespace qs::app {
 
-enum class IslandState {
+enum class SideStatus {
     CanWrite,      ///< a quorum follows a serving leader
     Electing,      ///< a quorum is there, but no leader serves it yet
     LostLeader,    ///< a quorum is there, and has not noticed yet that its leader is not
@@ -19,26 +19,26 @@ enum class IslandState {
     Refuses,       ///< no node serves clients
 };
 
-struct Island {
+struct PartitionSide {
     NodeSet nodes;
     NodeSet voting;  ///< the voters among `nodes` that can vote: neither crashed nor frozen
-    IslandState state = IslandState::Refuses;
-    bool operator==(const Island&) const = default;
+    SideStatus state = SideStatus::Refuses;
+    bool operator==(const PartitionSide&) const = default;
 };
 
 /// The sides into which cut links divide the nodes, the largest first. Nodes of one side reach each other, and no two
 /// nodes of different sides hear each other. Crashed and frozen nodes that stand on no side are together the last.
 /// Empty: no link is cut, or the cuts make no such sides, like a bridge or a cut in one direction; or the ensemble runs
 /// Paxos.
-std::vector<Island> islandsOf(const ClusterState& state, const Membership& membership);
+std::vector<PartitionSide> partitionSides(const ClusterState& state, const Membership& membership);
 
 /// Part of the votes that the island has: "3 of 5". Counts voters; with weights their weight, and with groups the
 /// groups in which the island has a majority.
-QString islandShare(const Island& island, const Membership& membership);
+QString sideShare(const PartitionSide& side, const Membership& membership);
 /// The state in words: "can write".
-QString sideStatusText(IslandState state);
+QString sideStatusText(SideStatus state);
 /// Both: "3 of 5: can write".
-QString islandTitle(const Island& island, const Membership& membership);
+QString sideTitle(const PartitionSide& side, const Membership& membership);
 
 /// How far the nodes reach each other where cuts make no sides, as with a bridge or a cut in one direction.
 struct Reach {

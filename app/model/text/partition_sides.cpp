@@ -1,4 +1,4 @@
-#include "app/model/text/islands.h"
+#include "app/model/text/partition_sides.h"
 
 #include <QCoreApplication>
 #include <algorithm>
@@ -61,35 +61,35 @@ std::vector<NodeSet> sidesOf(const ClusterState& state, const Membership& member
 
 /// Whether a serving leader of the island is followed by a quorum. Without leaders, enough servers for a write must
 /// run.
-bool canWrite(const Island& island, const ClusterState& state, const Membership& membership) {
-    if (state.isLeaderless()) return island.voting.size() >= state.store().writes;
-    for (const NodeId leader : island.voting.nodes()) {
+bool canWrite(const PartitionSide& side, const ClusterState& state, const Membership& membership) {
+    if (state.isLeaderless()) return side.voting.size() >= state.store().writes;
+    for (const NodeId leader : side.voting.nodes()) {
         const NodeView& view = state.node(leader);
         if (view.zab.role != trace::Role::Leading || !view.serving) continue;
         NodeSet followers;
-        for (const NodeId node : island.voting.nodes())
+        for (const NodeId node : side.voting.nodes())
             if (state.node(node).zab.leader == leader) followers.insert(node);
         if (membership.isQuorum(followers)) return true;
     }
     return false;
 }
 
-IslandState stateOf(const Island& island, const ClusterState& state, const Membership& membership) {
-    if (canWrite(island, state, membership)) return IslandState::CanWrite;
+SideStatus stateOf(const PartitionSide& side, const ClusterState& state, const Membership& membership) {
+    if (canWrite(side, state, membership)) return SideStatus::CanWrite;
     if (state.isLeaderless())
-        return island.voting.empty()                         ? IslandState::Refuses
-               : island.voting.size() >= state.store().reads ? IslandState::ReadsOnly
-                                                             : IslandState::Unconfirmed;
+        return side.voting.empty()                         ? SideStatus::Refuses
+               : side.voting.size() >= state.store().reads ? SideStatus::ReadsOnly
+                                                           : SideStatus::Unconfirmed;
     const auto isServing = [&](NodeId node) { return isRunning(state.node(node)) && state.node(node).serving; };
-    if (membership.isQuorum(island.voting)) {
-        const bool noticed = !std::ranges::all_of(island.voting.nodes(), isServing);
-        return noticed ? IslandState::Electing : IslandState::LostLeader;
+    if (membership.isQuorum(side.voting)) {
+        const bool noticed = !std::ranges::all_of(side.voting.nodes(), isServing);
+        return noticed ? SideStatus::Electing : SideStatus::LostLeader;
     }
-    const std::vector<NodeId> nodes = island.nodes.nodes();
-    if (std::ranges::any_of(nodes, isServing)) return IslandState::CannotCommit;
+    const std::vector<NodeId> nodes = side.nodes.nodes();
+    if (std::ranges::any_of(nodes, isServing)) return SideStatus::CannotCommit;
     const bool reads = std::ranges::any_of(
         nodes, [&](NodeId node) { return isRunning(state.node(node)) && state.node(node).zab.readOnly; });
-    return reads ? IslandState::ReadsOnly : IslandState::Refuses;
+    return reads ? SideStatus::ReadsOnly : SideStatus::Refuses;
 }
 
 std::uint64_t weightOf(NodeSet voters, const Membership& membership) {
@@ -163,56 +163,56 @@ std::optional<Reach> reachOf(const ClusterState& state, const Membership& member
     return out;
 }
 
-std::vector<Island> islandsOf(const ClusterState& state, const Membership& membership) {
-    std::vector<Island> islands;
-    if (!state.paxos().rules().all().empty()) return islands;  // the roles of Paxos have places of their own
+std::vector<PartitionSide> partitionSides(const ClusterState& state, const Membership& membership) {
+    std::vector<PartitionSide> sides;
+    if (!state.paxos().rules().all().empty()) return sides;  // the roles of Paxos have places of their own
     for (const NodeSet& side : sidesOf(state, membership)) {
-        Island island{side, side.intersect(state.runningVoters()), {}};
-        island.state = stateOf(island, state, membership);
-        islands.push_back(island);
+        PartitionSide side{side, side.intersect(state.runningVoters()), {}};
+        side.state = stateOf(side, state, membership);
+        sides.push_back(side);
     }
-    return islands;
+    return sides;
 }
 
-QString islandShare(const Island& island, const Membership& membership) {
+QString sideShare(const PartitionSide& side, const Membership& membership) {
     const NodeSet all = membership.voters;
     if (!membership.groups.empty()) {
         return PartitionText::tr("%1 of %2 groups")
-            .arg(groupsOf(island.voting, membership))
+            .arg(groupsOf(side.voting, membership))
             .arg(groupsOf(all, membership));
     }
     if (!membership.weights.empty()) {
         return PartitionText::tr("%1 of %2 votes")
-            .arg(weightOf(island.voting, membership))
+            .arg(weightOf(side.voting, membership))
             .arg(weightOf(all, membership));
     }
     return (membership.observers.empty() ? PartitionText::tr("%1 of %2") : PartitionText::tr("%1 of %2 voters"))
-        .arg(island.voting.size())
+        .arg(side.voting.size())
         .arg(all.size());
 }
 
-QString sideStatusText(IslandState state) {
+QString sideStatusText(SideStatus state) {
     switch (state) {
-        case IslandState::CanWrite:
+        case SideStatus::CanWrite:
             return PartitionText::tr("has quorum");
-        case IslandState::Electing:
+        case SideStatus::Electing:
             return PartitionText::tr("electing");
-        case IslandState::LostLeader:
+        case SideStatus::LostLeader:
             return PartitionText::tr("lost its leader");
-        case IslandState::CannotCommit:
+        case SideStatus::CannotCommit:
             return PartitionText::tr("cannot commit");
-        case IslandState::ReadsOnly:
+        case SideStatus::ReadsOnly:
             return PartitionText::tr("read-only");
-        case IslandState::Unconfirmed:
+        case SideStatus::Unconfirmed:
             return PartitionText::tr("cannot ack");
-        case IslandState::Refuses:
+        case SideStatus::Refuses:
             return PartitionText::tr("no quorum");
     }
     return {};
 }
 
-QString islandTitle(const Island& island, const Membership& membership) {
-    return PartitionText::tr("%1: %2").arg(islandShare(island, membership), sideStatusText(island.state));
+QString sideTitle(const PartitionSide& side, const Membership& membership) {
+    return PartitionText::tr("%1: %2").arg(sideShare(side, membership), sideStatusText(side.state));
 }
 
 }  // namespace qs::app

@@ -5,10 +5,10 @@
 
 #include "app/model/history/trace_index.h"
 #include "app/model/store/text.h"
-#include "app/model/text/islands.h"
+#include "app/model/text/partition_sides.h"
 #include "tests/support/batches.h"
 
-namespace tst_islands {
+namespace tst_partition_sides {
 
 using namespace qs;
 using namespace qs::app;
@@ -71,7 +71,7 @@ void addSides(test::Batches& b, const QString& text) {
 
 }  // namespace
 
-class TestIslands : public QObject {
+class TestPartitionSides : public QObject {
     Q_OBJECT
 private slots:
     void titles_data() {
@@ -116,8 +116,8 @@ private slots:
         addSides(b, nodes);
         index.append(b.take());
         QStringList titles;
-        for (const Island& island : islandsOf(index.shown(), membership))
-            titles << islandTitle(island, membership);
+        for (const PartitionSide& side : partitionSides(index.shown(), membership))
+            titles << sideTitle(side, membership);
         QTEST(titles, "titles");
     }
 
@@ -137,7 +137,7 @@ private slots:
         for (const auto& [from, to] : cuts)
             b.add(VirtualTime::ofMs(7), 0, trace::LinkChanged{id(from), id(to), trace::LinkState::Cut});
         index.append(b.take());
-        QVERIFY(islandsOf(index.shown(), index.membership()).empty());
+        QVERIFY(partitionSides(index.shown(), index.membership()).empty());
         QCOMPARE(index.shown().cutAt().us, VirtualTime::ofMs(7).us);
     }
 
@@ -151,8 +151,8 @@ private slots:
         }
         index.append(b.take());
         QStringList titles;
-        for (const Island& island : islandsOf(index.shown(), index.membership()))
-            titles << islandTitle(island, index.membership());
+        for (const PartitionSide& side : partitionSides(index.shown(), index.membership()))
+            titles << sideTitle(side, index.membership());
         QCOMPARE(titles, QStringList({u"2 of 5: no quorum"_s, u"2 of 5: no quorum"_s, u"0 of 5: no quorum"_s}));
     }
 
@@ -200,8 +200,8 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TestIslands)
+QTEST_APPLESS_MAIN(TestPartitionSides)
 
-}  // namespace tst_islands
+}  // namespace tst_partition_sides
 
-#include "tst_islands.moc"
+#include "tst_partition_sides.moc"

@@ -13,31 +13,31 @@ constexpr int TitlePixels = 18;
 constexpr qreal SignRadius = 13;
 constexpr qreal SignAt = 32;  ///< distance of the sign's centre from the left and the upper edge of the island
 
-struct IslandLook {
+struct SideStyle {
     QColor colour;
     QColor ground;
     Icon sign;
 };
 
 /// The look of a side that can write is solid and has a tick; all others have a dashed frame and a sign of their own.
-IslandLook lookOf(IslandState state, const Theme& theme) {
+SideStyle lookOf(SideStatus state, const Theme& theme) {
     switch (state) {
-        case IslandState::CanWrite:
-            return {theme.good, theme.goodIsland, Icon::Tick};
-        case IslandState::Electing:
-        case IslandState::LostLeader:
-            return {theme.looking, theme.lookingIsland, Icon::Clock};
-        case IslandState::ReadsOnly:
-            return {theme.looking, theme.lookingIsland, Icon::Watch};
-        case IslandState::CannotCommit:
-        case IslandState::Unconfirmed:
-        case IslandState::Refuses:
+        case SideStatus::CanWrite:
+            return {theme.good, theme.goodSide, Icon::Tick};
+        case SideStatus::Electing:
+        case SideStatus::LostLeader:
+            return {theme.looking, theme.lookingSide, Icon::Clock};
+        case SideStatus::ReadsOnly:
+            return {theme.looking, theme.lookingSide, Icon::Watch};
+        case SideStatus::CannotCommit:
+        case SideStatus::Unconfirmed:
+        case SideStatus::Refuses:
             break;
     }
-    return {theme.bad, theme.badIsland, Icon::Close};
+    return {theme.bad, theme.badSide, Icon::Close};
 }
 
-void paintSign(QPainter& p, Icon sign, QPointF at, qreal scale, const IslandLook& look) {
+void paintSign(QPainter& p, Icon sign, QPointF at, qreal scale, const SideStyle& look) {
     const qreal r = SignRadius * scale;
     p.setPen(Qt::NoPen);
     p.setBrush(look.colour);
@@ -77,16 +77,16 @@ void paintReach(QPainter& p, const Reach& reach, const QRectF& box, qreal scale,
 }
 
 /// Paints the title in the greatest type that fits into `box`, or in two lines or three.
-void paintTitle(QPainter& p, const IslandItem& island, const QRectF& box, const QColor& colour) {
+void paintTitle(QPainter& p, const SideItem& side, const QRectF& box, const QColor& colour) {
     QFont font = typeFont(Type::Text, true);
     const int minSize = font.pixelSize();
     font.setPixelSize(scaled(TitlePixels));
-    const auto fits = [&] { return QFontMetricsF(font).horizontalAdvance(island.title) <= box.width(); };
+    const auto fits = [&] { return QFontMetricsF(font).horizontalAdvance(side.title) <= box.width(); };
     while (font.pixelSize() > minSize && !fits())
         font.setPixelSize(font.pixelSize() - 1);
     p.setFont(font);
     p.setPen(colour);
-    p.drawText(box, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextWordWrap, fits() ? island.title : island.narrowTitle);
+    p.drawText(box, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextWordWrap, fits() ? side.title : side.narrowTitle);
 }
 
 /// The place of the scissors in the middle of a gap. The age of the cut stands below them.
@@ -109,21 +109,21 @@ void paintGap(QPainter& p, const QRectF& gap, qreal scale, const Theme& theme) {
 
 }  // namespace
 
-void paintIslands(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme) {
+void paintSides(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme) {
     p.setRenderHint(QPainter::Antialiasing);
     const qreal scale = layout.scale;
-    for (std::size_t i = 0; i < scene.islands.size(); ++i) {
-        const IslandLook look = lookOf(scene.islands[i].state, theme);
-        const QRectF box = layout.islands[i].box;
+    for (std::size_t i = 0; i < scene.sides.size(); ++i) {
+        const SideStyle look = lookOf(scene.sides[i].state, theme);
+        const QRectF box = layout.sides[i].box;
         QPen frame(look.colour, 1.5);
-        if (scene.islands[i].state != IslandState::CanWrite) frame.setDashPattern({6, 4});
+        if (scene.sides[i].state != SideStatus::CanWrite) frame.setDashPattern({6, 4});
         p.setPen(frame);
         p.setBrush(look.ground);
         p.drawRoundedRect(box, 24, 24);
         const qreal middle = SignAt * scale;
         paintSign(p, look.sign, box.topLeft() + QPointF(middle, middle), scale, look);
         const qreal left = (SignAt + SignRadius + 9) * scale;
-        paintTitle(p, scene.islands[i], QRectF(box.left() + left, box.top(), box.width() - left - 10, 2 * middle),
+        paintTitle(p, scene.sides[i], QRectF(box.left() + left, box.top(), box.width() - left - 10, 2 * middle),
                    look.colour);
     }
     for (const QRectF& gap : gapsOf(layout))
@@ -152,8 +152,8 @@ void paintAge(QPainter& p, const QString& age, const Layout& layout, const Theme
 }
 
 QColor groundOf(const Scene& scene, NodeId node, const Theme& theme) {
-    for (const IslandItem& island : scene.islands)
-        if (island.nodes.contains(node)) return lookOf(island.state, theme).ground;
+    for (const SideItem& side : scene.sides)
+        if (side.nodes.contains(node)) return lookOf(side.state, theme).ground;
     return theme.surface;
 }
 
