@@ -7,7 +7,7 @@
 #include <optional>
 
 #include "app/backend/api/ensemble_desk.h"
-#include "app/model/clients/request_ledger.h"
+#include "app/model/clients/request_tracker.h"
 #include "app/model/state/cluster_state.h"
 #include "engine/simulation/scenario/judge.h"
 #include "engine/simulation/scenario/report.h"
@@ -54,7 +54,7 @@ private:
     TreeHistories m_histories;
     ClusterState m_state;
     ClientIndex m_clients{m_tables, ClientIndex::History::Discard};
-    RequestLedger m_requests{m_clients, m_tables};
+    RequestTracker m_requests{m_clients, m_tables};
     std::vector<trace::CheckStatus> m_checks;
     std::deque<trace::Record> m_coming;   ///< records that are not in m_state yet
     std::vector<trace::Record> m_unseen;  ///< records that are there, and that no step has seen yet

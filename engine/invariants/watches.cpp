@@ -9,7 +9,7 @@ namespace qs::check {
 
 using tree::WatchEventType;
 
-WatchLedger::Judgement WatchLedger::fold(const trace::Record& r, const trace::Tables& tables, std::string& path) {
+WatchTracker::Judgement WatchTracker::fold(const trace::Record& r, const trace::Tables& tables, std::string& path) {
     if (const auto* set = trace::as<trace::WatchSet>(r)) {
         arm(*set, r.node, tables.text(set->path));
     } else if (const auto* removed = trace::as<trace::WatchRemoved>(r)) {
@@ -31,7 +31,7 @@ WatchLedger::Judgement WatchLedger::fold(const trace::Record& r, const trace::Ta
     return Judgement::Nothing;
 }
 
-WatchLedger::Judgement WatchLedger::judgeEvent(const trace::WatchFired& e, const std::string& path) {
+WatchTracker::Judgement WatchTracker::judgeEvent(const trace::WatchFired& e, const std::string& path) {
     Connection& c = m_connections[e.connection];
     const auto owed = c.owed.lower_bound({e.type, path, {}});
     if (owed != c.owed.end() && owed->type == e.type && owed->path == path) {
@@ -45,7 +45,7 @@ WatchLedger::Judgement WatchLedger::judgeEvent(const trace::WatchFired& e, const
     return c.spent.contains(path) ? Judgement::Again : Judgement::NoCause;
 }
 
-WatchLedger::Judgement WatchLedger::classifyResponse(const trace::ClientReturn& e, std::string& path) {
+WatchTracker::Judgement WatchTracker::classifyResponse(const trace::ClientReturn& e, std::string& path) {
     const auto it = m_connections.find(e.connection);
     if (it == m_connections.end()) return Judgement::Nothing;
     Connection& c = it->second;
@@ -58,7 +58,7 @@ WatchLedger::Judgement WatchLedger::classifyResponse(const trace::ClientReturn& 
     return watched ? Judgement::Response : Judgement::Nothing;
 }
 
-void WatchLedger::arm(const trace::WatchSet& e, NodeId node, const std::string& path) {
+void WatchTracker::arm(const trace::WatchSet& e, NodeId node, const std::string& path) {
     Connection& c = m_connections[e.connection];
     c.node = node;
     c.spent.erase(path);
@@ -79,13 +79,13 @@ void WatchLedger::arm(const trace::WatchSet& e, NodeId node, const std::string& 
     }
 }
 
-void WatchLedger::disarm(const trace::WatchRemoved& e, const std::string& path) {
+void WatchTracker::disarm(const trace::WatchRemoved& e, const std::string& path) {
     Connection& c = m_connections[e.connection];
     if (e.type != tree::WatcherType::ChildWatches) c.data.erase(path);
     if (e.type != tree::WatcherType::DataWatches) c.child.erase(path);
 }
 
-void WatchLedger::applied(NodeId node, const tree::Txn& txn) {
+void WatchTracker::applied(NodeId node, const tree::Txn& txn) {
     const auto created = [&](const tree::CreateTxn& b) {
         if (*b.acl != *tree::openAcl()) m_guarded.insert(b.path);
         change(node, txn.zxid, WatchEventType::NodeCreated, b.path);
@@ -125,7 +125,7 @@ void WatchLedger::applied(NodeId node, const tree::Txn& txn) {
                txn.body);
 }
 
-void WatchLedger::change(NodeId node, Zxid zxid, WatchEventType type, const std::string& path) {
+void WatchTracker::change(NodeId node, Zxid zxid, WatchEventType type, const std::string& path) {
     const std::string parent(tree::parentPath(path));
     const auto expect = [&](Connection& c, WatchEventType eventType, const std::string& eventPath) {
         if (guarded(eventPath)) return;
@@ -147,7 +147,7 @@ void WatchLedger::change(NodeId node, Zxid zxid, WatchEventType type, const std:
 
 /// True if `table` has a one-shot or a persistent watch on exactly this path. Removes a one-shot watch. Recursive
 /// watches are left to recursiveAbove().
-bool WatchLedger::use(Connection& c, Table& table, const std::string& path) {
+bool WatchTracker::use(Connection& c, Table& table, const std::string& path) {
     const auto it = table.find(path);
     if (it == table.end() || it->second == Mode::Recursive) return false;
     if (it->second == Mode::Once) {
@@ -157,7 +157,7 @@ bool WatchLedger::use(Connection& c, Table& table, const std::string& path) {
     return true;
 }
 
-bool WatchLedger::recursiveAbove(const Table& table, std::string_view path) {
+bool WatchTracker::recursiveAbove(const Table& table, std::string_view path) {
     for (;; path = tree::parentPath(path)) {
         const auto it = table.find(path);
         if (it != table.end() && it->second == Mode::Recursive) return true;
@@ -169,28 +169,28 @@ bool WatchLedger::recursiveAbove(const Table& table, std::string_view path) {
 
 namespace {
 
-using Judgement = WatchLedger::Judgement;
+using Judgement = WatchTracker::Judgement;
 
 bool wasOwed(Judgement j) {
     return j == Judgement::Owed || j == Judgement::Overtook;
 }
 
-/// Base class of the checks that evaluate the judgements of a WatchLedger.
+/// Base class of the checks that evaluate the judgements of a WatchTracker.
 class WatchCheck : public Check {
 public:
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         std::string path;
-        const Judgement j = m_ledger.fold(r, tables, path);
+        const Judgement j = m_tracker.fold(r, tables, path);
         if (j != Judgement::Nothing) judge(r, j, path);
     }
 
 protected:
     WatchCheck(std::string_view id, std::string_view name, std::string_view description)
-        : Check(id, name, description, WatchLedger::kinds()) {}
+        : Check(id, name, description, WatchTracker::kinds()) {}
     virtual void judge(const trace::Record& r, Judgement j, const std::string& path) = 0;
 
 private:
-    WatchLedger m_ledger;
+    WatchTracker m_tracker;
 };
 
 class WatchesFireOnce : public WatchCheck {

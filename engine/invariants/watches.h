@@ -13,7 +13,7 @@
 
 namespace qs::check {
 
-class WatchLedger {
+class WatchTracker {
 public:
     enum class Judgement : std::uint8_t {
         Nothing,   ///< the record is neither an event nor a reply to a client that watches

@@ -83,8 +83,8 @@ private slots:
         const trace::Batch run = LongRun().take();
         const double begin = cpuMs();
         m_index.append(run);
-        QTRY_COMPARE_WITH_TIMEOUT(m_grid.ledger().columns().size(), std::size_t{Transactions}, 60'000);
-        QTRY_COMPARE_WITH_TIMEOUT(m_grid.ledger().committedAt({Transactions}, m_index.records().size()) != 0, true,
+        QTRY_COMPARE_WITH_TIMEOUT(m_grid.logIndex().columns().size(), std::size_t{Transactions}, 60'000);
+        QTRY_COMPARE_WITH_TIMEOUT(m_grid.logIndex().committedAt({Transactions}, m_index.records().size()) != 0, true,
                                   60'000);
         qInfo("loading the run into the index and the grid: %.0f ms", cpuMs() - begin);
         m_grid.resize(1200, 300);

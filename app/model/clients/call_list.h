@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "app/model/clients/request_ledger.h"
+#include "app/model/clients/request_tracker.h"
 #include "app/model/history/trace_index.h"
 
 namespace qs::app {
@@ -29,7 +29,7 @@ struct Call {
 class CallList final : public Projection {
 public:
     /// Requires: `index` and `requests` receive each record before this projection.
-    CallList(const TraceIndex& index, const RequestLedger& requests) : m_index(index), m_requests(requests) {}
+    CallList(const TraceIndex& index, const RequestTracker& requests) : m_index(index), m_requests(requests) {}
 
     void apply(const trace::Record& record) override;
     /// In the order of `begin`.
@@ -54,7 +54,7 @@ private:
     ClientLinkFault faultOf(SessionId session, const trace::Record& record) const;
 
     const TraceIndex& m_index;
-    const RequestLedger& m_requests;
+    const RequestTracker& m_requests;
     std::vector<Call> m_calls;
     std::map<RequestKey, Open> m_open;  ///< Includes answered requests while a cut holds back the response.
     std::map<std::string, std::uint32_t> m_breaking;             ///< newest command that breaks a client's connection

@@ -18,7 +18,7 @@ struct SessionText {
 };
 
 /// The time since which the connection is closed, or one of its ends stands still; never(): neither is the case.
-VirtualTime silentSince(const ConnectionSpan& span, const TraceIndex& index, const ClientIndex& ledger) {
+VirtualTime silentSince(const ConnectionSpan& span, const TraceIndex& index, const ClientIndex& clientIndex) {
     const VirtualTime now = index.now();
     if (!span.at(now)) return span.to;
     const auto server = index.nodes().find(span.node);
@@ -29,7 +29,7 @@ VirtualTime silentSince(const ConnectionSpan& span, const TraceIndex& index, con
     if (isServed && !stands) return VirtualTime::never();
     const VirtualTime frozen =
         isServed ? client->since : index.intervals().lastFault(FaultKind::Frozen, span.node, {}, UINT64_MAX)->beginAt;
-    return std::max(std::min(frozen, now), ledger.closedLast(span.session, now));
+    return std::max(std::min(frozen, now), clientIndex.closedLast(span.session, now));
 }
 
 }  // namespace
@@ -62,12 +62,12 @@ void ClientInfo::finishBatch() {
 
 SessionLife lifeOf(SessionId session, std::int32_t timeoutMs, const TraceIndex& index, const ClientInfo& clients) {
     using enum SessionLife::State;
-    const ClientIndex& ledger = clients.sessions;
+    const ClientIndex& clientIndex = clients.sessions;
     const VirtualTime now = index.now();
     const VirtualTime timeout = VirtualTime::ofMs(timeoutMs);
-    if (ledger.expiredAt(session) <= now) return {Expired, {}};
+    if (clientIndex.expiredAt(session) <= now) return {Expired, {}};
     if (!index.leader()) return {NoLeader, timeout};
-    const ConnectionSpan* span = ledger.connectionOf(session, now);
+    const ConnectionSpan* span = clientIndex.connectionOf(session, now);
     SessionLife out{Renewed, timeout};
     VirtualTime since;
     if (span) {
@@ -75,7 +75,7 @@ SessionLife lifeOf(SessionId session, std::int32_t timeoutMs, const TraceIndex& 
         const VirtualTime cut = index.intervals().cutSince(then, span->node, now);
         out.isCutOff = !cut.isNever();
         out.isOutside = span->outside;
-        since = std::min(silentSince(*span, index, ledger), std::max(cut, span->from));
+        since = std::min(silentSince(*span, index, clientIndex), std::max(cut, span->from));
     }
     if (since.isNever()) return out;
     const VirtualTime leading = index.intervals().leaderSince(now);
@@ -112,24 +112,24 @@ QString lifetimeText(const SessionLife& life) {
     return {};
 }
 
-QString sessionName(SessionId session, const RequestLedger& requests) {
+QString sessionName(SessionId session, const RequestTracker& requests) {
     const QString name = shortSessionName(session, requests);
     return name == toText(session) ? name : QStringLiteral("%1 (%2)").arg(name, toText(session));
 }
 
-QString shortSessionName(SessionId session, const RequestLedger& requests) {
+QString shortSessionName(SessionId session, const RequestTracker& requests) {
     const QString name = clientName(session, requests);
     return name.isEmpty() ? toText(session) : name;
 }
 
-QString clientName(SessionId session, const RequestLedger& requests) {
+QString clientName(SessionId session, const RequestTracker& requests) {
     const std::string& client = requests.clientOf(session);
     if (isWindowClient(client)) return SessionText::tr("client \"%1\"").arg(QString::fromStdString(client));
     if (!client.empty()) return SessionText::tr("client %1").arg(QString::fromStdString(client));
     return QString::fromStdString(requests.outsideName(session));
 }
 
-QString listedName(SessionId session, const RequestLedger& requests) {
+QString listedName(SessionId session, const RequestTracker& requests) {
     const std::string& name = requests.nameOf(session);
     return name.empty() ? toText(session) : listedName(name);
 }

@@ -6,9 +6,9 @@
 #include <QObject>
 
 #include "app/model/clients/call_list.h"
-#include "app/model/clients/expiry_ledger.h"
-#include "app/model/clients/lock_ledger.h"
-#include "app/model/clients/request_ledger.h"
+#include "app/model/clients/expiry_tracker.h"
+#include "app/model/clients/lock_tracker.h"
+#include "app/model/clients/request_tracker.h"
 #include "app/model/history/trace_index.h"
 
 namespace qs::app {
@@ -23,9 +23,9 @@ public:
     void finishBatch();
 
     const ClientIndex& sessions;
-    RequestLedger requests;
-    ExpiryLedger expiries;
-    LockLedger locks;
+    RequestTracker requests;
+    ExpiryTracker expiries;
+    LockTracker locks;
     CallList calls;
 
 signals:
@@ -68,15 +68,15 @@ QString lifetimeText(const SessionLife& life);
 
 /// Name of the session: "client ada (0x1000...)", for an outside client "python3 (0x1000...)", or "0x1000..." if the
 /// client has no name.
-QString sessionName(SessionId session, const RequestLedger& requests);
+QString sessionName(SessionId session, const RequestTracker& requests);
 /// Name of the session for narrow columns: that of its client, or the session's id if the client has no name.
-QString shortSessionName(SessionId session, const RequestLedger& requests);
+QString shortSessionName(SessionId session, const RequestTracker& requests);
 /// The name that the session's client has everywhere in the window: "client ada", or "python3" for a program outside.
 /// Empty: it has none.
-QString clientName(SessionId session, const RequestLedger& requests);
+QString clientName(SessionId session, const RequestTracker& requests);
 /// The client's name in a list of clients: "ada", "python3", or "you" for the client through which the window writes. A
 /// client without a name has the id of its session.
-QString listedName(SessionId session, const RequestLedger& requests);
+QString listedName(SessionId session, const RequestTracker& requests);
 /// The same for a client that commands know by that name.
 QString listedName(const std::string& client);
 

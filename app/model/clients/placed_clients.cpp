@@ -25,7 +25,7 @@ std::optional<VirtualTime> lostAt(const OwnClient& client, const std::optional<R
 
 /// The node at which a client without a connection is shown; none: it has asked nothing yet, or the node is not known.
 NodeId lastPlace(const std::string& name, const OwnClient& client, const ClusterState& state,
-                 const RequestLedger& requests) {
+                 const RequestTracker& requests) {
     const auto last = requests.history().last(name, state.now());
     if (!last) return {};
     const NodeId node = last->node ? last->node : client.first;
@@ -41,7 +41,7 @@ ClientLink linkOf(const ClusterState& state, const std::string& client, NodeId n
     return fault->second.delay.us != 0 ? ClientLink::Delayed : ClientLink::Good;
 }
 
-std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestLedger& requests) {
+std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTracker& requests) {
     std::vector<PlacedClient> out;
     std::map<std::pair<SessionId, std::string>, std::size_t> placed;  // index in `out`
     std::set<std::string> names;
@@ -80,7 +80,7 @@ std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestLedg
     return out;
 }
 
-NodeId nodeOf(const std::string& client, const ClusterState& state, const RequestLedger& requests) {
+NodeId nodeOf(const std::string& client, const ClusterState& state, const RequestTracker& requests) {
     const ClientView* newest = nullptr;
     for (const auto& [connection, view] : state.clients()) {
         const bool its = view.session && !view.outside && requests.clientOf(view.session) == client;
@@ -89,7 +89,7 @@ NodeId nodeOf(const std::string& client, const ClusterState& state, const Reques
     return newest ? newest->node : NodeId{};
 }
 
-std::string clientOfNode(NodeId node, const RequestLedger& requests) {
+std::string clientOfNode(NodeId node, const RequestTracker& requests) {
     std::string out;
     VirtualTime from;
     for (const auto& [name, client] : requests.clients()) {

@@ -5,7 +5,7 @@
 
 #include <vector>
 
-#include "app/model/clients/request_ledger.h"
+#include "app/model/clients/request_tracker.h"
 #include "app/model/state/cluster_state.h"
 
 namespace qs::app {
@@ -36,12 +36,12 @@ struct ChosenClient {
 };
 
 /// All clients that have a session, and those of this program that wait for one, by node and name.
-std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestLedger& requests);
+std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTracker& requests);
 
 /// The node that serves a client of this program; none: no node does.
-NodeId nodeOf(const std::string& client, const ClusterState& state, const RequestLedger& requests);
+NodeId nodeOf(const std::string& client, const ClusterState& state, const RequestTracker& requests);
 
 /// A client that stays at the node and has not ended; empty: there is none. Of several, the one that began last.
-std::string clientOfNode(NodeId node, const RequestLedger& requests);
+std::string clientOfNode(NodeId node, const RequestTracker& requests);
 
 }  // namespace qs::app

@@ -97,7 +97,7 @@ bool isWindowClient(const std::string& name) {
            (rest.size() > 1 && rest[0] == '-' && rest.find_first_not_of("0123456789", 1) == std::string::npos);
 }
 
-std::string windowClient(const RequestLedger& requests) {
+std::string windowClient(const RequestTracker& requests) {
     std::string name = WindowClient::ClientName;
     for (int count = 2;; ++count) {
         const auto known = requests.clients().find(name);

@@ -6,7 +6,7 @@
 #include <QString>
 #include <string>
 
-#include "app/model/clients/request_ledger.h"
+#include "app/model/clients/request_tracker.h"
 #include "app/model/store/command_sink.h"
 #include "engine/zookeeper/tree/tree.h"
 #include "engine/zookeeper/tree/watch_table.h"
@@ -44,14 +44,14 @@ command::Command breakingOf(const std::string& client, ConnectionId outside);
 /// Whether the window writes, or has written, through the client of this name.
 bool isWindowClient(const std::string& name);
 /// The name of the client through which the window writes next.
-std::string windowClient(const RequestLedger& requests);
+std::string windowClient(const RequestTracker& requests);
 
 class WindowClient {
 public:
     static constexpr const char* ClientName = "you";
 
     /// `requests`: ledger of the run, in which an earlier window may have started the client.
-    WindowClient(CommandSink& sink, const RequestLedger& requests) : m_sink(sink), m_requests(requests) {}
+    WindowClient(CommandSink& sink, const RequestTracker& requests) : m_sink(sink), m_requests(requests) {}
 
     /// Submits the request as the window's client. The first request of the run also starts the client.
     void ask(command::ClientRequest request);
@@ -64,7 +64,7 @@ public:
 
 private:
     CommandSink& m_sink;
-    const RequestLedger& m_requests;
+    const RequestTracker& m_requests;
     std::string m_started;  ///< client whose start this object has submitted, which the ledger may not know yet
 };
 

@@ -40,7 +40,7 @@ std::vector<Belief> beliefsAbout(const std::string& path, tree::WatchKind kind, 
     return out;
 }
 
-QString nameForCard(SessionId session, const RequestLedger& requests) {
+QString nameForCard(SessionId session, const RequestTracker& requests) {
     const std::string& own = requests.clientOf(session);
     return own.empty() ? shortSessionName(session, requests) : spelt(own);
 }

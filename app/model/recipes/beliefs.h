@@ -24,7 +24,7 @@ std::vector<Belief> beliefsAbout(const std::string& path, tree::WatchKind kind, 
                                  const ClientInfo& clients);
 
 /// Name of the session's client for a card: "ada", "python3", or the session's id if it has none.
-QString nameForCard(SessionId session, const RequestLedger& requests);
+QString nameForCard(SessionId session, const RequestTracker& requests);
 
 /// The replica that knows the most at the moment shown: the leader, else the one that has applied most. Null: none
 /// runs.

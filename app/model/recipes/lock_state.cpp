@@ -6,7 +6,7 @@
 #include <set>
 
 #include "app/model/recipes/beliefs.h"
-#include "app/model/state/recipe_ledger.h"
+#include "app/model/state/recipe_tracker.h"
 #include "app/model/store/znode_text.h"
 #include "engine/client/recipes/contender.h"
 
@@ -44,10 +44,10 @@ std::vector<Found> contendersIn(const tree::Tree& tree, const std::string& path)
 
 /// Counts the events of the last znode that went from the lock. Looks at the newest events alone, as each client has
 /// few.
-int toldOf(const std::string& path, const TraceIndex& index, const ClientIndex& ledger) {
+int toldOf(const std::string& path, const TraceIndex& index, const ClientIndex& clientIndex) {
     constexpr VirtualTime ShownFor = VirtualTime::ofMs(15'000);
     constexpr std::ptrdiff_t MaxEvents = 1000;
-    const std::vector<WatchEvent>& fired = ledger.fired();
+    const std::vector<WatchEvent>& fired = clientIndex.fired();
     const auto end = std::ranges::upper_bound(fired, index.now(), {}, &WatchEvent::at);
     const auto begin = end - std::min(MaxEvents, end - fired.begin());
     const std::string* gone = nullptr;
@@ -65,10 +65,10 @@ int toldOf(const std::string& path, const TraceIndex& index, const ClientIndex& 
 
 /// Finds the place that the client at `place` watches, and notes whether the end of the first place wakes it.
 void findWatch(LockState& state, std::size_t place, const std::map<std::string_view, std::size_t>& places,
-               const TraceIndex& index, const ClientIndex& ledger) {
+               const TraceIndex& index, const ClientIndex& clientIndex) {
     const VirtualTime now = index.now();
     LockPlace& own = state.queue[place];
-    const ConnectionSpan* span = ledger.connectionOf(own.session, now);
+    const ConnectionSpan* span = clientIndex.connectionOf(own.session, now);
     if (!span) return;
     const auto newest = std::min(MaxWatches, std::ssize(span->watches));
     bool ofParent = false;
@@ -109,7 +109,7 @@ QString noticeText(const LostPlace& lost) {
 
 }  // namespace
 
-QString holderOf(const Tenure& tenure, const RequestLedger& requests) {
+QString holderOf(const Tenure& tenure, const RequestTracker& requests) {
     return nameForCard(tenure.session, requests);
 }
 
@@ -130,7 +130,7 @@ std::vector<LostPlace> lostPlacesOf(const std::string& path, const TraceIndex& i
     const auto isKnown = [&clients](const Tenure& each) { return each.from <= clients.expiries.endOf(each.session); };
     std::vector<LostPlace> out;
     for (auto each = tenures.rbegin(); each != tenures.rend() && out.size() < MaxLost; ++each) {
-        if (!each->isLost || each->until > now || now - each->until > ExpiryLedger::AwaitedFor || !isKnown(*each))
+        if (!each->isLost || each->until > now || now - each->until > ExpiryTracker::AwaitedFor || !isKnown(*each))
             continue;
         if ((!path.empty() && each->path != path) || index.shown().recipes().clientOf(each->session)) continue;
         const VirtualTime workEnd = workEndOf(*each, clients);

@@ -77,7 +77,7 @@ QString describeLoss(const LostPlace& lost);
 VirtualTime workEndOf(const Tenure& lost, const ClientInfo& clients);
 
 /// The name of a tenure's client.
-QString holderOf(const Tenure& tenure, const RequestLedger& requests);
+QString holderOf(const Tenure& tenure, const RequestTracker& requests);
 /// The text that the client `who` wrote into its znode, marked as data: `data "worker-a"`. Empty: the znode holds no
 /// text, or only that name.
 QString lockDataText(const tree::Data& written, const QString& who);

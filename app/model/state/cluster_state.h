@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "app/model/state/paxos_state.h"
-#include "app/model/state/recipe_ledger.h"
+#include "app/model/state/recipe_tracker.h"
 #include "app/model/state/zab_state.h"
 #include "app/model/store/projection.h"
 #include "app/model/store/tree_histories.h"
@@ -112,7 +112,7 @@ public:
     /// Proposals of a ZAB ensemble; none for other protocols.
     const ZabState& zab() const { return m_zab; }
     /// The clients of this program that run recipes.
-    const RecipeLedger& recipes() const { return m_recipes; }
+    const RecipeTracker& recipes() const { return m_recipes; }
     /// Returns the voters that are neither dead nor frozen.
     NodeSet runningVoters() const;
     /// The leader that serves; see leaderOf().
@@ -143,7 +143,7 @@ private:
     std::map<ConnectionId, ClientView> m_clients;
     PaxosState m_paxos;
     ZabState m_zab;
-    RecipeLedger m_recipes;
+    RecipeTracker m_recipes;
     bool m_isLeaderless;
     StoreRules m_store;
 };

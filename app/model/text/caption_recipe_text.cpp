@@ -102,7 +102,7 @@ public:
 
 }  // namespace
 
-CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index, const RequestLedger& requests) {
+CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index, const RequestTracker& requests) {
     const trace::Tables& tables = index.tables();
     const auto nameOf = [&](const auto& event) {
         return spelt(requests.presentName(tables.text(event.client), caption.record.seq));

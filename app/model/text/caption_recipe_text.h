@@ -6,6 +6,6 @@
 namespace qs::app {
 
 /// Requires: the caption is a RecipeStep.
-CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index, const RequestLedger& requests);
+CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index, const RequestTracker& requests);
 
 }  // namespace qs::app

@@ -21,7 +21,7 @@ using trace::Role;
 class Captions {
     Q_DECLARE_TR_FUNCTIONS(Captions)
 public:
-    Captions(const Caption& caption, const TraceIndex& index, const RequestLedger& requests)
+    Captions(const Caption& caption, const TraceIndex& index, const RequestTracker& requests)
         : m_c(caption),
           m_index(index),
           m_membership(index.membership()),
@@ -443,12 +443,12 @@ private:
     const TraceIndex& m_index;
     const Membership& m_membership;
     const trace::Tables& m_tables;
-    const RequestLedger& m_requests;
+    const RequestTracker& m_requests;
 };
 
 }  // namespace
 
-CaptionText captionText(const Caption& caption, const TraceIndex& index, const RequestLedger& requests) {
+CaptionText captionText(const Caption& caption, const TraceIndex& index, const RequestTracker& requests) {
     if (index.setting().protocol == Protocol::Paxos)
         if (const auto text = paxosCaptionText(caption, index)) return *text;
     return Captions(caption, index, requests).say();

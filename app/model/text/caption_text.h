@@ -5,7 +5,7 @@
 
 #include <QString>
 
-#include "app/model/clients/request_ledger.h"
+#include "app/model/clients/request_tracker.h"
 #include "app/model/history/caption.h"
 #include "app/model/history/trace_index.h"
 
@@ -20,6 +20,6 @@ struct CaptionText {
 };
 
 /// `requests`: names of the clients.
-CaptionText captionText(const Caption& caption, const TraceIndex& index, const RequestLedger& requests);
+CaptionText captionText(const Caption& caption, const TraceIndex& index, const RequestTracker& requests);
 
 }  // namespace qs::app

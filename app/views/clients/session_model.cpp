@@ -54,7 +54,7 @@ SessionModel::Session SessionModel::sessionNow(SessionId id, std::int32_t timeou
 
 /// Adds the session that expired last of each client that is cut off and has none in `sessions`.
 void SessionModel::addCutOff(std::vector<Session>& sessions) const {
-    const RequestLedger& requests = m_clientState.requests;
+    const RequestTracker& requests = m_clientState.requests;
     for (const auto& [then, fault] : m_index.shown().clientFaults()) {
         const std::string client = requests.presentName(then, m_index.shown().seq());
         const auto isIts = [&](SessionId session) { return requests.nameOf(session) == client; };
@@ -71,7 +71,7 @@ void SessionModel::addCutOff(std::vector<Session>& sessions) const {
 /// Sorts the sessions so that a client which comes back with a new session has the place of its old one.
 void SessionModel::place(std::vector<Session>& sessions) const {
     using Age = std::tuple<VirtualTime, bool, SessionId>;  // its expiry, whether it is its program's newest, its id
-    const RequestLedger& requests = m_clientState.requests;
+    const RequestTracker& requests = m_clientState.requests;
     std::map<std::string, Age> firsts;
     const auto note = [&](SessionId session, VirtualTime expired) {
         const std::string& name = requests.nameOf(session);

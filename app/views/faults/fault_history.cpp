@@ -44,7 +44,7 @@ QString commandLabel(const QString& command) {
         .arg(QCoreApplication::translate("FaultHistory", deed->second), command);
 }
 
-FaultHistory::FaultHistory(CommandSink& sink, const RecordStore& records, const RequestLedger& requests,
+FaultHistory::FaultHistory(CommandSink& sink, const RecordStore& records, const RequestTracker& requests,
                            QObject* parent)
     : QObject(parent), m_sink(sink), m_records(records), m_requests(requests) {}
 

@@ -8,7 +8,7 @@
 #include <map>
 #include <vector>
 
-#include "app/model/clients/request_ledger.h"
+#include "app/model/clients/request_tracker.h"
 #include "app/model/store/command_sink.h"
 #include "app/model/store/record_store.h"
 #include "app/views/faults/fault_state.h"
@@ -22,7 +22,7 @@ class FaultHistory : public QObject, public CommandSink, private Projection {
     Q_OBJECT
 public:
     /// Forwards commands to `sink`. Requires: `sink` and `requests` outlive this object.
-    FaultHistory(CommandSink& sink, const RecordStore& records, const RequestLedger& requests,
+    FaultHistory(CommandSink& sink, const RecordStore& records, const RequestTracker& requests,
                  QObject* parent = nullptr);
 
     void submit(const command::Command& command) override;
@@ -91,7 +91,7 @@ private:
 
     CommandSink& m_sink;
     const RecordStore& m_records;
-    const RequestLedger& m_requests;
+    const RequestTracker& m_requests;
     std::uint64_t m_read = 0;  ///< number of records read so far
     quint64 m_clicks = 0;
     std::deque<Pending> m_pending;

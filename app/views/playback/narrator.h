@@ -74,7 +74,7 @@ private:
     void goToPresent();
 
     const TraceIndex& m_index;
-    const RequestLedger& m_requests;
+    const RequestTracker& m_requests;
     ViewState& m_state;
     LiveStatus& m_live;
     QAction* m_back;

@@ -81,7 +81,7 @@ void Writer::writeNext() {
 }
 
 NodeId Writer::nextNode() const {
-    const RequestLedger& requests = m_context.run.clients.requests;
+    const RequestTracker& requests = m_context.run.clients.requests;
     return nodeOf(windowClient(requests), m_context.run.index.live(), requests);
 }
 

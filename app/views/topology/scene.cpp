@@ -143,7 +143,8 @@ bool mayTalk(NodeId a, NodeId b, const PaxosRules& rules) {
     return !areBoth(rules.proposers) && !areBoth(rules.acceptors) && !areBoth(rules.learners);
 }
 
-Scene sceneOf(const TraceIndex& index, const ViewState& state, const SceneFocus& focus, const RequestLedger& requests) {
+Scene sceneOf(const TraceIndex& index, const ViewState& state, const SceneFocus& focus,
+              const RequestTracker& requests) {
     Scene s;
     const std::vector<PartitionSide> sides = partitionSides(index.shown(), index.membership());
     for (const PartitionSide& side : sides) {

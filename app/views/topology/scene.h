@@ -110,6 +110,6 @@ struct SceneFocus {
 };
 /// `requests`: those of the run, for the cards of clients.
 Scene sceneOf(const TraceIndex& index, const ViewState& state, const SceneFocus& focus,
-              const RequestLedger& requests = {});
+              const RequestTracker& requests = {});
 
 }  // namespace qs::app

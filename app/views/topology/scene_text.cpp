@@ -265,7 +265,7 @@ QString SceneText::explain(const ProposalView& p, const TraceIndex& index) {
     return lines.join(QLatin1Char('\n'));
 }
 
-QString SceneText::explain(const ClientView& c, const RequestLedger& requests) {
+QString SceneText::explain(const ClientView& c, const RequestTracker& requests) {
     QStringList lines{tr("%1, on node %2").arg(shortSessionName(c.session, requests), QString::number(c.node.value))};
     if (isWindowClient(requests.clientOf(c.session))) lines << tr("The Write button uses this client.");
     if (c.outside) lines << tr("This is an external client.");
@@ -324,7 +324,7 @@ QString SceneText::explain(DirectedLink link, const TraceIndex& index) {
     return (QStringList{text} + faults(link, index)).join(u'\n');
 }
 
-QString SceneText::all(const TraceIndex& index, const RequestLedger& requests) {
+QString SceneText::all(const TraceIndex& index, const RequestTracker& requests) {
     QStringList parts{tr("At %1:").arg(spelt(index.now()))};
     for (const auto& [id, node] : index.nodes())
         parts << explain(node, index, index.now());

@@ -5,7 +5,7 @@
 #include <QCoreApplication>
 #include <QString>
 
-#include "app/model/clients/request_ledger.h"
+#include "app/model/clients/request_tracker.h"
 #include "app/model/history/trace_index.h"
 #include "app/model/text/partition_sides.h"
 #include "app/views/topology/geometry.h"
@@ -43,14 +43,14 @@ public:
     /// `byHand`: each message waits for the user.
     static QString explain(const FlightView& flight, const TraceIndex& index, VirtualTime now, bool byHand = false);
     static QString explain(const ProposalView& proposal, const TraceIndex& index);
-    static QString explain(const ClientView& client, const RequestLedger& requests);
+    static QString explain(const ClientView& client, const RequestTracker& requests);
     static QString explain(SideStatus state);
     /// `age`: text of age().
     static QString cut(const QString& age);
     static QString explain(DirectedLink link, const TraceIndex& index);
     /// Describes everything on the canvas except heartbeats: the time, the nodes, links with faults, proposals,
     /// messages and clients.
-    static QString all(const TraceIndex& index, const RequestLedger& requests);
+    static QString all(const TraceIndex& index, const RequestTracker& requests);
 
 private:
     /// The acts of the node and the facts that it holds, a line each.

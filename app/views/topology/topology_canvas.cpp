@@ -123,7 +123,7 @@ void TopologyCanvas::addViewActions() {
         m_viewActions << action;
     };
     addExport(tr("Copy as &text"), u"copyAsText"_s, u"Ctrl+Shift+C"_s, [this] {
-        QApplication::clipboard()->setText(SceneText::all(m_index, m_requests ? *m_requests : RequestLedger()));
+        QApplication::clipboard()->setText(SceneText::all(m_index, m_requests ? *m_requests : RequestTracker()));
     });
     addExport(tr("Co&py image"), u"copyPicture"_s, u"Ctrl+Alt+C"_s,
               [this] { QApplication::clipboard()->setImage(imageOf(*this)); });
@@ -333,7 +333,7 @@ QString TopologyCanvas::explain(QPointF point) const {
     const Hit hit = hitAt(point);
     if (hit.card) return QStringList{hit.card->client, hit.card->request, hit.card->response}.join(u'\n').trimmed();
     if (hit.flight) return SceneText::explain(*hit.flight, m_index, m_moment, m_byHand);
-    static const RequestLedger noRequests;
+    static const RequestTracker noRequests;
     if (hit.client) return SceneText::explain(*hit.client, m_requests ? *m_requests : noRequests);
     if (hit.proposal) return SceneText::explain(*hit.proposal, m_index);
     if (!hit.item()) return explainBackground(m_camera.toScene(point));

@@ -39,7 +39,7 @@ public:
     /// and are left out while the past is shown.
     void setNotes(std::map<NodeId, QString> notes) { m_notes = std::move(notes); }
     /// Sets the requests of the run, for the cards of clients. Requires: `requests` outlives the canvas.
-    void setRequests(const RequestLedger& requests) { m_requests = &requests; }
+    void setRequests(const RequestTracker& requests) { m_requests = &requests; }
     /// Sets a function that adds to the menu what clients can do at a node.
     void setClientMenu(std::function<void(QMenu&, NodeId)> fill) { m_commands.nodeActions = std::move(fill); }
     /// Sets a function that fills the menu of a client.
@@ -111,7 +111,7 @@ private:
 
     const TraceIndex& m_index;
     const ViewState& m_state;
-    const RequestLedger* m_requests = nullptr;  ///< If null, clients have no cards.
+    const RequestTracker* m_requests = nullptr;  ///< If null, clients have no cards.
     Theme m_theme = lightTheme();
     std::map<NodeId, QString> m_notes;
     QRectF m_covered;  ///< See setCovered().

@@ -88,7 +88,7 @@ const tree::Tree& CallReader::treeAfter(trace::TxnRef txn) {
 
 std::string CallReader::clientOf(const Call& call) const {
     const auto* fault = trace::as<trace::ClientLinkChanged>(m_run.index.records().at(call.begin));
-    const RequestLedger& requests = m_run.clients.requests;
+    const RequestTracker& requests = m_run.clients.requests;
     return fault ? requests.presentName(m_run.index.tables().text(fault->client), call.begin)
                  : requests.nameOf(sessionOf(call));
 }

@@ -54,8 +54,8 @@ public:
         : m_lock(lock),
           m_recipe(recipe),
           m_index(index),
-          m_ledger(index.shown().recipes()),
-          m_group(m_ledger.group(recipe)),
+          m_tracker(index.shown().recipes()),
+          m_group(m_tracker.group(recipe)),
           m_isOwn(m_group && index.tables().text(m_group->path) == lock.path),
           m_at(size, scale) {}
 
@@ -111,7 +111,7 @@ private:
     std::vector<std::size_t> placesShown() const {
         std::vector<std::size_t> out(std::min(fitting(), m_lock.queue.size()));
         std::iota(out.begin(), out.end(), 0);
-        const auto isOther = [this](const LockPlace& place) { return !m_ledger.clientOf(place.session); };
+        const auto isOther = [this](const LockPlace& place) { return !m_tracker.clientOf(place.session); };
         const auto other = std::ranges::find_if(m_lock.queue, isOther);
         const auto at = static_cast<std::size_t>(other - m_lock.queue.begin());
         if (other != m_lock.queue.end() && at >= out.size() && out.size() > 1) out.back() = at;
@@ -136,7 +136,7 @@ private:
 
     RecipeCard cardOf(std::size_t i, const QRectF& box) const {
         const LockPlace& place = m_lock.queue[i];
-        const RecipeClient* own = m_ledger.clientOf(place.session);
+        const RecipeClient* own = m_tracker.clientOf(place.session);
         RecipeCard out;
         const bool isTold = !own || own->token == place.token;  // other programs tell nothing of what they know
         const bool wasTold = isTold || own->lastToken == place.token;
@@ -227,11 +227,11 @@ private:
             return;
         }
         file.title = tr("Shared resource");
-        file.token = tr("Highest token seen: %1").arg(token(m_ledger.highest()));
+        file.token = tr("Highest token seen: %1").arg(token(m_tracker.highest()));
         file.hasFence = m_group->hasFence;
         file.fenceBox = m_at.box(m_at.margin + 16, m_at.fileTop() + m_at.file / 2 + 12, {fileWidth() - 24, 24});
         m_out.file = file;
-        const RecipeClient* own = m_ledger.clientOf(holder.session);
+        const RecipeClient* own = m_tracker.clientOf(holder.session);
         if (!own || own->token != holder.token || !isWriting(*own)) return;
         const QRectF card = m_out.cards.front().box;
         const qreal x = card.center().x();
@@ -275,17 +275,17 @@ private:
     void addLate() {
         const QRectF box = m_at.box(m_at.right() - LateWidth, m_at.fileTop(), {LateWidth, m_at.file});
         const Zxid first = m_lock.queue.front().token;
-        const auto& late = m_ledger.late();
+        const auto& late = m_tracker.late();
         const bool isNewest = late && (m_lock.lost.empty() || late->at > m_lock.lost.front().at);
         const bool isLate = isNewest && late->token < first && m_index.now() - late->at < ShowsLateWrite;
         if (hasFile() && isLate) {
             addLateCard(box, spelt(late->client), late->token, lateWriteText(*late));
             return addLateWrite(*late, box);
         }
-        const auto believer = std::ranges::find_if(m_ledger.clients(), [&](const auto& client) {
+        const auto believer = std::ranges::find_if(m_tracker.clients(), [&](const auto& client) {
             return client.second.recipe == m_recipe && client.second.token != Zxid{} && client.second.token < first;
         });
-        if (m_isOwn && believer != m_ledger.clients().end())
+        if (m_isOwn && believer != m_tracker.clients().end())
             return addLateCard(box, spelt(believer->first), believer->second.token, beliefOf(believer->second));
         addLost(m_at.margin + fileWidth() + 24, m_at.fileTop());
     }
@@ -329,7 +329,7 @@ private:
     std::vector<std::size_t> m_places;  ///< for each card of the queue, its index in m_lock.queue
     const command::Recipe m_recipe;
     const TraceIndex& m_index;
-    const RecipeLedger& m_ledger;
+    const RecipeTracker& m_tracker;
     const trace::RecipeChanged* const m_group;  ///< null: no client of this program runs the recipe
     const bool m_isOwn;                         ///< the lock is that of the program's own clients
     const Measures m_at;

@@ -267,8 +267,8 @@ void RecipePage::refresh() {
 
 RecipePage::Waiting RecipePage::waiting() const {
     const TraceIndex& index = m_context.run.index;
-    const RecipeLedger& ledger = index.shown().recipes();
-    const trace::RecipeChanged* group = ledger.group(m_shown->recipe);
+    const RecipeTracker& tracker = index.shown().recipes();
+    const trace::RecipeChanged* group = tracker.group(m_shown->recipe);
     const NodeView* node = newestNode(index);
     const bool stands = m_context.live.pace().paused && index.isLive();
     if (!stands || !group || !node || index.tables().text(group->path) != m_shown->path) return {};
@@ -285,7 +285,7 @@ RecipePage::Waiting RecipePage::waiting() const {
                (!needsMore || readers.contains(client.session) || !node->tree.ephemeralsOf(client.session).empty());
     };
     const auto all = static_cast<int>(group->clients);
-    return {all, std::max(0, all - static_cast<int>(std::ranges::count_if(ledger.clients(), isThere)))};
+    return {all, std::max(0, all - static_cast<int>(std::ranges::count_if(tracker.clients(), isThere)))};
 }
 
 RecipeCanvas::Maker RecipePage::sceneAt(const std::string& path) {

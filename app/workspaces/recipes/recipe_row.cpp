@@ -52,7 +52,7 @@ void RecipeRow::addAct(Recipe recipe, Icon icon, const QString& name, const QStr
 
 void RecipeRow::refresh() {
     const TraceIndex& index = m_context.run.index;
-    const trace::RecipeChanged* group = ledger().group(m_shown->recipe);
+    const trace::RecipeChanged* group = tracker().group(m_shown->recipe);
     const bool isOther = group && !m_shown->path.empty() && index.tables().text(group->path) != m_shown->path;
     const command::RunRecipe any = usualRun(m_shown->recipe);
     const QString past = isOther ? tr("These clients belong to another program.") : m_context.sink.whyNot(any);
@@ -83,7 +83,7 @@ void RecipeRow::resizeEvent(QResizeEvent* event) {
 
 RecipeRow::Offer RecipeRow::oneMore() const {
     command::RunRecipe wanted = usualRun(m_shown->recipe);
-    const trace::RecipeChanged* group = ledger().group(m_shown->recipe);
+    const trace::RecipeChanged* group = tracker().group(m_shown->recipe);
     if (!group) {
         // One client joins the queue of another program that is shown. Elsewhere the first ones begin together.
         const bool isQueue = wanted.recipe == Recipe::Lock || wanted.recipe == Recipe::Election;
@@ -102,7 +102,7 @@ RecipeRow::Offer RecipeRow::oneMore() const {
 RecipeRow::Offer RecipeRow::freeze(const std::string& client, const QString& why) const {
     std::string frozen;
     VirtualTime since;
-    for (const auto& [name, each] : ledger().clients()) {
+    for (const auto& [name, each] : tracker().clients()) {
         const bool isIts = each.session && each.recipe == m_shown->recipe;
         if (!isIts || each.state != trace::ClientState::Frozen || each.since < since) continue;
         frozen = name;
@@ -121,11 +121,11 @@ RecipeRow::Offer RecipeRow::actOnHolder(Recipe recipe, ClientAct::What what) con
         if (Offer thaw = freeze({}, {}); !thaw.commands.empty()) return thaw;
     }
     const bool isLock = recipe == Recipe::Lock;
-    const std::string holder = ledger().holder(recipe);
+    const std::string holder = tracker().holder(recipe);
     if (holder.empty())
         return {{}, isLock ? tr("No built-in client holds the lock.") : tr("No built-in client is the leader.")};
     Offer out{{ClientAct{what, isLock ? std::string() : holder}}};
-    if (what != ClientAct::What::Kill && ledger().clients().at(holder).state == trace::ClientState::Frozen)
+    if (what != ClientAct::What::Kill && tracker().clients().at(holder).state == trace::ClientState::Frozen)
         out.why = isLock ? tr("The holder is frozen.") : tr("The leader is frozen.");
     return out;
 }
@@ -152,7 +152,7 @@ void RecipeRow::addQueues() {
 std::string RecipeRow::service() const {
     const NodeView* node = newestNode(m_context.run.index);
     std::string out;
-    for (const auto& [name, each] : ledger().clients()) {
+    for (const auto& [name, each] : tracker().clients()) {
         const bool isIts = each.session && each.recipe == Recipe::Registry && each.state == trace::ClientState::Running;
         if (isIts && node && !node->tree.ephemeralsOf(each.session).empty()) out = name;
     }
@@ -162,7 +162,7 @@ std::string RecipeRow::service() const {
 std::string RecipeRow::reader(tree::WatchKind kind) const {
     std::string out;
     for (const Belief& each : beliefsAbout(m_shown->path, kind, m_context.run.index, m_context.run.clients)) {
-        const RecipeClient* own = ledger().clientOf(each.session);
+        const RecipeClient* own = tracker().clientOf(each.session);
         if (own && own->state == trace::ClientState::Running)
             out = m_context.run.clients.requests.clientOf(each.session);
     }
@@ -185,7 +185,7 @@ void RecipeRow::addRegistry() {
 
 /// The values are named after the versions that they get.
 RecipeRow::Offer RecipeRow::publish(int values) const {
-    const trace::RecipeChanged* group = ledger().group(Recipe::Config);
+    const trace::RecipeChanged* group = tracker().group(Recipe::Config);
     const NodeView* node = newestNode(m_context.run.index);
     if (!group || !node) return {{usualRun(Recipe::Config)}};
     command::RunRecipe wanted{Recipe::Config, m_context.run.index.tables().text(group->path)};
@@ -211,7 +211,7 @@ void RecipeRow::addConfig() {
 
 /// Deletes the znodes of the names, and then their parent.
 RecipeRow::Offer RecipeRow::deleteParent() const {
-    const trace::RecipeChanged* group = ledger().group(Recipe::Names);
+    const trace::RecipeChanged* group = tracker().group(Recipe::Names);
     const NodeView* node = newestNode(m_context.run.index);
     const std::string path = group ? m_context.run.index.tables().text(group->path) : std::string();
     if (path.empty() || path == "/" || !node || !node->tree.find(path))
@@ -227,7 +227,7 @@ RecipeRow::Offer RecipeRow::deleteParent() const {
 
 void RecipeRow::addNames() {
     addAct(Recipe::Names, Icon::Add, u"namesTake"_s, tr("Assign names"), [this] {
-        const trace::RecipeChanged* group = ledger().group(Recipe::Names);
+        const trace::RecipeChanged* group = tracker().group(Recipe::Names);
         if (!group) return Offer{{usualRun(Recipe::Names)}};
         if (group->each >= command::RunRecipe::MaxNames)
             return Offer{{}, tr("Every client has the maximum number of names.")};

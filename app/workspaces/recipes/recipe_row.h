@@ -42,7 +42,7 @@ private:
     void addNames();
     void refresh();
 
-    const RecipeLedger& ledger() const { return m_context.run.index.shown().recipes(); }
+    const RecipeTracker& tracker() const { return m_context.run.index.shown().recipes(); }
     /// The command by which a further client joins the recipe that is shown, or the first ones.
     Offer oneMore() const;
     /// Freezes the client, or wakes the one of this recipe that was frozen last. `client`: empty: there is none,

@@ -20,7 +20,7 @@ class QToolButton;
 namespace qs::app {
 
 class LongLineEdit;
-class RequestLedger;
+class RequestTracker;
 
 class CommandConsole : public QWidget {
     Q_OBJECT
@@ -28,7 +28,7 @@ public:
     CommandConsole(const TraceIndex& index, CommandSink& sink, LiveStatus& live, QWidget* parent = nullptr);
 
     /// Lets Tab complete the names of all clients of the run. Requires: `requests` outlive the console.
-    void setClients(const RequestLedger& requests) { m_requests = &requests; }
+    void setClients(const RequestTracker& requests) { m_requests = &requests; }
     /// Takes over the command that was typed into another console and not given.
     void takeTextOf(const CommandConsole& before);
     /// Moves the keyboard focus to the line. Esc moves it back.
@@ -54,7 +54,7 @@ private:
     const TraceIndex& m_index;
     CommandSink& m_sink;
     LiveStatus& m_live;
-    const RequestLedger* m_requests = nullptr;  ///< null: only the names that were typed are known
+    const RequestTracker* m_requests = nullptr;  ///< null: only the names that were typed are known
     QLineEdit* m_line;
     QPointer<QWidget> m_before;  ///< widget that had the focus before focusLine()
     QLabel* m_response;

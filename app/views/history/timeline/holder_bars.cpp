@@ -45,7 +45,7 @@ void addOtherBars(std::vector<HolderBar>& out, const std::string& path, const Ba
         const QString who = holderOf(*each, clients.requests);
         out.push_back({who, holderLabel(who, each->token), each->token, placeOf(each->from), placeOf(each->until)});
         if (!each->isLost) continue;
-        const VirtualTime over = std::min(workEndOf(*each, clients), each->until + ExpiryLedger::AwaitedFor);
+        const VirtualTime over = std::min(workEndOf(*each, clients), each->until + ExpiryTracker::AwaitedFor);
         if (over <= each->until) continue;
         const QString label =
             HolderBars::tr("%1 may be unaware", "the argument is a client that has lost the lock").arg(who);

@@ -6,7 +6,7 @@
 #include <QPixmap>
 
 #include "app/ui/style/theme.h"
-#include "app/views/history/txn_log/log_ledger.h"
+#include "app/views/history/txn_log/txn_log_index.h"
 
 namespace qs::app {
 

@@ -51,10 +51,10 @@ std::vector<EpochHead> GridPainter::epochHeads() const {
         while (end < last && epochAt(end) == epochAt(begin))
             ++end;
         EpochHead head{
-            epochAt(begin), m_grid.headOver(begin, end), {}, m_ledger.knownAt(txnAt(begin), m_index.shown().seq())};
+            epochAt(begin), m_grid.headOver(begin, end), {}, m_logIndex.knownAt(txnAt(begin), m_index.shown().seq())};
         for (const QString& label : {tr("epoch %1").arg(head.epoch.value), QString::number(head.epoch.value)}) {
             const int room =
-                end == m_ledger.columns().size() ? m_grid.viewport.width() - head.place.x() : head.place.width();
+                end == m_logIndex.columns().size() ? m_grid.viewport.width() - head.place.x() : head.place.width();
             if (metrics.horizontalAdvance(label) + 2 * EpochGap > room) continue;
             head.label = label;
             break;
@@ -89,7 +89,7 @@ void GridPainter::paintHead(QPainter& p) const {
         const trace::TxnRef txn = txnAt(column);
         const Zxid zxid = m_index.tables().zxid(txn);
         const QRect cell = m_grid.cellRect({0, column});
-        const bool known = m_ledger.knownAt(txn, seq);
+        const bool known = m_logIndex.knownAt(txn, seq);
         // Text is measured only where it may fit, because measuring is slow.
         if (cell.center().x() >= counterFree) {
             const QString counter = QString::number(zxid.counter());
@@ -104,17 +104,17 @@ void GridPainter::paintHead(QPainter& p) const {
         if (!known) continue;
         const QRect band(cell.x() + (cell.width() > 8 ? 1 : 0), m_grid.metrics.head - BandHeight - 1,
                          cell.width() - (cell.width() > 8 ? 2 : 0), BandHeight);
-        const bool committed = m_ledger.committedAt(txn, seq) != 0;
+        const bool committed = m_logIndex.committedAt(txn, seq) != 0;
         p.fillRect(band, committed ? QBrush(m_theme.commit) : QBrush(m_theme.proposal, Qt::Dense5Pattern));
     }
 }
 
 void GridPainter::paintCells(QPainter& p, CellGlyphs& glyphs) const {
-    const LogLedger::Moment moment = m_ledger.momentAt(m_index.shown().seq());
+    const TxnLogIndex::Moment moment = m_logIndex.momentAt(m_index.shown().seq());
     const auto [first, last] = m_grid.visibleColumns();
     for (std::size_t row = 0; row < m_grid.rows; ++row) {
         for (std::size_t column = first; column < last; ++column) {
-            const EntryMark mark = m_ledger.mark(moment, row, txnAt(column));
+            const EntryMark mark = m_logIndex.mark(moment, row, txnAt(column));
             if (mark.step == EntryStep::Absent) continue;
             p.setOpacity(isQuiet(txnAt(column)) ? Quiet : 1);
             p.drawPixmap(m_grid.cellRect({row, column}).topLeft(), glyphs.glyph(mark));
@@ -141,7 +141,7 @@ void GridPainter::paintGutter(QPainter& p, NodeId selected) const {
     QFont bold = m_font;
     bold.setBold(true);
     for (std::size_t row = 0; row < m_grid.rows; ++row) {
-        const NodeView& node = m_index.node(m_ledger.replicas()[row]);
+        const NodeView& node = m_index.node(m_logIndex.replicas()[row]);
         const QRect cell = m_grid.cellRect({row, 0});
         const QRect box(0, cell.y(), body.x(), cell.height());
         if (node.id == selected) p.fillRect(box, m_theme.soft);

@@ -23,9 +23,9 @@ class GridPainter {
 public:
     static constexpr int LegendShapeWidth = 18;
 
-    GridPainter(const TraceIndex& index, const LogLedger& ledger, const GridGeometry& grid, const Theme& theme,
+    GridPainter(const TraceIndex& index, const TxnLogIndex& logIndex, const GridGeometry& grid, const Theme& theme,
                 const QFont& font)
-        : m_index(index), m_ledger(ledger), m_grid(grid), m_theme(theme), m_font(font) {}
+        : m_index(index), m_logIndex(logIndex), m_grid(grid), m_theme(theme), m_font(font) {}
 
     std::vector<EpochHead> epochHeads() const;
     /// Paints the background, the column headers and the cells, and leaves the painter clipped to the cells.
@@ -40,7 +40,7 @@ public:
 private:
     /// Session creation is painted fainter than a write.
     bool isQuiet(trace::TxnRef txn) const { return opensSession(txn, m_index.tables()); }
-    trace::TxnRef txnAt(std::size_t column) const { return m_ledger.columns()[column]; }
+    trace::TxnRef txnAt(std::size_t column) const { return m_logIndex.columns()[column]; }
     void paintRows(QPainter& p) const;
     void paintEpochs(QPainter& p) const;
     void paintHead(QPainter& p) const;
@@ -48,7 +48,7 @@ private:
     void paintCorner(QPainter& p) const;
 
     const TraceIndex& m_index;
-    const LogLedger& m_ledger;
+    const TxnLogIndex& m_logIndex;
     const GridGeometry m_grid;
     const Theme& m_theme;
     const QFont m_font;

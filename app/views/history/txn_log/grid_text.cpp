@@ -54,7 +54,7 @@ QString GridText::removal(std::uint64_t seq) const {
 }
 
 QList<GridText::Line> GridText::story(std::uint64_t seq, std::size_t row, trace::TxnRef txn) const {
-    const EntryHistory seqs = m_ledger.seqs(seq, row, txn);
+    const EntryHistory seqs = m_logIndex.seqs(seq, row, txn);
     QList<Line> lines;
     const auto add = [&](std::uint64_t recordSeq, const QString& what) {
         if (recordSeq != 0) lines.append({tr("%1 %2").arg(what, since(recordSeq, txn)), recordSeq});
@@ -72,13 +72,13 @@ QList<GridText::Line> GridText::story(std::uint64_t seq, std::size_t row, trace:
 }
 
 QString GridText::explain(std::uint64_t seq, std::size_t row, trace::TxnRef txn) const {
-    const auto node = m_ledger.replicas()[row].value;
+    const auto node = m_logIndex.replicas()[row].value;
     QStringList lines{title(txn)};
     if (opensSession(txn, m_records.tables()))
         lines << tr("A client opened a session. This is logged as a transaction but does not change any znode.");
     const QList<Line> events = story(seq, row, txn);
     const bool here = std::any_of(events.begin(), events.end(),
-                                  [&](const Line& line) { return line.seq != m_ledger.committedAt(txn, seq); });
+                                  [&](const Line& line) { return line.seq != m_logIndex.committedAt(txn, seq); });
     lines << (here ? tr("On node %1:").arg(node) : tr("Node %1 does not have this transaction.").arg(node));
     for (const Line& line : events)
         lines << line.text;

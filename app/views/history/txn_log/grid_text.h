@@ -5,7 +5,7 @@
 #include <QList>
 #include <QString>
 
-#include "app/views/history/txn_log/log_ledger.h"
+#include "app/views/history/txn_log/txn_log_index.h"
 
 namespace qs::app {
 
@@ -20,7 +20,7 @@ public:
         QString text;
         std::uint64_t seq = 0;
     };
-    GridText(const LogLedger& ledger, const RecordStore& records) : m_ledger(ledger), m_records(records) {}
+    GridText(const TxnLogIndex& logIndex, const RecordStore& records) : m_logIndex(logIndex), m_records(records) {}
     /// The transaction in words: "2:7: create /x (1 byte)".
     QString title(trace::TxnRef txn) const;
     /// The events up to the record `seq` that brought the transaction to its present state on the replica of `row`, in
@@ -33,7 +33,7 @@ private:
     QString since(std::uint64_t seq, trace::TxnRef txn) const;
     QString removal(std::uint64_t seq) const;
 
-    const LogLedger& m_ledger;
+    const TxnLogIndex& m_logIndex;
     const RecordStore& m_records;
 };
 

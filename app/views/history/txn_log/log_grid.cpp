@@ -35,7 +35,7 @@ LogGrid::LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
     : QAbstractScrollArea(parent),
       m_index(index),
       m_state(state),
-      m_ledger(index.records(), index.intervals(), index.setting()) {
+      m_logIndex(index.records(), index.intervals(), index.setting()) {
     setFocusPolicy(Qt::StrongFocus);
     setFrameShape(QFrame::NoFrame);
     setAccessibleName(tr("Transaction log"));
@@ -68,7 +68,7 @@ void LogGrid::paintEvent(QPaintEvent*) {
     if (const auto current = currentCell()) painter.paintCurrent(p, *current, hasFocus());
     painter.paintGutter(p, m_state.selectedNode());
     painter.paintLegend(p, m_legend);
-    if (!m_ledger.columns().empty()) return;
+    if (!m_logIndex.columns().empty()) return;
     p.setPen(m_theme.muted);
     constexpr int TextInset = 8;
     p.drawText(geometryNow().body().adjusted(TextInset, 0, -TextInset, 0), Qt::AlignCenter | Qt::TextWordWrap,
@@ -80,8 +80,8 @@ void LogGrid::paintEvent(QPaintEvent*) {
 GridGeometry LogGrid::geometryNow() const {
     return {m_metrics,
             viewport()->size(),
-            m_ledger.replicas().size(),
-            m_ledger.columns().size(),
+            m_logIndex.replicas().size(),
+            m_logIndex.columns().size(),
             horizontalScrollBar()->value(),
             verticalScrollBar()->value()};
 }
@@ -141,7 +141,7 @@ void LogGrid::refreshBars() {
 }
 
 void LogGrid::showNewest() {
-    const std::size_t known = m_ledger.columnsKnownAt(shownSeq());
+    const std::size_t known = m_logIndex.columnsKnownAt(shownSeq());
     GridGeometry grid = geometryNow();
     const int end = static_cast<int>(known) * m_metrics.cellWidth;
     horizontalScrollBar()->setValue(std::clamp(end - grid.body().width(), 0, grid.maxScrollX()));
@@ -162,7 +162,7 @@ void LogGrid::zoomBy(int steps, int x) {
 
 void LogGrid::scrollContentsBy(int, int) {
     const GridGeometry grid = geometryNow();
-    const int newest = static_cast<int>(m_ledger.columnsKnownAt(shownSeq())) * m_metrics.cellWidth;
+    const int newest = static_cast<int>(m_logIndex.columnsKnownAt(shownSeq())) * m_metrics.cellWidth;
     m_follow = grid.scrollX >= std::min(newest - grid.body().width(), grid.maxScrollX());
     viewport()->update();
 }
@@ -181,7 +181,7 @@ void LogGrid::changeEvent(QEvent* event) {
 // --- Shown moment --------------------------------------------------------------------------------------------------
 
 void LogGrid::onUpdated() {
-    if (!m_ledger.follow()) m_more.start();
+    if (!m_logIndex.follow()) m_more.start();
     refreshBars();
     viewport()->update();
 }
@@ -197,11 +197,11 @@ void LogGrid::followState() {
     viewport()->update();
     if (!m_index.records().contains(seq)) return;
     const trace::Record& record = m_index.records().at(seq);
-    const trace::TxnRef txn = m_ledger.transactionOf(record);
-    const auto column = m_ledger.columnOf(txn);
+    const trace::TxnRef txn = m_logIndex.transactionOf(record);
+    const auto column = m_logIndex.columnOf(txn);
     if (!column) return;
     const auto* acked = trace::as<trace::ProposalAcked>(record);
-    const auto& replicas = m_ledger.replicas();
+    const auto& replicas = m_logIndex.replicas();
     const auto row = std::find(replicas.begin(), replicas.end(), acked ? acked->by : record.node);
     if (row == replicas.end()) return;
     const GridCell cell{static_cast<std::size_t>(row - replicas.begin()), *column};
@@ -209,13 +209,13 @@ void LogGrid::followState() {
 }
 
 std::optional<GridCell> LogGrid::currentCell() const {
-    const auto column = m_ledger.columnOf(m_txn);
+    const auto column = m_logIndex.columnOf(m_txn);
     if (!column) return std::nullopt;
     return GridCell{m_row, *column};
 }
 
 std::uint64_t LogGrid::recordOf(GridCell cell) const {
-    const EntryHistory f = m_ledger.seqs(shownSeq(), cell.row, txnAt(cell.column));
+    const EntryHistory f = m_logIndex.seqs(shownSeq(), cell.row, txnAt(cell.column));
     const std::uint64_t own = std::max({f.written, f.durable, f.acked, f.applied, f.removed});
     return f.applied > f.removed || f.removed == 0 ? own : f.removed;
 }
@@ -228,22 +228,22 @@ void LogGrid::setCurrent(GridCell cell) {
     const QPoint scroll = geometryNow().scrolledTo(cell);
     horizontalScrollBar()->setValue(scroll.x());
     verticalScrollBar()->setValue(scroll.y());
-    setAccessibleDescription(GridText(m_ledger, m_index.records()).explain(shownSeq(), m_row, m_txn));
+    setAccessibleDescription(GridText(m_logIndex, m_index.records()).explain(shownSeq(), m_row, m_txn));
     viewport()->update();
 }
 
 void LogGrid::step(int rows, int columns) {
     const auto cell = currentCell();
     if (!cell) {
-        const std::size_t known = m_ledger.columnsKnownAt(shownSeq());
+        const std::size_t known = m_logIndex.columnsKnownAt(shownSeq());
         if (known != 0) setCurrent({0, known - 1});
     } else {
         const auto moved = [](std::size_t at, int by, std::size_t count) {
             const auto last = static_cast<qint64>(count) - 1;
             return static_cast<std::size_t>(std::clamp<qint64>(static_cast<qint64>(at) + by, 0, last));
         };
-        setCurrent({moved(cell->row, rows, m_ledger.replicas().size()),
-                    moved(cell->column, columns, m_ledger.columns().size())});
+        setCurrent({moved(cell->row, rows, m_logIndex.replicas().size()),
+                    moved(cell->column, columns, m_logIndex.columns().size())});
     }
     selectCurrent();
 }
@@ -252,7 +252,7 @@ void LogGrid::step(int rows, int columns) {
 void LogGrid::selectCurrent() {
     const auto cell = currentCell();
     if (!cell) return;
-    m_state.selectNode(m_ledger.replicas()[cell->row]);
+    m_state.selectNode(m_logIndex.replicas()[cell->row]);
     if (const std::uint64_t seq = recordOf(*cell)) m_state.selectRecord(seq);
 }
 
@@ -322,7 +322,7 @@ void LogGrid::keyPressEvent(QKeyEvent* event) {
 }
 
 void LogGrid::fillMenu(QMenu& menu, GridCell cell) {
-    const GridText gridText(m_ledger, m_index.records());
+    const GridText gridText(m_logIndex, m_index.records());
     menu.addSection(buttonText(gridText.title(txnAt(cell.column))));
     for (const GridText::Line& line : gridText.story(shownSeq(), cell.row, txnAt(cell.column)))
         menu.addAction(tr("Go to: %1").arg(line.text), this, [this, seq = line.seq] { goTo(seq); });
@@ -348,7 +348,7 @@ bool LogGrid::viewportEvent(QEvent* event) {
     const auto* help = static_cast<QHelpEvent*>(event);
     const GridGeometry grid = geometryNow();
     if (const auto cell = grid.cellAt(help->pos())) {
-        const GridText gridText(m_ledger, m_index.records());
+        const GridText gridText(m_logIndex, m_index.records());
         QToolTip::showText(help->globalPos(), gridText.explain(shownSeq(), cell->row, txnAt(cell->column)), viewport(),
                            grid.cellRect(*cell));
     } else {

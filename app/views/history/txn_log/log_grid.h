@@ -10,7 +10,7 @@
 #include "app/ui/style/theme.h"
 #include "app/views/history/txn_log/cell_glyphs.h"
 #include "app/views/history/txn_log/grid_painter.h"
-#include "app/views/history/txn_log/log_ledger.h"
+#include "app/views/history/txn_log/txn_log_index.h"
 
 class QMenu;
 
@@ -22,7 +22,7 @@ public:
     LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent = nullptr);
 
     void setTheme(const Theme& theme);
-    const LogLedger& ledger() const { return m_ledger; }
+    const TxnLogIndex& logIndex() const { return m_logIndex; }
     GridGeometry geometryNow() const;
     /// True if the grid scrolls with the newest transaction of the shown moment.
     bool follows() const { return m_follow; }
@@ -66,14 +66,14 @@ private:
     /// Seq of the last record, up to the shown moment, that changed the cell's transaction on its replica; 0: none. The
     /// commit concerns all replicas and does not count.
     std::uint64_t recordOf(GridCell cell) const;
-    trace::TxnRef txnAt(std::size_t column) const { return m_ledger.columns()[column]; }
+    trace::TxnRef txnAt(std::size_t column) const { return m_logIndex.columns()[column]; }
     std::uint64_t shownSeq() const { return m_index.shown().seq(); }
-    GridPainter gridPainter() const { return {m_index, m_ledger, geometryNow(), m_theme, font()}; }
+    GridPainter gridPainter() const { return {m_index, m_logIndex, geometryNow(), m_theme, font()}; }
 
     const TraceIndex& m_index;
     ViewState& m_state;
-    LogLedger m_ledger;
-    QTimer m_more;  ///< calls onUpdated() again while m_ledger has records left to read
+    TxnLogIndex m_logIndex;
+    QTimer m_more;  ///< calls onUpdated() again while m_logIndex has records left to read
     Theme m_theme = lightTheme();
     CellGlyphs m_glyphs;
     GridMetrics m_metrics;

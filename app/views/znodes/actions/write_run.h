@@ -7,7 +7,7 @@
 #include <functional>
 #include <vector>
 
-#include "app/model/clients/request_ledger.h"
+#include "app/model/clients/request_tracker.h"
 #include "app/model/clients/window_client.h"
 
 namespace qs::app {

@@ -41,7 +41,7 @@ std::pair<QByteArray, int> exportOf(const tree::Tree& tree, const std::string& p
 
 }  // namespace
 
-ZnodeActions::ZnodeActions(WindowClient& client, const RequestLedger& requests, WriteRun& run,
+ZnodeActions::ZnodeActions(WindowClient& client, const RequestTracker& requests, WriteRun& run,
                            std::function<const tree::Tree&()> tree, QWidget* window)
     : QObject(window),
       m_client(client),

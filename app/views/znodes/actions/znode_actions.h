@@ -25,7 +25,7 @@ class ZnodeActions : public QObject {
     Q_OBJECT
 public:
     /// `tree` returns the tree that is shown at the time of the call. Dialogs open over `window`.
-    ZnodeActions(WindowClient& client, const RequestLedger& requests, WriteRun& run,
+    ZnodeActions(WindowClient& client, const RequestTracker& requests, WriteRun& run,
                  std::function<const tree::Tree&()> tree, QWidget* window);
 
     /// `path`: the chosen znode; empty: none is chosen. `all`: those that are highlighted, which can be deleted
@@ -98,7 +98,7 @@ private:
     QStringList identities() const;
 
     WindowClient& m_client;
-    const RequestLedger& m_requests;
+    const RequestTracker& m_requests;
     WriteRun& m_run;
     std::function<const tree::Tree&()> m_tree;
     QWidget* m_window;

@@ -7,7 +7,7 @@ namespace qs::app {
 
 namespace {
 
-QString who(SessionId session, const RequestLedger& requests, int role) {
+QString who(SessionId session, const RequestTracker& requests, int role) {
     return role == Qt::ToolTipRole ? sessionName(session, requests) : shortSessionName(session, requests);
 }
 

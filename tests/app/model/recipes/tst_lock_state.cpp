@@ -377,7 +377,7 @@ private slots:
             b.ensemble.remove("/lock/" + name);
         }
         b.ensemble.flush();
-        QVERIFY(b.clients.locks.tenures().size() <= LockLedger::MaxLockHolds);
+        QVERIFY(b.clients.locks.tenures().size() <= LockTracker::MaxLockHolds);
     }
 
     void the_newest_path_comes_first() {

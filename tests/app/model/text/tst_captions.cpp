@@ -32,7 +32,7 @@ const auto Z1 = Zxid::of(Epoch{1}, 1);
 /// A run with three voters. `settled`: node 3 leads epoch 1, the others follow it, and all serve.
 struct Fixture {
     TraceIndex index{trace::Setting{Membership::ofSize(3, 0)}};
-    RequestLedger requests;
+    RequestTracker requests;
     test::Batches b;
     VirtualTime at = ms(10'000);
 

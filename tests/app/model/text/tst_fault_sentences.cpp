@@ -18,7 +18,7 @@ namespace {
 struct Bench {
     sim::Simulator simulator;
     TraceIndex index{simulator.setting()};
-    RequestLedger requests;
+    RequestTracker requests;
 
     explicit Bench(Protocol protocol = Protocol::Zab) : simulator(configOf(protocol)) { pass(3000); }
     static sim::SimulatorConfig configOf(Protocol protocol) {

@@ -240,15 +240,15 @@ private slots:
     /// The picture shows where the button Write writes, before the first request and after it.
     void theClientOfTheWindowHasAPencil() {
         SimulatorFixture bench(3);
-        RequestLedger ledger(bench.index.clientIndex(), bench.index.tables());
-        bench.index.attach(ledger);
+        RequestTracker tracker(bench.index.clientIndex(), bench.index.tables());
+        bench.index.attach(tracker);
         for (const char* order : {"client ben at 2", "client you at 1,3", "client you: create /a"}) {
             QVERIFY(bench.simulator.execute(command::parse(order).value(), trace::CommandSource::User).ok());
             bench.simulator.runUntil(bench.simulator.now() + VirtualTime::ofMs(10'000));  // by then its card has folded
             bench.observe();
-            const NodeId node = nodeOf("you", bench.index.shown(), ledger);
+            const NodeId node = nodeOf("you", bench.index.shown(), tracker);
             QCOMPARE(bool(node), order != std::string_view("client ben at 2"));
-            for (const NodeItem& item : sceneOf(bench.index, bench.view, {}, ledger).nodes)
+            for (const NodeItem& item : sceneOf(bench.index, bench.view, {}, tracker).nodes)
                 for (const ClientItem& client : item.clients)
                     QCOMPARE(client.writes, item.id == node);
         }
@@ -263,10 +263,10 @@ private slots:
     void aClientIsShownWhateverItsSideCanDo() {
         QFETCH(const int, at);
         SimulatorFixture bench(3);
-        RequestLedger ledger(bench.index.clientIndex(), bench.index.tables());
-        bench.index.attach(ledger);
+        RequestTracker tracker(bench.index.clientIndex(), bench.index.tables());
+        bench.index.attach(tracker);
         TopologyCanvas canvas(bench.index, bench.view, bench);
-        canvas.setRequests(ledger);
+        canvas.setRequests(tracker);
         canvas.resize(1204, 456);
         canvas.show();
         QVERIFY(QTest::qWaitForWindowExposed(&canvas));

@@ -1,4 +1,4 @@
-#include "app/model/clients/request_ledger.h"
+#include "app/model/clients/request_tracker.h"
 
 #include <algorithm>
 #include <string_view>
@@ -85,42 +85,42 @@ std::optional<ClientVerb> verbOf(std::int32_t opcode) {
     return std::nullopt;
 }
 
-const std::string& RequestLedger::clientOf(SessionId session) const {
+const std::string& RequestTracker::clientOf(SessionId session) const {
     static const std::string nobody;
     if (const auto named = m_names.find(session); named != m_names.end()) return named->second;
     const auto guessed = m_guesses.find(session);
     return guessed == m_guesses.end() ? nobody : guessed->second;
 }
 
-const std::string& RequestLedger::outsideName(SessionId session) const {
+const std::string& RequestTracker::outsideName(SessionId session) const {
     static const std::string nobody;
     const auto it = m_outsideNames.find(session);
     return it == m_outsideNames.end() ? nobody : it->second;
 }
 
-const std::string& RequestLedger::nameOf(SessionId session) const {
+const std::string& RequestTracker::nameOf(SessionId session) const {
     const std::string& own = clientOf(session);
     return own.empty() ? outsideName(session) : own;
 }
 
-std::string RequestLedger::presentName(std::string client, std::uint64_t seq) const {
+std::string RequestTracker::presentName(std::string client, std::uint64_t seq) const {
     for (const Renaming& each : m_renamings)
         if (each.hasSession && each.seq > seq && each.from == client) client = each.to;
     return client;
 }
 
-std::string RequestLedger::nameAt(std::string client, std::uint64_t seq) const {
+std::string RequestTracker::nameAt(std::string client, std::uint64_t seq) const {
     for (auto each = m_renamings.rbegin(); each != m_renamings.rend() && each->seq > seq; ++each)
         if (each->hasSession && each->to == client) client = each->from;
     return client;
 }
 
-const Renaming* RequestLedger::renamingAt(std::uint64_t seq) const {
+const Renaming* RequestTracker::renamingAt(std::uint64_t seq) const {
     const auto it = std::ranges::lower_bound(m_renamings, seq, {}, &Renaming::seq);
     return it != m_renamings.end() && it->seq == seq ? &*it : nullptr;
 }
 
-void RequestLedger::apply(const trace::Record& record) {
+void RequestTracker::apply(const trace::Record& record) {
     const trace::Tables& tables = *m_tables;
     m_responses.clear();
     for (const RequestKey& key : m_index->aborted())
@@ -150,7 +150,7 @@ void RequestLedger::apply(const trace::Record& record) {
     m_disks.observe(record, tables);
 }
 
-std::set<std::string_view> RequestLedger::connectedClients() const {
+std::set<std::string_view> RequestTracker::connectedClients() const {
     std::set<std::string_view> out;
     for (const ConnectionId id : m_index->openConnections())
         if (const ConnectionSpan* span = m_index->connection(id); !span->hasExpired)
@@ -158,17 +158,17 @@ std::set<std::string_view> RequestLedger::connectedClients() const {
     return out;
 }
 
-std::pair<bool, std::uint64_t> RequestLedger::rankOf(const std::string& client) const {
+std::pair<bool, std::uint64_t> RequestTracker::rankOf(const std::string& client) const {
     return {m_hadSession.contains(client), m_clients.at(client).command};
 }
 
-void RequestLedger::nameOwn(SessionId session, const std::string& client) {
+void RequestTracker::nameOwn(SessionId session, const std::string& client) {
     m_names[session] = client;
     m_hadSession.insert(client);
 }
 
 /// A session of an own client without a name gets that of the first client that can have opened it here.
-void RequestLedger::onOpened(const trace::Record& record, const trace::SessionOpened& opened) {
+void RequestTracker::onOpened(const trace::Record& record, const trace::SessionOpened& opened) {
     const auto given = m_connectionNames.extract(opened.connection);
     if (const auto known = m_outsideNames.find(opened.session); known != m_outsideNames.end()) {
         const std::string program = programOf(known->second);
@@ -193,13 +193,13 @@ void RequestLedger::onOpened(const trace::Record& record, const trace::SessionOp
     }
 }
 
-void RequestLedger::onExpired(SessionId session, VirtualTime at) {
+void RequestTracker::onExpired(SessionId session, VirtualTime at) {
     std::erase_if(m_named, [session](const auto& named) { return named.second == session; });
     const auto client = m_clients.find(clientOf(session));
     if (client != m_clients.end()) client->second.lost.push_back({session, at});
 }
 
-void RequestLedger::onCommand(const trace::Record& record, const std::string& text) {
+void RequestTracker::onCommand(const trace::Record& record, const std::string& text) {
     const std::string_view line = text;
     if (!line.starts_with("client ") && !line.starts_with("name ")) return;
     const auto parsed = command::parse(text);
@@ -227,7 +227,7 @@ void RequestLedger::onCommand(const trace::Record& record, const std::string& te
 }
 
 /// A renaming holds for the earlier sessions of the client, too. The name that a program gets when it connects is none.
-void RequestLedger::onNamed(const trace::Record& record, const command::NameClient& named) {
+void RequestTracker::onNamed(const trace::Record& record, const command::NameClient& named) {
     const ConnectionSpan* span = m_index->connection(named.connection);
     const bool hasSession = span && span->session && span->to.isNever();
     const std::string before =
@@ -244,7 +244,7 @@ void RequestLedger::onNamed(const trace::Record& record, const command::NameClie
 
 /// Gives the session the name that its client has in commands from now on. A program that was started anew has the name
 /// of the one before, whose session may live on: that session gets a number, so that the name means one session.
-void RequestLedger::nameOutside(SessionId session, const std::string& name) {
+void RequestTracker::nameOutside(SessionId session, const std::string& name) {
     std::erase_if(m_named, [session](const auto& named) { return named.second == session; });
     const auto [holder, isFree] = m_named.try_emplace(name, session);
     if (!isFree) {
@@ -254,7 +254,7 @@ void RequestLedger::nameOutside(SessionId session, const std::string& name) {
     renameOutside(session, name);
 }
 
-void RequestLedger::renameOutside(SessionId session, const std::string& name) {
+void RequestTracker::renameOutside(SessionId session, const std::string& name) {
     std::string& known = m_outsideNames[session];
     for (auto& [call, asked] : m_open)
         if (asked.outside && asked.request.client == known) asked.request.client = name;
@@ -262,7 +262,7 @@ void RequestLedger::renameOutside(SessionId session, const std::string& name) {
     known = name;
 }
 
-bool RequestLedger::fits(const Asked& asked, const trace::ClientCall& call, const std::string& path) const {
+bool RequestTracker::fits(const Asked& asked, const trace::ClientCall& call, const std::string& path) const {
     const command::ClientRequest& request = asked.request.request;
     if (verbOf(call.opcode) != request.verb) return false;
     const auto client = m_clients.find(request.client);
@@ -272,8 +272,8 @@ bool RequestLedger::fits(const Asked& asked, const trace::ClientCall& call, cons
 }
 
 /// The clients that can have made the call, in the order of rankOf().
-std::vector<std::string> RequestLedger::possibleCallers(const trace::Record& record, const trace::ClientCall& call,
-                                                        const std::string& path) const {
+std::vector<std::string> RequestTracker::possibleCallers(const trace::Record& record, const trace::ClientCall& call,
+                                                         const std::string& path) const {
     std::vector<std::string> out;
     for (const auto& [name, waiting] : m_waiting) {
         const OwnClient& client = m_clients.at(name);
@@ -287,8 +287,8 @@ std::vector<std::string> RequestLedger::possibleCallers(const trace::Record& rec
 
 /// Name of the client that made the call; nullopt: not known. A session without a name gets that of a client with a
 /// waiting request that fits the call. Of several clients, those that started earlier have the lower connections.
-std::optional<std::string> RequestLedger::callerOf(const trace::Record& record, const trace::ClientCall& call,
-                                                   const std::string& path) {
+std::optional<std::string> RequestTracker::callerOf(const trace::Record& record, const trace::ClientCall& call,
+                                                    const std::string& path) {
     const auto known = m_names.find(call.session);
     if (known != m_names.end()) return known->second;
     std::vector<std::string> callers = possibleCallers(record, call, path);
@@ -311,7 +311,7 @@ std::optional<std::string> RequestLedger::callerOf(const trace::Record& record, 
     return callers[rank];
 }
 
-void RequestLedger::onCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path) {
+void RequestTracker::onCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path) {
     if (!m_index->openConnections().contains(call.connection)) return;
     if (m_index->connection(call.connection)->outside) return onOutsideCall(record, call, path);
     const auto caller = callerOf(record, call, path);
@@ -330,7 +330,8 @@ void RequestLedger::onCall(const trace::Record& record, const trace::ClientCall&
     waiting.erase(waiting.begin(), std::next(found));
 }
 
-void RequestLedger::onOutsideCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path) {
+void RequestTracker::onOutsideCall(const trace::Record& record, const trace::ClientCall& call,
+                                   const std::string& path) {
     const auto verb = verbOf(call.opcode);
     if (verb == ClientVerb::Close)
         std::erase_if(m_named, [&call](const auto& named) { return named.second == call.session; });
@@ -354,7 +355,7 @@ void RequestLedger::onOutsideCall(const trace::Record& record, const trace::Clie
     m_open[{call.connection, call.xid}] = std::move(asked);
 }
 
-void RequestLedger::onReturn(const trace::Record& record, const trace::ClientReturn& response) {
+void RequestTracker::onReturn(const trace::Record& record, const trace::ClientReturn& response) {
     const trace::Tables& tables = *m_tables;
     const auto open = m_open.find({response.connection, response.xid});
     if (open == m_open.end()) return;
@@ -377,13 +378,13 @@ void RequestLedger::onReturn(const trace::Record& record, const trace::ClientRet
     finish(std::move(asked), record.at);
 }
 
-void RequestLedger::lose(Asked& asked, VirtualTime at) {
+void RequestTracker::lose(Asked& asked, VirtualTime at) {
     asked.request.known = false;
     finish(std::move(asked), at);
 }
 
 /// A client says itself that it gave up a request. The trace of the server may have told of the lost connection before.
-void RequestLedger::onGivenUp(const trace::Record& record, const trace::RequestGivenUp& gaveUp) {
+void RequestTracker::onGivenUp(const trace::Record& record, const trace::RequestGivenUp& gaveUp) {
     const auto known = m_waiting.find(m_tables->text(gaveUp.client));
     if (known == m_waiting.end()) return;
     std::deque<Asked>& waiting = known->second;
@@ -400,7 +401,7 @@ void RequestLedger::onGivenUp(const trace::Record& record, const trace::RequestG
     waiting.erase(asked);
 }
 
-void RequestLedger::finish(Asked asked, VirtualTime at) {
+void RequestTracker::finish(Asked asked, VirtualTime at) {
     asked.request.at = at;
     m_history.update(asked.number, asked.request);
     if (!asked.outside) m_responses.push_back(std::move(asked.request));

@@ -48,12 +48,12 @@ struct Renaming {
 /// The verb of the command that makes such a call; none: a call that a client makes by itself, like setWatches.
 std::optional<command::ClientVerb> verbOf(std::int32_t opcode);
 
-class RequestLedger final : public Projection {
+class RequestTracker final : public Projection {
 public:
     /// Constructs a ledger that stays empty, for views that show no clients. It must not receive records.
-    RequestLedger() = default;
+    RequestTracker() = default;
     /// Requires: `index` receives each record before this projection.
-    RequestLedger(const ClientIndex& index, const trace::Tables& tables) : m_index(&index), m_tables(&tables) {}
+    RequestTracker(const ClientIndex& index, const trace::Tables& tables) : m_index(&index), m_tables(&tables) {}
 
     void apply(const trace::Record& record) override;
     /// Returns the requests of own clients that the last record completed. If a request lost its connection before the

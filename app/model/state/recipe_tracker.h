@@ -32,7 +32,7 @@ struct FileWriteView {
     VirtualTime at;
 };
 
-class RecipeLedger {
+class RecipeTracker {
 public:
     void apply(const trace::Record& r, const trace::Tables& tables);
     /// Takes in that a session has expired.

@@ -1,11 +1,11 @@
-// Tests RequestLedger: it matches answers with the requests of the program's own clients, and finds the client of a
+// Tests RequestTracker: it matches answers with the requests of the program's own clients, and finds the client of a
 // session.
 #include <QTest>
 
 #include "app/model/clients/client_info.h"
 #include "tests/support/small_ensemble.h"
 
-namespace tst_request_ledger {
+namespace tst_request_tracker {
 
 using namespace qs;
 using namespace qs::app;
@@ -15,7 +15,7 @@ namespace {
 struct Bench {
     test::SmallEnsemble ensemble;
     ClientInfo clients{ensemble.index};
-    const RequestLedger& ledger = clients.requests;
+    const RequestTracker& tracker = clients.requests;
     std::vector<RequestOutcome> responses;
 
     Bench() {
@@ -31,7 +31,7 @@ struct Bench {
 
 }  // namespace
 
-class TstRequestLedger : public QObject {
+class TstRequestTracker : public QObject {
     Q_OBJECT
 
 private slots:
@@ -51,9 +51,9 @@ private slots:
         b.ensemble.responds = false;
         b.ensemble.run("client ada: create /a x");
         b.run("client bob: create /b x");
-        QCOMPARE(b.ledger.clientOf(b.ensemble.sessionOf("ada")), std::string("ada"));
-        QCOMPARE(b.ledger.clientOf(b.ensemble.sessionOf("bob")), std::string("bob"));
-        QCOMPARE(b.ledger.clientOf(SessionId{99}), std::string());
+        QCOMPARE(b.tracker.clientOf(b.ensemble.sessionOf("ada")), std::string("ada"));
+        QCOMPARE(b.tracker.clientOf(b.ensemble.sessionOf("bob")), std::string("bob"));
+        QCOMPARE(b.tracker.clientOf(SessionId{99}), std::string());
     }
 
     /// A client that only stays at its node has its name, too, so that no view has to call it by its session.
@@ -71,9 +71,9 @@ private slots:
         open(2, 0x71);
         open(4, 0x72);
         open(6, 0x73);
-        QCOMPARE(b.ledger.clientOf(SessionId{0x71}), std::string("carl"));
-        QCOMPARE(b.ledger.clientOf(SessionId{0x72}), std::string("ben"));
-        QCOMPARE(b.ledger.clientOf(SessionId{0x73}), std::string());
+        QCOMPARE(b.tracker.clientOf(SessionId{0x71}), std::string("carl"));
+        QCOMPARE(b.tracker.clientOf(SessionId{0x72}), std::string("ben"));
+        QCOMPARE(b.tracker.clientOf(SessionId{0x73}), std::string());
     }
 
     void equal_requests_at_once_find_their_clients() {
@@ -83,8 +83,8 @@ private slots:
              {"client bob at 1", "client ada at 1", "client bob: create /a x", "client ada: create /a x"})
             b.ensemble.run(text);
         b.ensemble.flush();
-        QCOMPARE(b.ledger.clientOf(b.ensemble.sessionOf("ada")), std::string("ada"));
-        QCOMPARE(b.ledger.clientOf(b.ensemble.sessionOf("bob")), std::string("bob"));
+        QCOMPARE(b.tracker.clientOf(b.ensemble.sessionOf("ada")), std::string("ada"));
+        QCOMPARE(b.tracker.clientOf(b.ensemble.sessionOf("bob")), std::string("bob"));
     }
 
     /// The program of ada opens a second session, while a request of the first one still waits.
@@ -99,10 +99,10 @@ private slots:
         b.ensemble.record(b.ensemble.Leader, trace::ClientConnected{connection, false});
         b.ensemble.record(b.ensemble.Leader, trace::SessionOpened{connection, session, 4000, false});
         b.ensemble.flush();
-        QCOMPARE(b.ledger.clientOf(session), std::string("ada-2"));
+        QCOMPARE(b.tracker.clientOf(session), std::string("ada-2"));
         b.ensemble.record(b.ensemble.Leader, trace::ClientCall{connection, session, 1, 4, b.ensemble.text("/a")});
         b.ensemble.flush();
-        QCOMPARE(b.ledger.clientOf(session), std::string("ada-2"));
+        QCOMPARE(b.tracker.clientOf(session), std::string("ada-2"));
     }
 
     /// A store without a leader has no history: a client reads what its node has on disk, siblings beside each other.
@@ -166,15 +166,15 @@ private slots:
         open(51, killed, false);
         b.ensemble.record(b.ensemble.Leader, trace::ClientDisconnected{ConnectionId{51}, killed, {}});
         open(53, fresh, false);
-        QCOMPARE(b.ledger.outsideName(fresh), std::string("python3"));
-        QCOMPARE(b.ledger.outsideName(killed), std::string("python3 #1"));
+        QCOMPARE(b.tracker.outsideName(fresh), std::string("python3"));
+        QCOMPARE(b.tracker.outsideName(killed), std::string("python3 #1"));
         open(55, killed, true);  // it was not killed: the newest connection has the name
-        QCOMPARE(b.ledger.outsideName(killed), std::string("python3"));
-        QCOMPARE(b.ledger.outsideName(fresh), std::string("python3 #2"));
+        QCOMPARE(b.tracker.outsideName(killed), std::string("python3"));
+        QCOMPARE(b.tracker.outsideName(fresh), std::string("python3 #2"));
         b.ensemble.record(b.ensemble.Leader, trace::SessionExpired{killed});
         open(57, SessionId{0x79}, false);  // the same program with its next session
-        QCOMPARE(b.ledger.outsideName(killed), std::string("python3"));
-        QCOMPARE(b.ledger.outsideName(SessionId{0x79}), std::string("python3"));
+        QCOMPARE(b.tracker.outsideName(killed), std::string("python3"));
+        QCOMPARE(b.tracker.outsideName(SessionId{0x79}), std::string("python3"));
     }
 
     void an_outside_client_keeps_its_requests_under_another_name() {
@@ -185,13 +185,13 @@ private slots:
         b.ensemble.record(b.ensemble.Leader, trace::SessionOpened{connection, session, 4000, false});
         b.ensemble.record(b.ensemble.Leader, trace::ClientCall{connection, session, 1, 4, b.ensemble.text("/a")});
         b.ensemble.flush();
-        QCOMPARE(b.ledger.outsideName(session), std::string("client 1"));
+        QCOMPARE(b.tracker.outsideName(session), std::string("client 1"));
         b.run("name conn 51 billing");
-        QCOMPARE(b.ledger.outsideName(session), std::string("billing"));
+        QCOMPARE(b.tracker.outsideName(session), std::string("billing"));
         b.ensemble.record(b.ensemble.Leader,
                           trace::ClientReturn{connection, session, 1, 4, tree::ErrorCode::Ok, {}, 0});
         b.ensemble.flush();
-        const auto last = b.ledger.history().last("billing", VirtualTime::ofMs(1));
+        const auto last = b.tracker.history().last("billing", VirtualTime::ofMs(1));
         QCOMPARE(last->request.path, std::string("/a"));
         QVERIFY(!last->at.isNever());
         QVERIFY(b.responses.empty());
@@ -204,15 +204,15 @@ private slots:
         b.ensemble.pass(1000);
         b.ensemble.record(b.ensemble.Leader, trace::ClientDisconnected{b.ensemble.connectionOf("ada"), {}, {}});
         b.ensemble.flush();
-        const RequestHistory& history = b.ledger.history();
+        const RequestHistory& history = b.tracker.history();
         QVERIFY(history.last("ada", VirtualTime::ofMs(999))->at.isNever());
         QVERIFY(!history.last("ada", VirtualTime::ofMs(1000))->known);
         QVERIFY(!history.last("bob", VirtualTime::ofMs(1000)));
     }
 };
 
-QTEST_MAIN(TstRequestLedger)
+QTEST_MAIN(TstRequestTracker)
 
-}  // namespace tst_request_ledger
+}  // namespace tst_request_tracker
 
-#include "tst_request_ledger.moc"
+#include "tst_request_tracker.moc"

@@ -1,15 +1,15 @@
-#include "app/model/clients/lock_ledger.h"
+#include "app/model/clients/lock_tracker.h"
 
 #include <algorithm>
 
-#include "app/model/clients/expiry_ledger.h"
+#include "app/model/clients/expiry_tracker.h"
 #include "engine/client/recipes/contender.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::app {
 
 /// A node that gets a snapshot applies several transactions without a record for each.
-void LockLedger::apply(const trace::Record& record) {
+void LockTracker::apply(const trace::Record& record) {
     m_seq = record.seq;
     m_now = record.at;
     const auto* call = m_lost.empty() ? nullptr : trace::as<trace::ClientCall>(record);
@@ -24,7 +24,7 @@ void LockLedger::apply(const trace::Record& record) {
     m_applied = applied->txn;
 }
 
-void LockLedger::applyTxn(const tree::Txn& txn) {
+void LockTracker::applyTxn(const tree::Txn& txn) {
     const auto change = [&](const auto& part) {
         if (const auto* create = std::get_if<tree::CreateTxn>(&part)) join(*create, txn);
         if (const auto* gone = std::get_if<tree::DeleteTxn>(&part)) leave(gone->path, false);
@@ -39,7 +39,7 @@ void LockLedger::applyTxn(const tree::Txn& txn) {
         leave(znode, m_clients.expiredAt(txn.session) <= m_now);
 }
 
-void LockLedger::join(const tree::CreateTxn& create, const tree::Txn& txn) {
+void LockTracker::join(const tree::CreateTxn& create, const tree::Txn& txn) {
     if (create.kind != tree::ZnodeKind::Ephemeral) return;
     const auto contender = recipe::contenderOf(tree::baseName(create.path));
     if (!contender) return;
@@ -53,7 +53,7 @@ void LockLedger::join(const tree::CreateTxn& create, const tree::Txn& txn) {
     begin(std::move(tenure));
 }
 
-void LockLedger::leave(const std::string& znode, bool isLost) {
+void LockTracker::leave(const std::string& znode, bool isLost) {
     const auto contender = recipe::contenderOf(tree::baseName(znode));
     if (!contender) return;
     const auto queue = m_queues.find({std::string(tree::parentPath(znode)), static_cast<int>(contender->family)});
@@ -65,7 +65,7 @@ void LockLedger::leave(const std::string& znode, bool isLost) {
     if (held) end(place->second, isLost);
     if (held && isLost) {
         std::erase_if(m_lost,
-                      [this](const auto& each) { return m_now - each.second.until > ExpiryLedger::AwaitedFor; });
+                      [this](const auto& each) { return m_now - each.second.until > ExpiryTracker::AwaitedFor; });
         m_lost.insert_or_assign(znode, place->second).first->second.until = m_now;
     }
     if (const auto owned = m_owned.find(place->second.session); owned != m_owned.end()) owned->second.erase(znode);
@@ -77,27 +77,27 @@ void LockLedger::leave(const std::string& znode, bool isLost) {
     }
 }
 
-void LockLedger::giveBack(const std::string& znode) {
+void LockTracker::giveBack(const std::string& znode) {
     const auto lost = m_lost.extract(znode);
     if (!lost) return;
     for (Tenure& each : m_tenures)
         if (each.isLost && each.token == lost.mapped().token && each.path == lost.mapped().path) each.givenBack = m_now;
 }
 
-void LockLedger::begin(Tenure tenure) {
+void LockTracker::begin(Tenure tenure) {
     tenure.from = m_now;
     tenure.seq = m_seq;
     m_tenures.push_back(std::move(tenure));
     if (m_tenures.size() % MaxLockHolds == 0) dropBefore(m_tenures[m_tenures.size() / 2 - 1].seq + 1);
 }
 
-void LockLedger::dropBefore(std::uint64_t seq) {
+void LockTracker::dropBefore(std::uint64_t seq) {
     std::erase_if(m_tenures, [&](const Tenure& each) {
-        return each.seq < seq && (each.isLost ? m_now - each.until > ExpiryLedger::AwaitedFor : !each.until.isNever());
+        return each.seq < seq && (each.isLost ? m_now - each.until > ExpiryTracker::AwaitedFor : !each.until.isNever());
     });
 }
 
-void LockLedger::end(const Tenure& tenure, bool isLost) {
+void LockTracker::end(const Tenure& tenure, bool isLost) {
     const auto open = std::find_if(m_tenures.rbegin(), m_tenures.rend(), [&tenure](const Tenure& each) {
         return each.token == tenure.token && each.until.isNever() && each.path == tenure.path;
     });

@@ -41,9 +41,9 @@ struct EntryHistory {
     std::uint64_t removed = 0;
 };
 
-class LogLedger final : private Projection {
+class TxnLogIndex final : private Projection {
 public:
-    LogLedger(const RecordStore& records, const IntervalIndex& intervals, const trace::Setting& setting);
+    TxnLogIndex(const RecordStore& records, const IntervalIndex& intervals, const trace::Setting& setting);
 
     /// Reads new records, for a few milliseconds at most. Returns true if it has read the last one.
     bool follow();

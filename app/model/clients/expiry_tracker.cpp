@@ -1,4 +1,4 @@
-#include "app/model/clients/expiry_ledger.h"
+#include "app/model/clients/expiry_tracker.h"
 
 #include <algorithm>
 
@@ -17,7 +17,7 @@ bool isOutside(const ConnectionSpan* span) {
 
 }  // namespace
 
-void ExpiryLedger::apply(const trace::Record& r) {
+void ExpiryTracker::apply(const trace::Record& r) {
     if (const auto* expired = trace::as<trace::SessionExpired>(r)) {
         onExpired(r, expired->session);
     } else if (const auto* call = trace::as<trace::ClientCall>(r); call && !m_running.empty()) {
@@ -32,7 +32,7 @@ void ExpiryLedger::apply(const trace::Record& r) {
     }
 }
 
-void ExpiryLedger::advance(VirtualTime now) {
+void ExpiryTracker::advance(VirtualTime now) {
     std::erase_if(m_nameless, [&](const Event& opened) {
         if (m_requests.nameOf(opened.session).empty()) return now - opened.at > SoonAfter;
         onBack(opened);
@@ -42,7 +42,7 @@ void ExpiryLedger::advance(VirtualTime now) {
         std::erase_if(*expiries, [now](const Event& each) { return now - each.at > AwaitedFor; });
 }
 
-void ExpiryLedger::onExpired(const trace::Record& record, SessionId session) {
+void ExpiryTracker::onExpired(const trace::Record& record, SessionId session) {
     if (std::ranges::count(m_awaited, session, &Event::session) != 0) return;
     const ConnectionSpan* last = m_index.clientIndex().connectionOf(session, record.at);
     m_awaited.push_back({record.seq, record.at, session, isOutside(last)});
@@ -52,7 +52,7 @@ void ExpiryLedger::onExpired(const trace::Record& record, SessionId session) {
 }
 
 /// The end of a program counts for all of its sessions that have expired.
-void ExpiryLedger::onEnded(SessionId session, VirtualTime at) {
+void ExpiryTracker::onEnded(SessionId session, VirtualTime at) {
     const std::string& name = m_requests.nameOf(session);
     std::erase_if(m_running, [&](const Event& each) {
         const bool isIts = each.session == session || (!name.empty() && m_requests.nameOf(each.session) == name);
@@ -63,7 +63,7 @@ void ExpiryLedger::onEnded(SessionId session, VirtualTime at) {
 
 /// A client that was cut off is refused for each of its attempts that have waited. A program that seems to have ended
 /// counts only if no other one can have asked.
-void ExpiryLedger::onRefused(Event refusal) {
+void ExpiryTracker::onRefused(Event refusal) {
     std::vector<SessionId> running;
     std::vector<SessionId> ended;
     for (const Event& each : m_awaited)
@@ -81,7 +81,7 @@ void ExpiryLedger::onRefused(Event refusal) {
 }
 
 /// A client that opens a new session has had the last refusal before it that belongs to nobody.
-void ExpiryLedger::onBack(const Event& opened) {
+void ExpiryTracker::onBack(const Event& opened) {
     const auto expired = std::ranges::find_if(m_awaited, [&](const Event& each) {
         return each.seq < opened.seq && m_requests.nameOf(each.session) == m_requests.nameOf(opened.session);
     });
@@ -95,14 +95,14 @@ void ExpiryLedger::onBack(const Event& opened) {
     inform(expired->session, {ExpiryNews::Kind::Back, opened.at});
 }
 
-void ExpiryLedger::inform(SessionId session, ExpiryNews news) {
+void ExpiryTracker::inform(SessionId session, ExpiryNews news) {
     m_news.emplace(session, news);
     if (news.kind == ExpiryNews::Kind::Told && m_ends.erase(session) != 0)  // it has asked, so it runs
         m_running.push_back(*std::ranges::find(m_awaited, session, &Event::session));
     std::erase_if(m_awaited, [session](const Event& each) { return each.session == session; });
 }
 
-ExpiryNews ExpiryLedger::newsOf(SessionId session, VirtualTime t) const {
+ExpiryNews ExpiryTracker::newsOf(SessionId session, VirtualTime t) const {
     if (const auto known = m_news.find(session); known != m_news.end())
         return known->second.at <= t ? known->second : ExpiryNews{};
     const auto expired = std::ranges::find(m_awaited, session, &Event::session);
@@ -114,12 +114,12 @@ ExpiryNews ExpiryLedger::newsOf(SessionId session, VirtualTime t) const {
     return {mayBeIts ? ExpiryNews::Kind::Perhaps : ExpiryNews::Kind::None};
 }
 
-VirtualTime ExpiryLedger::endOf(SessionId session) const {
+VirtualTime ExpiryTracker::endOf(SessionId session) const {
     const auto end = m_ends.find(session);
     return end == m_ends.end() ? VirtualTime::never() : end->second;
 }
 
-SessionId ExpiryLedger::refusedBy(std::uint64_t seq) const {
+SessionId ExpiryTracker::refusedBy(std::uint64_t seq) const {
     const auto refusal = std::ranges::lower_bound(m_refusals, seq, {}, &Event::seq);
     return refusal != m_refusals.end() && refusal->seq == seq ? refusal->session : SessionId{};
 }

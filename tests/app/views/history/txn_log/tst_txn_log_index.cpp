@@ -1,11 +1,11 @@
 #include <QTest>
 #include <algorithm>
 
-#include "app/views/history/txn_log/log_ledger.h"
+#include "app/views/history/txn_log/txn_log_index.h"
 #include "tests/support/batches.h"
 #include "tests/support/indexed_records.h"
 
-namespace tst_log_ledger {
+namespace tst_txn_log_index {
 
 using namespace qs;
 using namespace qs::app;
@@ -22,7 +22,7 @@ VirtualTime ms(int t) {
 /// its seq.
 struct Run {
     test::IndexedRecords store;
-    LogLedger ledger{store, store.intervals, trace::Setting{Membership::ofSize(3, 0)}};
+    TxnLogIndex logIndex{store, store.intervals, trace::Setting{Membership::ofSize(3, 0)}};
     test::Batches batches;
     int clock = 0;
 
@@ -34,7 +34,7 @@ struct Run {
     }
     void flush() {
         store.append(batches.take());
-        while (!ledger.follow()) {
+        while (!logIndex.follow()) {
         }
     }
     std::uint64_t add(int node, const trace::Event& event) {
@@ -54,17 +54,17 @@ struct Run {
     std::uint64_t apply(int node, TxnRef t) { return add(node, trace::Applied{t, zxid(t)}); }
 
     EntryMark at(std::uint64_t seq, int node, TxnRef t) {
-        return ledger.mark(ledger.momentAt(seq), static_cast<std::size_t>(node - 1), t);
+        return logIndex.mark(logIndex.momentAt(seq), static_cast<std::size_t>(node - 1), t);
     }
     EntryStep step(std::uint64_t seq, int node, TxnRef t) { return at(seq, node, t).step; }
     EntryHistory info(std::uint64_t seq, int node, TxnRef t) {
-        return ledger.seqs(seq, static_cast<std::size_t>(node - 1), t);
+        return logIndex.seqs(seq, static_cast<std::size_t>(node - 1), t);
     }
 };
 
 }  // namespace
 
-class TestLogLedger : public QObject {
+class TestTxnLogIndex : public QObject {
     Q_OBJECT
 private slots:
     void everyStepIsFoundAtItsMoment() {
@@ -196,8 +196,8 @@ private slots:
         QCOMPARE(run.step(installed, 3, two), EntryStep::Durable);
         QCOMPARE(run.step(installed, 3, other), EntryStep::Removed);
         // `two` and `other` have the same zxid, but a column each.
-        QCOMPARE(run.ledger.columns().size(), std::size_t{3});
-        QVERIFY(*run.ledger.columnOf(two) != *run.ledger.columnOf(other));
+        QCOMPARE(run.logIndex.columns().size(), std::size_t{3});
+        QVERIFY(*run.logIndex.columnOf(two) != *run.logIndex.columnOf(other));
         const auto applied = run.apply(3, other);
         QCOMPARE(run.step(applied, 3, two), EntryStep::Durable);
         QCOMPARE(run.step(applied, 3, other), EntryStep::Applied);
@@ -228,8 +228,8 @@ private slots:
         run.log(1, two);
         const auto before = run.persist(1, two);
         const auto established = run.add(1, trace::EpochEstablished{Epoch{2}, two, 0});
-        QCOMPARE(run.ledger.committedAt(one, before), std::uint64_t{0});
-        QCOMPARE(run.ledger.committedAt(one, established), established);
+        QCOMPARE(run.logIndex.committedAt(one, before), std::uint64_t{0});
+        QCOMPARE(run.logIndex.committedAt(one, established), established);
         QCOMPARE(run.step(established, 1, two), EntryStep::Committed);
     }
 
@@ -253,13 +253,13 @@ private slots:
         run.log(1, early);
         const auto second = run.log(1, late);
         run.log(3, between);
-        QCOMPARE(run.ledger.columns(), (std::vector<TxnRef>{early, between, late}));
-        QVERIFY(!run.ledger.knownAt(between, second));
+        QCOMPARE(run.logIndex.columns(), (std::vector<TxnRef>{early, between, late}));
+        QVERIFY(!run.logIndex.knownAt(between, second));
     }
 };
 
-QTEST_APPLESS_MAIN(TestLogLedger)
+QTEST_APPLESS_MAIN(TestTxnLogIndex)
 
-}  // namespace tst_log_ledger
+}  // namespace tst_txn_log_index
 
-#include "tst_log_ledger.moc"
+#include "tst_txn_log_index.moc"

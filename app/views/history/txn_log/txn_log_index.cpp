@@ -1,4 +1,4 @@
-#include "app/views/history/txn_log/log_ledger.h"
+#include "app/views/history/txn_log/txn_log_index.h"
 
 #include <algorithm>
 
@@ -17,7 +17,7 @@ std::uint32_t ifBy(std::uint32_t eventSeq, std::uint64_t seq) {
 
 }  // namespace
 
-LogLedger::LogLedger(const RecordStore& records, const IntervalIndex& intervals, const trace::Setting& setting)
+TxnLogIndex::TxnLogIndex(const RecordStore& records, const IntervalIndex& intervals, const trace::Setting& setting)
     : m_records(records), m_intervals(intervals) {
     for (const NodeSet& side : {setting.membership.voters, setting.membership.observers}) {
         for (const NodeId id : side.nodes())
@@ -26,7 +26,7 @@ LogLedger::LogLedger(const RecordStore& records, const IntervalIndex& intervals,
     m_rows.resize(m_replicas.size());
 }
 
-bool LogLedger::follow() {
+bool TxnLogIndex::follow() {
     const std::size_t txns = m_records.tables().txnCount();
     m_branches.extend(m_records.tables());
     m_seen.resize(txns);
@@ -39,20 +39,20 @@ bool LogLedger::follow() {
     return m_read == m_records.size();
 }
 
-LogLedger::Replica* LogLedger::replica(NodeId id) {
+TxnLogIndex::Replica* TxnLogIndex::replica(NodeId id) {
     const auto it = std::find(m_replicas.begin(), m_replicas.end(), id);
     return it == m_replicas.end() ? nullptr : &m_rows[static_cast<std::size_t>(it - m_replicas.begin())];
 }
 
 // --- Columns -------------------------------------------------------------------------------------------------------
 
-bool LogLedger::isBefore(TxnRef a, TxnRef b) const {
+bool TxnLogIndex::isBefore(TxnRef a, TxnRef b) const {
     const Zxid left = m_records.tables().zxid(a);
     const Zxid right = m_records.tables().zxid(b);
     return left == right ? a < b : left < right;
 }
 
-void LogLedger::addColumn(TxnRef txn, std::uint32_t seq) {
+void TxnLogIndex::addColumn(TxnRef txn, std::uint32_t seq) {
     if (!txn || m_seen[txn.index] != 0) return;
     m_seen[txn.index] = seq;
     const auto before = [this](TxnRef a, TxnRef b) { return isBefore(a, b); };
@@ -62,7 +62,7 @@ void LogLedger::addColumn(TxnRef txn, std::uint32_t seq) {
 
 /// Adds columns for the transactions after `after` up to `upTo`, in one merge: each single insertion would move all
 /// later columns.
-void LogLedger::addHistory(TxnRef after, TxnRef upTo, std::uint32_t seq) {
+void TxnLogIndex::addHistory(TxnRef after, TxnRef upTo, std::uint32_t seq) {
     std::vector<TxnRef> fresh;
     for (TxnRef at = upTo; at != after; at = m_records.tables().previous(at)) {
         if (m_seen[at.index] != 0) continue;
@@ -75,20 +75,20 @@ void LogLedger::addHistory(TxnRef after, TxnRef upTo, std::uint32_t seq) {
                        [this](TxnRef a, TxnRef b) { return isBefore(a, b); });
 }
 
-std::optional<std::size_t> LogLedger::columnOf(TxnRef txn) const {
+std::optional<std::size_t> TxnLogIndex::columnOf(TxnRef txn) const {
     if (txn.index >= m_seen.size() || m_seen[txn.index] == 0) return std::nullopt;
     const auto it = std::lower_bound(m_columns.begin(), m_columns.end(), txn,
                                      [this](TxnRef a, TxnRef b) { return isBefore(a, b); });
     return static_cast<std::size_t>(it - m_columns.begin());
 }
 
-std::size_t LogLedger::columnsKnownAt(std::uint64_t seq) const {
+std::size_t TxnLogIndex::columnsKnownAt(std::uint64_t seq) const {
     const auto after =
         std::partition_point(m_columns.begin(), m_columns.end(), [&](TxnRef txn) { return knownAt(txn, seq); });
     return static_cast<std::size_t>(after - m_columns.begin());
 }
 
-TxnRef LogLedger::proposalOf(NodeId leader, Zxid zxid) const {
+TxnRef TxnLogIndex::proposalOf(NodeId leader, Zxid zxid) const {
     const auto first = std::partition_point(m_columns.begin(), m_columns.end(),
                                             [&](TxnRef txn) { return m_records.tables().zxid(txn) < zxid; });
     for (auto it = first; it != m_columns.end() && m_records.tables().zxid(*it) == zxid; ++it) {
@@ -98,7 +98,7 @@ TxnRef LogLedger::proposalOf(NodeId leader, Zxid zxid) const {
     return {};
 }
 
-TxnRef LogLedger::transactionOf(const trace::Record& r) const {
+TxnRef TxnLogIndex::transactionOf(const trace::Record& r) const {
     return std::visit(
         overload{
             [](const trace::TxnLogged& e) { return e.txn; },
@@ -125,7 +125,7 @@ TxnRef LogLedger::transactionOf(const trace::Record& r) const {
 
 // --- The fold ------------------------------------------------------------------------------------------------------
 
-void LogLedger::apply(const trace::Record& r) {
+void TxnLogIndex::apply(const trace::Record& r) {
     const auto seq = static_cast<std::uint32_t>(r.seq);
     if (const auto* e = trace::as<trace::Proposed>(r)) {
         addColumn(e->txn, seq);
@@ -143,7 +143,7 @@ void LogLedger::apply(const trace::Record& r) {
     }
 }
 
-void LogLedger::applyToDisk(Replica& row, const trace::Record& r) {
+void TxnLogIndex::applyToDisk(Replica& row, const trace::Record& r) {
     const auto seq = static_cast<std::uint32_t>(r.seq);
     if (const auto* e = trace::as<trace::TxnLogged>(r)) {
         write(row, e->txn, seq);
@@ -162,7 +162,7 @@ void LogLedger::applyToDisk(Replica& row, const trace::Record& r) {
     }
 }
 
-void LogLedger::applyToTree(Replica& row, const trace::Record& r) {
+void TxnLogIndex::applyToTree(Replica& row, const trace::Record& r) {
     const auto seq = static_cast<std::uint32_t>(r.seq);
     if (const auto* e = trace::as<trace::Applied>(r)) {
         moveTree(row, e->txn, seq, false);
@@ -174,7 +174,7 @@ void LogLedger::applyToTree(Replica& row, const trace::Record& r) {
 }
 
 /// The newest life of the transaction in the log of the replica. If that life has ended, a new one begins.
-LogLedger::Life& LogLedger::liveAgain(Replica& row, TxnRef txn, std::uint32_t seq) {
+TxnLogIndex::Life& TxnLogIndex::liveAgain(Replica& row, TxnRef txn, std::uint32_t seq) {
     addColumn(txn, seq);
     Life& life = row.lives.at(txn.index);
     if (life.removed != 0) {
@@ -184,28 +184,28 @@ LogLedger::Life& LogLedger::liveAgain(Replica& row, TxnRef txn, std::uint32_t se
     return life;
 }
 
-void LogLedger::write(Replica& row, TxnRef txn, std::uint32_t seq) {
+void TxnLogIndex::write(Replica& row, TxnRef txn, std::uint32_t seq) {
     Life& life = liveAgain(row, txn, seq);
     if (life.isOn()) return;
     life.written = seq;
     row.unsynced.push_back(txn);
 }
 
-void LogLedger::persist(Replica& row, TxnRef txn, std::uint32_t seq) {
+void TxnLogIndex::persist(Replica& row, TxnRef txn, std::uint32_t seq) {
     Life& life = liveAgain(row, txn, seq);
     if (life.durable == 0) life.durable = seq;
     const auto it = std::find(row.unsynced.begin(), row.unsynced.end(), txn);
     if (it != row.unsynced.end()) row.unsynced.erase(it);
 }
 
-void LogLedger::truncate(Replica& row, Zxid to, std::uint32_t seq) {
+void TxnLogIndex::truncate(Replica& row, Zxid to, std::uint32_t seq) {
     for (auto it = m_columns.rbegin(); it != m_columns.rend() && m_records.tables().zxid(*it) > to; ++it) {
         Life& life = row.lives[it->index];
         if (life.isOn() && life.durable != 0) life.removed = seq;
     }
 }
 
-void LogLedger::install(Replica& row, TxnRef snapshot, std::uint32_t seq) {
+void TxnLogIndex::install(Replica& row, TxnRef snapshot, std::uint32_t seq) {
     addHistory({}, snapshot, seq);
     for (const TxnRef txn : m_columns) {
         if (m_branches.holds(snapshot, txn)) {
@@ -216,25 +216,25 @@ void LogLedger::install(Replica& row, TxnRef snapshot, std::uint32_t seq) {
     }
 }
 
-void LogLedger::loseUnsynced(Replica& row, std::uint32_t seq) {
+void TxnLogIndex::loseUnsynced(Replica& row, std::uint32_t seq) {
     for (const TxnRef txn : row.unsynced)
         row.lives[txn.index].removed = seq;
     row.unsynced.clear();
 }
 
-void LogLedger::loseAll(Replica& row, std::uint32_t seq) {
+void TxnLogIndex::loseAll(Replica& row, std::uint32_t seq) {
     for (Life& life : row.lives)
         if (life.isOn()) life.removed = seq;
     row.unsynced.clear();
 }
 
-void LogLedger::moveTree(Replica& row, TxnRef txn, std::uint32_t seq, bool jump) {
+void TxnLogIndex::moveTree(Replica& row, TxnRef txn, std::uint32_t seq, bool jump) {
     const TxnRef last = row.tree.empty() ? TxnRef{} : row.tree.back().txn;
     if (jump || m_records.tables().previous(txn) != last) row.jumps.push_back(row.tree.size());
     row.tree.push_back({seq, txn});
 }
 
-void LogLedger::acknowledge(const trace::Record& r, const trace::ProposalAcked& e) {
+void TxnLogIndex::acknowledge(const trace::Record& r, const trace::ProposalAcked& e) {
     Replica* row = replica(e.by);
     const TxnRef txn = proposalOf(r.node, e.zxid);
     if (!row || !txn) return;
@@ -243,7 +243,7 @@ void LogLedger::acknowledge(const trace::Record& r, const trace::ProposalAcked& 
 }
 
 /// Marks a history as committed, because the establishment of an epoch commits the whole history of its leader.
-void LogLedger::commitHistory(TxnRef txn, std::uint32_t seq) {
+void TxnLogIndex::commitHistory(TxnRef txn, std::uint32_t seq) {
     TxnRef at = txn;
     for (; at && m_committed.at(at.index) == 0; at = m_records.tables().previous(at))
         m_committed[at.index] = seq;
@@ -252,11 +252,11 @@ void LogLedger::commitHistory(TxnRef txn, std::uint32_t seq) {
 
 // --- Answers -------------------------------------------------------------------------------------------------------
 
-std::uint64_t LogLedger::committedAt(TxnRef txn, std::uint64_t seq) const {
+std::uint64_t TxnLogIndex::committedAt(TxnRef txn, std::uint64_t seq) const {
     return ifBy(m_committed.at(txn.index), seq);
 }
 
-LogLedger::Moment LogLedger::momentAt(std::uint64_t seq) const {
+TxnLogIndex::Moment TxnLogIndex::momentAt(std::uint64_t seq) const {
     Moment out{seq, {}};
     for (const Replica& row : m_rows) {
         const auto after =
@@ -266,7 +266,7 @@ LogLedger::Moment LogLedger::momentAt(std::uint64_t seq) const {
     return out;
 }
 
-LogLedger::Life LogLedger::lifeAt(const Replica& row, TxnRef txn, std::uint64_t seq) const {
+TxnLogIndex::Life TxnLogIndex::lifeAt(const Replica& row, TxnRef txn, std::uint64_t seq) const {
     Life life = row.lives.at(txn.index);
     if (life.begin() == 0 || life.begin() > seq) {
         life = {};
@@ -279,14 +279,14 @@ LogLedger::Life LogLedger::lifeAt(const Replica& row, TxnRef txn, std::uint64_t 
 }
 
 /// Whether the replica itself has committed the transaction, as a leader, and its process still runs.
-bool LogLedger::knowsCommit(std::size_t row, TxnRef txn, std::uint64_t seq) const {
+bool TxnLogIndex::knowsCommit(std::size_t row, TxnRef txn, std::uint64_t seq) const {
     const std::uint64_t committed = committedAt(txn, seq);
     if (committed == 0 || m_records.at(committed).node != m_replicas[row]) return false;
     const FaultSpan* crash = m_intervals.lastFault(FaultKind::Dead, m_replicas[row], {}, seq);
     return !crash || crash->begin < committed;
 }
 
-EntryMark LogLedger::mark(const Moment& moment, std::size_t row, TxnRef txn) const {
+EntryMark TxnLogIndex::mark(const Moment& moment, std::size_t row, TxnRef txn) const {
     const Life life = lifeAt(m_rows[row], txn, moment.seq);
     const bool durable = life.durable != 0 && life.removed == 0;
     if (moment.applied[row] && m_branches.holds(moment.applied[row], txn)) return {EntryStep::Applied, durable};
@@ -299,7 +299,7 @@ EntryMark LogLedger::mark(const Moment& moment, std::size_t row, TxnRef txn) con
 
 /// Seq of the record that brought the transaction into the tree that the replica has at `seq`: the last replacement of
 /// the tree, or a later Applied record. 0: the tree lacks the transaction.
-std::uint64_t LogLedger::appliedSince(const Replica& row, TxnRef txn, std::uint64_t seq) const {
+std::uint64_t TxnLogIndex::appliedSince(const Replica& row, TxnRef txn, std::uint64_t seq) const {
     const auto after =
         std::partition_point(row.tree.begin(), row.tree.end(), [&](const Position& p) { return p.seq <= seq; });
     if (after == row.tree.begin() || !m_branches.holds(std::prev(after)->txn, txn)) return 0;
@@ -309,7 +309,7 @@ std::uint64_t LogLedger::appliedSince(const Replica& row, TxnRef txn, std::uint6
     return std::partition_point(from, after, [&](const Position& p) { return !m_branches.holds(p.txn, txn); })->seq;
 }
 
-EntryHistory LogLedger::seqs(std::uint64_t seq, std::size_t row, TxnRef txn) const {
+EntryHistory TxnLogIndex::seqs(std::uint64_t seq, std::size_t row, TxnRef txn) const {
     const Life life = lifeAt(m_rows[row], txn, seq);
     return {life.written, life.durable, life.acked, committedAt(txn, seq), appliedSince(m_rows[row], txn, seq),
             life.removed};

@@ -27,13 +27,13 @@ struct Tenure {
     std::uint64_t seq = 0;  ///< The record that began the tenure.
 };
 
-class LockLedger final : public Projection {
+class LockTracker final : public Projection {
 public:
     /// At this number of tenures, those of the older half are forgotten that have ended, unless they were lost lately.
     static constexpr std::size_t MaxLockHolds = 4096;
 
     /// Requires: `clients` receives each record before this projection.
-    LockLedger(const ClientIndex& clients, const trace::Tables& tables) : m_clients(clients), m_tables(tables) {}
+    LockTracker(const ClientIndex& clients, const trace::Tables& tables) : m_clients(clients), m_tables(tables) {}
 
     void apply(const trace::Record& record) override;
     /// Drops the ended tenures that began before `seq`, except those whose holder may still be unaware of its loss.

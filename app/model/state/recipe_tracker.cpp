@@ -1,10 +1,10 @@
-#include "app/model/state/recipe_ledger.h"
+#include "app/model/state/recipe_tracker.h"
 
 #include <algorithm>
 
 namespace qs::app {
 
-void RecipeLedger::apply(const trace::Record& r, const trace::Tables& tables) {
+void RecipeTracker::apply(const trace::Record& r, const trace::Tables& tables) {
     if (const auto* group = trace::as<trace::RecipeChanged>(r)) {
         m_groups.insert_or_assign(group->recipe, *group);
     } else if (const auto* named = trace::as<trace::SessionNamed>(r)) {
@@ -32,19 +32,19 @@ void RecipeLedger::apply(const trace::Record& r, const trace::Tables& tables) {
     }
 }
 
-void RecipeLedger::expire(SessionId session) {
+void RecipeTracker::expire(SessionId session) {
     const auto own = m_bySession.find(session);
     if (own == m_bySession.end()) return;
     RecipeClient& client = m_clients.at(own->second);
     client.hasExpired = client.hasExpired || client.session == session;
 }
 
-const trace::RecipeChanged* RecipeLedger::group(command::Recipe recipe) const {
+const trace::RecipeChanged* RecipeTracker::group(command::Recipe recipe) const {
     const auto group = m_groups.find(recipe);
     return group == m_groups.end() ? nullptr : &group->second;
 }
 
-std::string RecipeLedger::holder(command::Recipe recipe) const {
+std::string RecipeTracker::holder(command::Recipe recipe) const {
     std::string out;
     Zxid newest;
     for (const auto& [name, client] : m_clients) {
@@ -55,7 +55,7 @@ std::string RecipeLedger::holder(command::Recipe recipe) const {
     return out;
 }
 
-const RecipeClient* RecipeLedger::clientOf(SessionId session) const {
+const RecipeClient* RecipeTracker::clientOf(SessionId session) const {
     const auto name = m_bySession.find(session);
     return name == m_bySession.end() ? nullptr : &m_clients.at(name->second);
 }

@@ -6,7 +6,7 @@
 #include <map>
 #include <vector>
 
-#include "app/model/clients/request_ledger.h"
+#include "app/model/clients/request_tracker.h"
 #include "app/model/history/trace_index.h"
 
 namespace qs::app {
@@ -23,13 +23,13 @@ struct ExpiryNews {
     VirtualTime at = VirtualTime::never();  ///< time of Told or Back; never() for the others
 };
 
-class ExpiryLedger final : public Projection {
+class ExpiryTracker final : public Projection {
 public:
     /// Time for which a client is expected to come back. A program may work on for long.
     static constexpr VirtualTime AwaitedFor = VirtualTime::ofMs(600'000);
 
     /// Requires: `index` and `requests` receive each record before this projection.
-    ExpiryLedger(const TraceIndex& index, const RequestLedger& requests) : m_index(index), m_requests(requests) {}
+    ExpiryTracker(const TraceIndex& index, const RequestTracker& requests) : m_index(index), m_requests(requests) {}
 
     void apply(const trace::Record& r) override;
     /// Matches new sessions whose names have arrived to their expired ones, and stops waiting for overdue clients.
@@ -60,7 +60,7 @@ private:
     void inform(SessionId session, ExpiryNews news);
 
     const TraceIndex& m_index;
-    const RequestLedger& m_requests;
+    const RequestTracker& m_requests;
     std::vector<Event> m_awaited;   ///< expiries whose clients have no news, in order
     std::vector<Event> m_refusals;  ///< in order
     std::vector<Event> m_nameless;  ///< new sessions that wait for their names
