@@ -54,7 +54,7 @@ HeadlessRun::HeadlessRun(const World& world, std::unique_ptr<TraceFile> trace, b
                          const std::optional<scenario::Scenario>& play)
     : m_trace(std::move(trace)),
       m_ensemble(makeBackend(world)),
-      m_desk(m_ensemble),
+      m_dispatcher(m_ensemble),
       m_play(play),
       m_input(STDIN_FILENO),
       m_host(hostFor(listenOf(world))),
@@ -64,7 +64,7 @@ HeadlessRun::HeadlessRun(const World& world, std::unique_ptr<TraceFile> trace, b
     connectEnsemble();
     if (keep) {
         const QString folder = folderOf(std::get<LocalEnsembleOptions>(world));
-        m_kept = std::make_unique<KeptServer>(folder, settingOf(world), m_ensemble, m_desk);
+        m_kept = std::make_unique<KeptServer>(folder, settingOf(world), m_ensemble, m_dispatcher);
         connect(m_kept.get(), &KeptServer::endAsked, this, [this] { finish(0); });
     }
     if (m_play) {
@@ -98,7 +98,7 @@ void HeadlessRun::playWith(const World& world) {
     const auto end = [this](const scenario::Report& report) { endPlay(report); };
     connect(&m_ensemble.backend(), &Backend::scenarioEnded, this, end);
     if (capabilitiesOf(world).playsScenarios) return;
-    m_serverPlay = std::make_unique<ServerPlay>(*m_play, settingOf(world), m_desk, end);
+    m_serverPlay = std::make_unique<ServerPlay>(*m_play, settingOf(world), m_dispatcher, end);
     connect(&m_ensemble.backend(), &Backend::clientResponseReceived, this,
             [this](const client::NamedResponse& response) { m_serverPlay->take(response); });
 }
@@ -175,18 +175,18 @@ void HeadlessRun::handle(const QByteArray& text) {
         respond(true, QString::fromUtf8(Help));
     } else if (text == "status") {
         m_busy = true;
-        m_desk.reportStatus(answered());
+        m_dispatcher.reportStatus(answered());
     } else if (text.size() > LineInput::MaxLine) {
         respond(false, QStringLiteral("command too long (limit: %1 bytes)").arg(LineInput::MaxLine));
     } else if (const auto command = command::parse(text.toStdString()); command.ok()) {
         m_busy = true;
-        m_desk.execute(command.value(), trace::CommandSource::User, answered());
+        m_dispatcher.execute(command.value(), trace::CommandSource::User, answered());
     } else {
         respond(false, QString::fromStdString(command.error().message()));
     }
 }
 
-EnsembleDesk::ResponseCallback HeadlessRun::answered() {
+CommandDispatcher::ResponseCallback HeadlessRun::answered() {
     return [this](bool ok, const Text& text) {
         m_busy = false;
         respond(ok, QString::fromStdString(text.english));

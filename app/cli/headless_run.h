@@ -48,7 +48,7 @@ private:
     /// Handles waiting lines until one has to wait for the ensemble. Nothing is answered before the ensemble serves.
     void proceed();
     void handle(const QByteArray& text);
-    EnsembleDesk::ResponseCallback answered();
+    CommandDispatcher::ResponseCallback answered();
     void onEndpoints(const QList<Endpoint>& endpoints);
     void serve();
     void onBatch(const trace::BatchPtr& batch);
@@ -59,7 +59,7 @@ private:
 
     std::unique_ptr<TraceFile> m_trace;
     BackendHandle m_ensemble;
-    EnsembleDesk m_desk;
+    CommandDispatcher m_dispatcher;
     std::unique_ptr<KeptServer> m_kept;  ///< accepts windows; null: windows cannot connect
     const std::optional<scenario::Scenario> m_play;
     std::optional<scenario::Report> m_report;

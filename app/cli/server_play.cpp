@@ -79,10 +79,11 @@ private:
     const ServerPlay& m_play;
 };
 
-ServerPlay::ServerPlay(scenario::Scenario scenario, const trace::Setting& setting, EnsembleDesk& desk, Ended ended)
+ServerPlay::ServerPlay(scenario::Scenario scenario, const trace::Setting& setting, CommandDispatcher& dispatcher,
+                       Ended ended)
     : m_scenario(std::move(scenario)),
       m_setting(setting),
-      m_desk(desk),
+      m_dispatcher(dispatcher),
       m_ended(std::move(ended)),
       m_histories(setting.firstSequence),
       m_state(setting, m_tables, m_histories) {}
@@ -214,7 +215,7 @@ ServerPlay::Progress ServerPlay::execute(const scenario::Do& step) {
     }
     m_awaitingResponse = true;
     m_executed = command::recordText(*command);
-    m_desk.execute(*command, m_source, [this, given = *command, text = step.text](bool ok, const Text& response) {
+    m_dispatcher.execute(*command, m_source, [this, given = *command, text = step.text](bool ok, const Text& response) {
         if (m_over) return;
         m_awaitingResponse = false;
         if (!ok) return fail(scenario::withoutPassword(text) + ": " + response.english);

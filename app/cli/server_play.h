@@ -6,7 +6,7 @@
 #include <functional>
 #include <optional>
 
-#include "app/backend/api/ensemble_desk.h"
+#include "app/backend/api/command_dispatcher.h"
 #include "app/model/clients/request_tracker.h"
 #include "app/model/state/cluster_state.h"
 #include "engine/simulation/scenario/judge.h"
@@ -19,7 +19,7 @@ public:
     using Ended = std::function<void(const scenario::Report&)>;
     /// `ended` is called once, when the last step is done or one has failed. Requires: problemOf(scenario) is empty,
     /// and `desk` outlives this object.
-    ServerPlay(scenario::Scenario scenario, const trace::Setting& setting, EnsembleDesk& desk, Ended ended);
+    ServerPlay(scenario::Scenario scenario, const trace::Setting& setting, CommandDispatcher& dispatcher, Ended ended);
 
     /// Why server processes cannot play the scenario, as "FILE:LINE: reason"; empty: they can.
     static std::string problemOf(const scenario::Scenario& scenario);
@@ -47,7 +47,7 @@ private:
 
     const scenario::Scenario m_scenario;
     const trace::Setting m_setting;
-    EnsembleDesk& m_desk;
+    CommandDispatcher& m_dispatcher;
     const Ended m_ended;
     scenario::Judge m_judge;
     trace::Tables m_tables;

@@ -13,7 +13,7 @@
 #include "app/shell/presenter_mode.h"
 #include "app/shell/run_files.h"
 #include "app/shell/settings_dialog.h"
-#include "app/shell/start_desk.h"
+#include "app/shell/start_controller.h"
 #include "app/shell/window_menus.h"
 #include "app/shell/window_panels.h"
 #include "app/shell/world_chip.h"
@@ -175,7 +175,8 @@ void MainWindow::addWorkspaces() {
         recipesWorkspace(m_context, {[this](const command::RunRecipe& recipe) { beginRecipe(recipe); },
                                      [this] { m_frame->open(u"explore"_s); }, [this] { m_transport->setPaused(false); },
                                      [this](command::Recipe recipe) { m_transport->hurryTo(firstResultOf(recipe)); }});
-    m_frame->addWorkspace(learnWorkspace(m_context, m_info.lesson.get(), learnDesk(*m_files, explore.make, recipes)));
+    m_frame->addWorkspace(
+        learnWorkspace(m_context, m_info.lesson.get(), makeLearnController(*m_files, explore.make, recipes)));
     m_frame->addWorkspace(explore);
     m_frame->addWorkspace(
         compareWorkspace(m_live, m_info.comparison, [this](const scenario::Scenario& run) { m_files->goOnWith(run); }));
@@ -183,12 +184,12 @@ void MainWindow::addWorkspaces() {
     const bool isZab = m_run.index.setting().protocol == Protocol::Zab;
     const auto beginZab = [this] { m_files->startSimulator(UsualVoters); };
     m_frame->addWorkspace(isZab ? recipes : noRecipesWorkspace(beginZab));
-    const DebugDesk debug{hostFor(m_info.listen), [this] { return m_frame->panels().lend(u"znodes"_s); },
-                          [this](const std::string& path) { m_panels->znodes().expandTo(path); },
-                          [this](const std::string& path) {
-                              m_frame->open(u"recipes"_s);
-                              qobject_cast<RecipePage*>(m_frame->currentView())->showLock(path);
-                          }};
+    const DebugHooks debug{hostFor(m_info.listen), [this] { return m_frame->panels().lend(u"znodes"_s); },
+                           [this](const std::string& path) { m_panels->znodes().expandTo(path); },
+                           [this](const std::string& path) {
+                               m_frame->open(u"recipes"_s);
+                               qobject_cast<RecipePage*>(m_frame->currentView())->showLock(path);
+                           }};
     m_frame->addWorkspace(isZab ? debugWorkspace(m_context, debug) : noDebugWorkspace(beginZab));
     connect(m_frame, &WindowFrame::opened, this, [this](const Workspace& workspace) {
         const bool hasLocks = workspace.name == u"recipes"_s || workspace.name == u"debug"_s;

@@ -32,8 +32,8 @@ bool isOurs(const QLocalSocket& socket) {
 }  // namespace
 
 KeptServer::KeptServer(const QString& folder, const trace::Setting& setting, BackendHandle& ensemble,
-                       EnsembleDesk& desk, qint64 maxBytes)
-    : m_folder(folder), m_desk(desk), m_spool(folder, setting, maxBytes) {
+                       CommandDispatcher& dispatcher, qint64 maxBytes)
+    : m_folder(folder), m_dispatcher(dispatcher), m_spool(folder, setting, maxBytes) {
     m_server.setSocketOptions(QLocalServer::UserAccessOption);
     connect(&m_server, &QLocalServer::newConnection, this, &KeptServer::accept);
     connect(&m_looking, &QTimer::timeout, this, &KeptServer::listenAgain);
@@ -135,19 +135,19 @@ void KeptServer::hear(QLocalSocket* socket) {
 
 void KeptServer::obey(QLocalSocket* socket, const daemon_protocol::Message& message) {
     const QPointer<QLocalSocket> asker(socket);
-    const EnsembleDesk::ResponseCallback respond = [asker](bool ok, const Text& text) {
+    const CommandDispatcher::ResponseCallback respond = [asker](bool ok, const Text& text) {
         if (asker) asker->write(daemon_protocol::encode(daemon_protocol::Response{ok, text}));
     };
     if (std::holds_alternative<daemon_protocol::End>(message)) return emit endAsked();
     const auto* ask = std::get_if<daemon_protocol::Ask>(&message);
     if (!ask) return socket->abort();
-    if (ask->command.isEmpty()) return m_desk.reportStatus(respond);
+    if (ask->command.isEmpty()) return m_dispatcher.reportStatus(respond);
     const auto command = command::parse(ask->command.toStdString());
     if (!command) {  // reportStatus() keeps this answer behind those to earlier questions
         const Text why = command.error().message();
-        return m_desk.reportStatus([respond, why](bool, const Text&) { respond(false, why); });
+        return m_dispatcher.reportStatus([respond, why](bool, const Text&) { respond(false, why); });
     }
-    m_desk.execute(command.value(), trace::CommandSource::User, respond);
+    m_dispatcher.execute(command.value(), trace::CommandSource::User, respond);
 }
 
 void KeptServer::feed(const trace::Batch& batch) {

@@ -9,7 +9,7 @@
 #include <map>
 #include <memory>
 
-#include "app/backend/api/ensemble_desk.h"
+#include "app/backend/api/command_dispatcher.h"
 #include "app/backend/daemon/kept_wire.h"
 #include "app/backend/daemon/trace_spool.h"
 
@@ -23,8 +23,8 @@ public:
 
     /// `folder`: folderOf() the ensemble; the trace is stored there, too. `most`: longest trace to store, in bytes.
     /// Requires: `ensemble` and `desk` outlive this object.
-    KeptServer(const QString& folder, const trace::Setting& setting, BackendHandle& ensemble, EnsembleDesk& desk,
-               qint64 maxBytes = MaxTraceBytes);
+    KeptServer(const QString& folder, const trace::Setting& setting, BackendHandle& ensemble,
+               CommandDispatcher& dispatcher, qint64 maxBytes = MaxTraceBytes);
     ~KeptServer() override;
 
     /// Accepts windows from here on; does nothing if windows are accepted already. Returns an empty string, or why
@@ -54,7 +54,7 @@ private:
     void tellAll(const daemon_protocol::Message& message);
 
     const QString m_folder;
-    EnsembleDesk& m_desk;
+    CommandDispatcher& m_dispatcher;
     TraceSpool m_spool;
     QLocalServer m_server;
     QTimer m_looking;                   ///< timer for the next check that the socket file exists

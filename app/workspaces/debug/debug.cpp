@@ -27,8 +27,8 @@ Workspace noDebugWorkspace(const std::function<void()>& begin) {
     return {u"debug"_s, Debug::tr("Debug"), NumberOfDebug, make, {}, false, false};
 }
 
-Workspace debugWorkspace(const Context& context, const DebugDesk& desk) {
-    const auto make = [context, desk] { return new DebugPage(context, desk); };
+Workspace debugWorkspace(const Context& context, const DebugHooks& hooks) {
+    const auto make = [context, hooks] { return new DebugPage(context, hooks); };
     return {u"debug"_s, Debug::tr("Debug"), NumberOfDebug, make, {}, false, true, true};
 }
 

@@ -52,15 +52,15 @@ QWidget* makeSurface(std::initializer_list<BoxItem> items) {
 
 }  // namespace
 
-DebugPage::DebugPage(const Context& context, DebugDesk desk, QWidget* parent)
+DebugPage::DebugPage(const Context& context, DebugHooks hooks, QWidget* parent)
     : QWidget(parent),
       m_context(context),
-      m_desk(std::move(desk)),
+      m_hooks(std::move(hooks)),
       m_client(context.sink, context.run.clients.requests),
-      m_address(new AddressBar(context, m_desk.host)),
+      m_address(new AddressBar(context, m_hooks.host)),
       m_title(new Label(tr("Sessions"))),
       m_sessions(new SessionView(context.run.index, context.run.clients, context.run.state, m_client)),
-      m_lock(new LockLine(context, m_desk.showLock)),
+      m_lock(new LockLine(context, m_hooks.showLock)),
       m_requests(new RequestView(context)),
       m_sketch(new EnsembleSketch(context)),
       m_faults(new ClientFaults(context)),
@@ -82,7 +82,7 @@ DebugPage::DebugPage(const Context& context, DebugDesk desk, QWidget* parent)
     m_columns->addWidget(makeSurface({m_sketch, {m_faults, 1}}));
     m_columns->setStretchFactor(1, 1);
     vbox(this, NoMargins, {m_address, {m_columns, 1}})->setSpacing(0);
-    connect(m_sessions, &SessionView::znodeChosen, this, m_desk.goToZnode);
+    connect(m_sessions, &SessionView::znodeChosen, this, m_hooks.goToZnode);
     m_soon.setSingleShot(true);
     connect(&m_soon, &QTimer::timeout, this, &DebugPage::refresh);
     connect(&context.run.index, &TraceIndex::updated, this, &DebugPage::refreshLater);
@@ -107,7 +107,7 @@ void DebugPage::find() {
 
 void DebugPage::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
-    QWidget* znodes = m_desk.borrowZnodes();
+    QWidget* znodes = m_hooks.borrowZnodes();
     m_data->layout()->addWidget(znodes);
     znodes->show();
     refresh();

@@ -22,7 +22,7 @@ class RequestView;
 class SessionView;
 
 /// What the window does for the page.
-struct DebugDesk {
+struct DebugHooks {
     QString host;                            ///< address at which the ensemble listens for programs
     std::function<QWidget*()> borrowZnodes;  ///< gives the panel of znodes, which the page takes as its child
     std::function<void(const std::string&)> goToZnode;  ///< chooses the znode in that panel
@@ -32,7 +32,7 @@ struct DebugDesk {
 class DebugPage : public QWidget, public FindHere {
     Q_OBJECT
 public:
-    DebugPage(const Context& context, DebugDesk desk, QWidget* parent = nullptr);
+    DebugPage(const Context& context, DebugHooks hooks, QWidget* parent = nullptr);
 
     void find() override;
 
@@ -51,7 +51,7 @@ private:
     void chooseFirst();
 
     const Context m_context;
-    const DebugDesk m_desk;
+    const DebugHooks m_hooks;
     WindowClient m_client;
     AddressBar* m_address;
     QLabel* m_title;  ///< above the sessions

@@ -4,14 +4,14 @@
 
 namespace qs::app {
 
-Workspace learnWorkspace(const Context& context, LessonState* lesson, const LearnDesk& desk) {
+Workspace learnWorkspace(const Context& context, LessonState* lesson, const LearnHooks& hooks) {
     Workspace out{QStringLiteral("learn"), LessonList::tr("Learn"), 2, {}, {}, false, lesson != nullptr};
     if (lesson) {
-        out.make = [context, lesson, desk] { return new LessonView(context, *lesson, desk); };
+        out.make = [context, lesson, hooks] { return new LessonView(context, *lesson, hooks); };
     } else {
-        out.make = [desk] {
-            auto* list = new LessonList(desk.list());
-            QObject::connect(list, &LessonList::chosen, list, desk.open);
+        out.make = [hooks] {
+            auto* list = new LessonList(hooks.list());
+            QObject::connect(list, &LessonList::chosen, list, hooks.open);
             return list;
         };
     }

@@ -11,7 +11,7 @@
 namespace qs::app {
 
 /// The world around the workspace Learn.
-struct LearnDesk {
+struct LearnHooks {
     std::function<QList<LessonList::Entry>()> list;           ///< the lessons on offer
     std::function<void(const QString& file, int page)> open;  ///< plays a lesson from the begin of a page on
     std::function<QWidget*()> createTopologyView;             ///< makes a topology canvas of the run
@@ -19,6 +19,6 @@ struct LearnDesk {
 };
 
 /// `lesson`: the lesson that the run plays; null: it plays none. Requires: `lesson` outlives the workspace.
-Workspace learnWorkspace(const Context& context, LessonState* lesson, const LearnDesk& desk);
+Workspace learnWorkspace(const Context& context, LessonState* lesson, const LearnHooks& hooks);
 
 }  // namespace qs::app

@@ -16,11 +16,11 @@ using namespace Qt::StringLiterals;
 
 using Stage = LessonPlace::Stage;
 
-LessonView::LessonView(const Context& context, LessonState& lesson, const LearnDesk& desk)
+LessonView::LessonView(const Context& context, LessonState& lesson, const LearnHooks& hooks)
     : m_context(context),
       m_lesson(lesson),
-      m_desk(desk),
-      m_topologyView(static_cast<TopologyCanvas*>(desk.createTopologyView())),
+      m_hooks(hooks),
+      m_topologyView(static_cast<TopologyCanvas*>(hooks.createTopologyView())),
       m_hint(new TaskHint(*m_topologyView)),
       m_player(new QWidget) {
     m_topologyView->setObjectName(QStringLiteral("lessonPicture"));
@@ -44,7 +44,7 @@ void LessonView::showColumn() {
     }
     m_column = new LessonColumn(m_lesson);
     m_player->layout()->addWidget(m_column);
-    connect(m_column, &LessonColumn::backAsked, this, [this](int page) { m_desk.open(m_lesson.lesson().file, page); });
+    connect(m_column, &LessonColumn::backAsked, this, [this](int page) { m_hooks.open(m_lesson.lesson().file, page); });
     connect(m_column, &LessonColumn::listAsked, this, &LessonView::showList);
     showTime();
 }
@@ -65,7 +65,7 @@ void LessonView::follow() {
     const LessonPlace& place = m_lesson.place();
     const Stage before = std::exchange(m_stage, place.stage);
     if (before == Stage::Explained && place.stage == Stage::Failed)
-        return m_desk.open(m_lesson.lesson().file, static_cast<int>(place.page));
+        return m_hooks.open(m_lesson.lesson().file, static_cast<int>(place.page));
     showHint();
 }
 
@@ -75,11 +75,11 @@ void LessonView::showHint() {
 }
 
 void LessonView::showLock() {
-    if (m_lock || !m_desk.lock.make || !m_context.run.index.live().recipes().group(command::Recipe::Lock)) return;
+    if (m_lock || !m_hooks.lock.make || !m_context.run.index.live().recipes().group(command::Recipe::Lock)) return;
     m_lock = new QWidget;
-    QWidget* clients = m_desk.lock.make();
+    QWidget* clients = m_hooks.lock.make();
     clients->findChild<QWidget*>(u"recipeHead"_s)->hide();  // the lesson has chosen the recipe
-    QWidget* buttons = m_desk.lock.large();
+    QWidget* buttons = m_hooks.lock.large();
     buttons->setFixedHeight(scaled(ButtonRow::Height));
     vbox(m_lock, NoMargins, {{clients, 1}, buttons})->setSpacing(0);
     delete m_player->layout()->replaceWidget(m_topologyView, m_lock);
@@ -89,10 +89,10 @@ void LessonView::showLock() {
 
 void LessonView::showList() {
     if (m_list) m_list->deleteLater();
-    auto* list = new LessonList(m_desk.list());
+    auto* list = new LessonList(m_hooks.list());
     m_list = list;
     list->offerReturn();
-    connect(list, &LessonList::chosen, this, [this](const QString& file, int page) { m_desk.open(file, page); });
+    connect(list, &LessonList::chosen, this, [this](const QString& file, int page) { m_hooks.open(file, page); });
     connect(list, &LessonList::returnAsked, this, [this] { setCurrentWidget(m_player); });
     addWidget(list);
     setCurrentWidget(list);

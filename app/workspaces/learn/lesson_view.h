@@ -15,7 +15,7 @@ class TopologyCanvas;
 class LessonView : public QStackedWidget {
     Q_OBJECT
 public:
-    LessonView(const Context& context, LessonState& lesson, const LearnDesk& desk);
+    LessonView(const Context& context, LessonState& lesson, const LearnHooks& hooks);
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -30,7 +30,7 @@ private:
 
     const Context m_context;
     LessonState& m_lesson;
-    const LearnDesk m_desk;
+    const LearnHooks m_hooks;
     TopologyCanvas* m_topologyView;
     TaskHint* m_hint;
     QWidget* m_player;

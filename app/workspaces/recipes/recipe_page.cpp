@@ -55,11 +55,11 @@ command::RunRecipe usualRun(Recipe recipe) {
     return {Recipe::Names, "/names"};
 }
 
-RecipePage::RecipePage(const Context& context, std::shared_ptr<ShownRecipe> shown, RecipeDesk desk, QWidget* parent)
+RecipePage::RecipePage(const Context& context, std::shared_ptr<ShownRecipe> shown, RecipeHooks hooks, QWidget* parent)
     : QWidget(parent),
       m_context(context),
       m_shown(std::move(shown)),
-      m_desk(std::move(desk)),
+      m_hooks(std::move(hooks)),
       m_places(named(new QComboBox(this), u"recipePaths"_s)),
       m_canvas(new RecipeCanvas(this)),
       m_wake(new WakePanel(context, this)),
@@ -76,10 +76,10 @@ RecipePage::RecipePage(const Context& context, std::shared_ptr<ShownRecipe> show
         lock.hasFence = on;
         m_context.sink.submit(lock);
     });
-    connect(m_canvas, &RecipeCanvas::goOnAsked, this, m_desk.goOn);
+    connect(m_canvas, &RecipeCanvas::goOnAsked, this, m_hooks.goOn);
     connect(m_canvas, &RecipeCanvas::beginAsked, this, [this] {
         m_context.sink.submit(usualRun(m_shown->recipe));
-        m_desk.hurry(m_shown->recipe);
+        m_hooks.hurry(m_shown->recipe);
     });
     choosePanel();
     m_soon.setSingleShot(true);
@@ -114,7 +114,7 @@ QWidget* RecipePage::makeHead() {
     });
     auto* open = named(new QToolButton(head), u"openInExplore"_s);
     open->setText(tr("Open in Explore"));
-    connect(open, &QToolButton::clicked, this, m_desk.explore);
+    connect(open, &QToolButton::clicked, this, m_hooks.explore);
     m_showsCode->setText(tr("Show code"));
     m_showsCode->setCheckable(true);
     connect(m_showsCode, &QToolButton::toggled, this, &RecipePage::choosePanel);
@@ -319,7 +319,7 @@ void RecipePage::showEvent(QShowEvent* event) {
 
 void RecipePage::beginOnce() {
     if (!isVisible() || !m_begun.insert(m_shown->recipe).second) return;
-    if (canBegin() && !isBusyRun() && !m_canvas->scene().empty.isEmpty()) m_desk.begin(usualRun(m_shown->recipe));
+    if (canBegin() && !isBusyRun() && !m_canvas->scene().empty.isEmpty()) m_hooks.begin(usualRun(m_shown->recipe));
 }
 
 /// Nothing is written unasked to servers whose data stays.

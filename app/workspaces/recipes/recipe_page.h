@@ -26,7 +26,7 @@ class CodePanel;
 class WakePanel;
 
 /// Services of the window that the workspace needs.
-struct RecipeDesk {
+struct RecipeHooks {
     /// Called once for each recipe, when it is first seen in a run in which nobody runs it and the user did nothing
     /// else.
     std::function<void(const command::RunRecipe&)> begin;
@@ -39,7 +39,8 @@ struct RecipeDesk {
 class RecipePage : public QWidget {
     Q_OBJECT
 public:
-    RecipePage(const Context& context, std::shared_ptr<ShownRecipe> shown, RecipeDesk desk, QWidget* parent = nullptr);
+    RecipePage(const Context& context, std::shared_ptr<ShownRecipe> shown, RecipeHooks hooks,
+               QWidget* parent = nullptr);
 
     /// Chooses the picture of the lock at `path`.
     void showLock(const std::string& path);
@@ -81,7 +82,7 @@ private:
 
     const Context m_context;
     const std::shared_ptr<ShownRecipe> m_shown;
-    const RecipeDesk m_desk;
+    const RecipeHooks m_hooks;
     std::set<command::Recipe> m_begun;
     bool m_stands = false;  ///< time stood still when the pace was last looked at
     RecipePaths m_paths;

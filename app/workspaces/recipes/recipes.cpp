@@ -27,10 +27,10 @@ Workspace noRecipesWorkspace(const std::function<void()>& begin) {
     return {QStringLiteral("recipes"), Recipes::tr("Recipes"), NumberOfTab, make, {}, false, false};
 }
 
-Workspace recipesWorkspace(const Context& context, const RecipeDesk& desk) {
+Workspace recipesWorkspace(const Context& context, const RecipeHooks& hooks) {
     Workspace out{QStringLiteral("recipes"), Recipes::tr("Recipes"), NumberOfTab, {}, {}};
     const auto shown = std::make_shared<ShownRecipe>();
-    out.make = [context, shown, desk] { return new RecipePage(context, shown, desk); };
+    out.make = [context, shown, hooks] { return new RecipePage(context, shown, hooks); };
     out.large = [context, shown] { return new RecipeRow(context, shown); };
     return out;
 }

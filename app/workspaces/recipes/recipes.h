@@ -6,7 +6,7 @@
 
 namespace qs::app {
 
-Workspace recipesWorkspace(const Context& context, const RecipeDesk& desk);
+Workspace recipesWorkspace(const Context& context, const RecipeHooks& hooks);
 /// The same place for an ensemble that cannot run recipes: it says why, and offers another ensemble. `begin`: begins
 /// one that can.
 Workspace noRecipesWorkspace(const std::function<void()>& begin);

@@ -42,9 +42,9 @@ QStringList keysOf(const QWidget& window) {
 }
 
 /// A window over a run that stands still.
-class Desk : public CommandSink {
+class Fixture : public CommandSink {
 public:
-    explicit Desk(const PlayedScenario& played) : m_run(played.setting) {
+    explicit Fixture(const PlayedScenario& played) : m_run(played.setting) {
         m_theme.choose(u"light"_s);
         window.feed(played.batch);
         window.show();
@@ -112,12 +112,12 @@ private slots:
         const auto played = playScenario(pathOf(u"first_light"_s), VirtualTime::ofMs(1500));
         QVERIFY(played.ok());
         for (const QString& workspace : {u"explore"_s, u"start"_s, u"learn"_s, u"compare"_s}) {
-            Desk desk(*played);
-            desk.window.frame().open(workspace);
-            QVERIFY(QTest::qWaitForWindowActive(&desk.window));
-            const auto before = desk.state();
-            QTest::keySequence(&desk.window, QKeySequence(keys));
-            QVERIFY2((desk.state() != before) == (workspace == u"explore"_s), qPrintable(workspace));
+            Fixture fixture(*played);
+            fixture.window.frame().open(workspace);
+            QVERIFY(QTest::qWaitForWindowActive(&fixture.window));
+            const auto before = fixture.state();
+            QTest::keySequence(&fixture.window, QKeySequence(keys));
+            QVERIFY2((fixture.state() != before) == (workspace == u"explore"_s), qPrintable(workspace));
         }
     }
 

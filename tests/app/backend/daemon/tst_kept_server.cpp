@@ -67,14 +67,15 @@ class TstKeptServer : public QObject {
     QTemporaryDir m_runtime;
     LocalEnsembleOptions m_options;
     std::unique_ptr<BackendHandle> m_handle;
-    std::unique_ptr<EnsembleDesk> m_desk;
+    std::unique_ptr<CommandDispatcher> m_dispatcher;
     std::unique_ptr<KeptServer> m_server;
     std::unique_ptr<test::Batches> m_batches;
 
     void keep(qint64 maxBytes = KeptServer::MaxTraceBytes) {
         m_handle = std::make_unique<BackendHandle>(std::make_unique<Idle>());
-        m_desk = std::make_unique<EnsembleDesk>(*m_handle);
-        m_server = std::make_unique<KeptServer>(m_folder.path(), settingOf(m_options), *m_handle, *m_desk, maxBytes);
+        m_dispatcher = std::make_unique<CommandDispatcher>(*m_handle);
+        m_server =
+            std::make_unique<KeptServer>(m_folder.path(), settingOf(m_options), *m_handle, *m_dispatcher, maxBytes);
         m_batches = std::make_unique<test::Batches>();
         QVERIFY(m_server->listen().empty());
     }
@@ -98,7 +99,7 @@ private slots:
     }
     void cleanup() {
         m_server.reset();
-        m_desk.reset();
+        m_dispatcher.reset();
         m_handle.reset();
     }
 
@@ -318,7 +319,7 @@ private slots:
     }
     void itIsKeptOnce() {
         happens(1);
-        KeptServer another(m_folder.path(), settingOf(m_options), *m_handle, *m_desk);
+        KeptServer another(m_folder.path(), settingOf(m_options), *m_handle, *m_dispatcher);
         QVERIFY(another.listen().phrase == Phrase::ServersKeptAlready);
         QVERIFY(isKept(m_folder.path()));
     }

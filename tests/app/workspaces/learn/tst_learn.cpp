@@ -28,12 +28,12 @@ LessonPage page(const char* question, const char* task) {
     return {{question}, {{{"no"}, {"because"}}, {{"yes"}}, {{"never"}, {"since"}}}, {task}, {"explanation"}};
 }
 
-struct Desk {
+struct Fixture {
     LessonState state{Lesson{u"/somewhere/two.scenario"_s, {"Two"}, {page("first", "crash it"), page("second", "")}}};
     LessonColumn column{state};
     QSignalSpy wentOn{&state, &LessonState::goOnAsked};
 
-    Desk() {
+    Fixture() {
         column.resize(column.width(), 700);
         column.show();
         state.setPlace({1, Stage::Asked});
@@ -53,7 +53,7 @@ private slots:
     void init() { QSettings().clear(); }
 
     void next_waits_for_the_guess_and_the_task() {
-        Desk d;
+        Fixture d;
         QVERIFY(!d.button("lessonNext").isEnabled());
         QVERIFY(!d.button("lessonDoIt").isVisible());
         d.click("lessonChoice1");
@@ -79,7 +79,7 @@ private slots:
 
     /// A presentation remote has no other key than Page Down.
     void keys_lead_through_a_step() {
-        Desk d;
+        Fixture d;
         d.column.activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&d.column));
         d.button("lessonChoice1").setFocus();
@@ -100,7 +100,7 @@ private slots:
     }
 
     void a_page_without_a_task_waits_for_next() {
-        Desk d;
+        Fixture d;
         d.state.setPlace({2, Stage::Asked});
         QVERIFY(!d.button("lessonNext").isEnabled());
         d.click("lessonChoice1");
@@ -122,7 +122,7 @@ private slots:
         QFETCH(int, choice);
         QFETCH(QString, title);
         QFETCH(QString, feedback);
-        Desk d;
+        Fixture d;
         d.state.choose(choice);
         d.state.setPlace({1, Stage::Playing});
         for (const ChoiceButton* each : d.column.choices())
@@ -140,7 +140,7 @@ private slots:
     }
 
     void a_pause_and_the_past_say_what_leads_on() {
-        Desk d;
+        Fixture d;
         d.state.setPlace({1, Stage::Task, {"kill 3"}});
         d.column.setTime(LessonColumn::Time::Past);
         QVERIFY(d.text("lessonVerdict").contains(u"Go to live"_s));
@@ -151,7 +151,7 @@ private slots:
     }
 
     void back_leads_to_the_begin_of_a_step() {
-        Desk d;
+        Fixture d;
         QSignalSpy back(&d.column, &LessonColumn::backAsked);
         QVERIFY(!d.button("lessonBack").isEnabled());
         d.click("lessonChoice1");
@@ -180,7 +180,7 @@ private slots:
     }
 
     void progress_is_kept_by_the_name_of_the_file() {
-        Desk d;
+        Fixture d;
         d.click("lessonChoice1");
         d.state.setPlace({1, Stage::Explained});
         QCOMPARE(pagesDone(u"/elsewhere/two.scenario"_s), 1);
@@ -197,7 +197,7 @@ private slots:
     }
 
     void worksheetPutsAnswerKeyAfterQuestions() {
-        const QString paper = worksheetOf(Desk().state.lesson());
+        const QString paper = worksheetOf(Fixture().state.lesson());
         const qsizetype answers = paper.indexOf(u"Answer key: Two"_s);
         QVERIFY(paper.indexOf(u"second"_s) < answers);
         for (const QString& told : {u"because"_s, u"explanation"_s})
@@ -205,7 +205,7 @@ private slots:
     }
 
     void shortPanelKeepsCorrectAndSelectedAnswers() {
-        Desk d;
+        Fixture d;
         d.column.resize(d.column.width(), 360);
         d.state.choose(0);
         d.state.setPlace({1, Stage::Explained});

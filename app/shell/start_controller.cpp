@@ -1,4 +1,4 @@
-#include "app/shell/start_desk.h"
+#include "app/shell/start_controller.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -16,8 +16,8 @@ namespace qs::app {
 
 namespace {
 
-class StartDesk {
-    Q_DECLARE_TR_FUNCTIONS(StartDesk)
+class StartContentBuilder {
+    Q_DECLARE_TR_FUNCTIONS(StartContentBuilder)
 public:
     static StartContent content(const QList<RecentFile>& recent) {
         StartContent out;
@@ -55,7 +55,7 @@ private:
 
 }  // namespace
 
-LearnDesk learnDesk(RunFiles& files, const std::function<QWidget*()>& makeView, const Workspace& lock) {
+LearnHooks makeLearnController(RunFiles& files, const std::function<QWidget*()>& makeView, const Workspace& lock) {
     const auto list = [] {
         QList<LessonList::Entry> out;
         for (const SuppliedScenario& each : listSuppliedScenarios())
@@ -69,7 +69,7 @@ LearnDesk learnDesk(RunFiles& files, const std::function<QWidget*()>& makeView, 
 }
 
 StartPage* makeStartPage(RunFiles& files, QWidget* parent) {
-    auto* page = new StartPage(StartDesk::content(files.recentFiles()), parent);
+    auto* page = new StartPage(StartContentBuilder::content(files.recentFiles()), parent);
     QObject::connect(page, &StartPage::questionChosen, &files, [&files](const QString& file) {
         const auto scenario = readScenario(file);
         const int pages = scenario ? static_cast<int>(lessonPages(*scenario).size()) : 0;
@@ -87,7 +87,7 @@ StartPage* makeStartPage(RunFiles& files, QWidget* parent) {
     QObject::connect(page, &StartPage::otherServersAsked, &files, [&files] { files.chooseLocal(false); });
     QObject::connect(page, &StartPage::connectAsked, page, [page] { askWhereToLook(page->window()); });
     QObject::connect(&files, &RunFiles::recentChanged, page,
-                     [page, &files] { page->setContent(StartDesk::content(files.recentFiles())); });
+                     [page, &files] { page->setContent(StartContentBuilder::content(files.recentFiles())); });
     QObject::connect(page, &StartPage::openAsked, &files, [&files] { files.chooseFile(false); });
     return page;
 }

@@ -11,7 +11,7 @@ class StartPage;
 /// Requires: `files` outlives the page.
 StartPage* makeStartPage(RunFiles& files, QWidget* parent);
 /// The supplied lessons, for the workspace Learn. `createTopologyView`: makes the picture of the run. `lock`: see
-/// LearnDesk.
-LearnDesk learnDesk(RunFiles& files, const std::function<QWidget*()>& makeView, const Workspace& lock);
+/// LearnHooks.
+LearnHooks makeLearnController(RunFiles& files, const std::function<QWidget*()>& makeView, const Workspace& lock);
 
 }  // namespace qs::app

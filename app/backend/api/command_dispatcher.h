@@ -10,10 +10,10 @@
 
 namespace qs::app {
 
-class EnsembleDesk : public QObject {
+class CommandDispatcher : public QObject {
 public:
     /// Requires: `ensemble` outlives this object, and gets all its commands and status requests from this object.
-    explicit EnsembleDesk(BackendHandle& ensemble);
+    explicit CommandDispatcher(BackendHandle& ensemble);
 
     using ResponseCallback = std::function<void(bool ok, const Text& text)>;
     void execute(const command::Command& command, trace::CommandSource source, ResponseCallback callback);

@@ -10,7 +10,7 @@
 #include "app/common/supplied_scenarios.h"
 #include "app/shell/language_choice.h"
 #include "app/shell/run_files.h"
-#include "app/shell/start_desk.h"
+#include "app/shell/start_controller.h"
 #include "app/ui/widgets/page_button.h"
 #include "app/workspaces/learn/lesson_progress.h"
 #include "app/workspaces/start/start_page.h"
@@ -18,13 +18,13 @@
 #include "tests/support/own_settings.h"
 #include "tests/support/said_text.h"
 
-namespace tst_start_desk {
+namespace tst_start_controller {
 
 using namespace qs;
 using namespace qs::app;
 using namespace Qt::StringLiterals;
 
-class TestStartDesk : public QObject {
+class TestStartController : public QObject {
     Q_OBJECT
 private slots:
     void init() {
@@ -163,8 +163,8 @@ private:
     std::unique_ptr<StartPage> m_page;
 };
 
-QTEST_MAIN(TestStartDesk)
+QTEST_MAIN(TestStartController)
 
-}  // namespace tst_start_desk
+}  // namespace tst_start_controller
 
-#include "tst_start_desk.moc"
+#include "tst_start_controller.moc"

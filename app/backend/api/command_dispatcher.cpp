@@ -1,27 +1,28 @@
-#include "app/backend/api/ensemble_desk.h"
+#include "app/backend/api/command_dispatcher.h"
 
 #include <utility>
 
 namespace qs::app {
 
-EnsembleDesk::EnsembleDesk(BackendHandle& ensemble) : m_ensemble(ensemble) {
+CommandDispatcher::CommandDispatcher(BackendHandle& ensemble) : m_ensemble(ensemble) {
     connect(&ensemble.backend(), &Backend::commandFinished, this,
             [this](const QString&, bool ok, const Text& text) { dispatchResponse(ok, text); });
     connect(&ensemble.backend(), &Backend::statusReported, this,
             [this](const QString& text) { dispatchResponse(true, text.toStdString()); });
 }
 
-void EnsembleDesk::execute(const command::Command& command, trace::CommandSource source, ResponseCallback callback) {
+void CommandDispatcher::execute(const command::Command& command, trace::CommandSource source,
+                                ResponseCallback callback) {
     m_asked.append(std::move(callback));
     m_ensemble.execute(command, source);
 }
 
-void EnsembleDesk::reportStatus(ResponseCallback callback) {
+void CommandDispatcher::reportStatus(ResponseCallback callback) {
     m_asked.append(std::move(callback));
     m_ensemble.call(&Backend::reportStatus);
 }
 
-void EnsembleDesk::dispatchResponse(bool ok, const Text& text) {
+void CommandDispatcher::dispatchResponse(bool ok, const Text& text) {
     if (!m_asked.isEmpty()) m_asked.dequeue()(ok, text);
 }
 
