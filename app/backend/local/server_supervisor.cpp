@@ -154,7 +154,7 @@ void ServerSupervisor::measureUsage() {
     QList<ReplicaUsage> out;
     for (auto& [server, s] : m_servers) {
         if (!s.process->alive()) continue;
-        if (const auto usage = s.meter.look(s.process->pid())) out.append({server, *usage});
+        if (const auto usage = s.monitor.look(s.process->pid())) out.append({server, *usage});
     }
     emit usageMeasured(out);
 }

@@ -7,7 +7,7 @@
 #include <optional>
 
 #include "app/backend/local/held_ports.h"
-#include "app/backend/local/process_meter.h"
+#include "app/backend/local/process_monitor.h"
 #include "app/backend/local/response_queue.h"
 #include "app/backend/local/server_files.h"
 #include "app/backend/local/server_process.h"
@@ -60,7 +60,7 @@ signals:
 private:
     struct Server {
         std::unique_ptr<ServerProcess> process;
-        ProcessMeter meter;
+        ProcessMonitor monitor;
         HeldPorts ports;              ///< Reserves the server's ports while it is down.
         bool announcedAlive = false;  ///< The state that endpointsChanged last reported.
     };

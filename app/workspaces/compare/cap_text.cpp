@@ -40,7 +40,7 @@ QString capMeaning() {
 QString conclusionOn(const ComparedMoment& moment, std::size_t cut) {
     NodeSet stopped;
     for (const ComparedSystem& system : moment.systems)
-        stopped = stopped.unite(system.meters.cuts.at(cut).stopped);
+        stopped = stopped.unite(system.metrics.cuts.at(cut).stopped);
     const QString sizes = sizesOf(moment.cuts[cut]);
     const QString sentence = stopped.empty()
                                  ? CapText::tr("CAP, partition %1: %2.").arg(sizes)
@@ -48,7 +48,7 @@ QString conclusionOn(const ComparedMoment& moment, std::size_t cut) {
     QStringList parts;
     for (const ComparedSystem& system : moment.systems) {
         const auto servers = static_cast<int>(system.scene.nodes.size());
-        const CutCost& cost = system.meters.cuts.at(cut);
+        const CutCost& cost = system.metrics.cuts.at(cut);
         if (!cost.isTelling) return sentence.arg(CapText::tr("too few requests so far to measure the impact"));
         const QString name = systemCalled(system.plan);
         const QString first = availabilityGivenUp(cost, servers);

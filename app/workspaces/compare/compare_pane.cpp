@@ -19,8 +19,8 @@ namespace {
 
 constexpr int PaneMargin = 16;
 constexpr int PaneHeaderHeight = 44;
-constexpr int MeterRows = 5;
-constexpr int BriefMeterRows = 3;
+constexpr int MetricRows = 5;
+constexpr int BriefMetricRows = 3;
 
 }  // namespace
 
@@ -34,7 +34,7 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
           makeButton(u"compareExplore"_s, tr("Open in Explore"), tr("Continue from this point with only this system"))),
       m_topologyView(new CompareTopologyView(system.config.membership(), this)),
       m_plots(new DistancePlots(this)),
-      m_meters(new MeterTable(this)) {
+      m_metrics(new MetricTable(this)) {
     m_description->setForegroundRole(QPalette::PlaceholderText);
     m_name->setMenu(new QMenu(m_name));
     m_name->menu()->setToolTipsVisible(true);
@@ -45,7 +45,7 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
     m_plotsButton->setCheckable(true);
     auto* head = hbox({m_name, {m_description, 1}, m_plotsButton, m_explore});
     head->setSpacing(12);
-    vbox(this, {PaneMargin, 0, PaneMargin, 0}, {head, {m_topologyView, 1}, {m_plots, 1}, m_meters})->setSpacing(0);
+    vbox(this, {PaneMargin, 0, PaneMargin, 0}, {head, {m_topologyView, 1}, {m_plots, 1}, m_metrics})->setSpacing(0);
     connect(m_topologyView, &CompareTopologyView::faultAsked, this, &ComparePane::faultAsked);
     connect(m_plotsButton, &QPushButton::clicked, this, &ComparePane::plotsAsked);
     connect(m_explore, &QPushButton::clicked, this, &ComparePane::exploreAsked);
@@ -65,9 +65,9 @@ void ComparePane::dress(bool isLow, bool isBrief) {
     m_description->setFont(typeFont(Type::Text));
     m_name->setFixedHeight(scaled(PaneHeaderHeight));
     m_explore->setVisible(!isBrief);
-    m_meters->setBrief(isBrief);
-    m_meters->setFixedHeight((isBrief ? BriefMeterRows : MeterRows) *
-                             scaled(isLow ? MeterTable::LowRowHeight : MeterTable::RowHeight));
+    m_metrics->setBrief(isBrief);
+    m_metrics->setFixedHeight((isBrief ? BriefMetricRows : MetricRows) *
+                              scaled(isLow ? MetricTable::LowRowHeight : MetricTable::RowHeight));
 }
 
 void ComparePane::setSystem(const compare::SystemPlan& system) {
@@ -98,7 +98,7 @@ void ComparePane::showPlots(bool on) {
 void ComparePane::showMoment(const ComparedMoment& moment, std::size_t system, bool glides) {
     m_topologyView->showSystem(moment.systems[system], glides);
     m_plots->showMoment(moment, system);
-    m_meters->setLines(meterLinesOf(moment.systems[system], moment));
+    m_metrics->setLines(metricRowsOf(moment.systems[system], moment));
 }
 
 }  // namespace qs::app

@@ -14,7 +14,7 @@ namespace qs::app {
 
 class CompareTopologyView;
 class DistancePlots;
-class MeterTable;
+class MetricTable;
 
 class ComparePane : public QWidget {
     Q_OBJECT
@@ -48,7 +48,7 @@ private:
     QPushButton* m_explore;
     CompareTopologyView* m_topologyView;
     DistancePlots* m_plots;
-    MeterTable* m_meters;
+    MetricTable* m_metrics;
 };
 
 }  // namespace qs::app

@@ -46,9 +46,9 @@ public:
     /// The figures of the report speak of the whole run.
     explicit Report(const ComparedMoment& moment) : m_moment(std::make_shared<ComparedMoment>(moment)) {
         for (ComparedSystem& system : m_moment->systems) {
-            system.meters.lately = system.meters.whole;
-            system.meters.writes = system.meters.allWrites;
-            system.meters.reads = system.meters.allReads;
+            system.metrics.lately = system.metrics.whole;
+            system.metrics.writes = system.metrics.allWrites;
+            system.metrics.reads = system.metrics.allReads;
         }
     }
 
@@ -163,7 +163,7 @@ private:
             rows += u"<tr>"_s +
                     cell(tr("Partition %1").arg(sizesOf(cut)), {tr("nodes %1").arg(sides.join(u" | "_s)), time});
             for (const ComparedSystem& system : m_moment->systems)
-                rows += cellOf(system.meters.cuts.at(i));
+                rows += cellOf(system.metrics.cuts.at(i));
             rows += u"</tr>\n"_s;
         }
         if (rows.isEmpty()) return {};
@@ -196,13 +196,13 @@ private:
     }
 
     QString figures() const {
-        std::vector<std::vector<MeterLine>> columns;
+        std::vector<std::vector<MetricRow>> columns;
         for (const ComparedSystem& system : m_moment->systems)
-            columns.push_back(meterLinesOf(system, *m_moment));
+            columns.push_back(metricRowsOf(system, *m_moment));
         QString out = tableHead();
         for (std::size_t row = 0; row < columns.front().size(); ++row) {
             out += u"<tr><td class=\"muted\">%1</td>"_s.arg(columns.front()[row].name.toHtmlEscaped());
-            for (const std::vector<MeterLine>& column : columns)
+            for (const std::vector<MetricRow>& column : columns)
                 out += cell(column[row].value, {column[row].details}, column[row].isBad);
             out += u"</tr>\n"_s;
         }
@@ -256,13 +256,13 @@ private:
 
     QString meanings() const {
         QString out;
-        std::vector<MeterLine> lines = meterLinesOf(m_moment->systems.front(), *m_moment);
+        std::vector<MetricRow> lines = metricRowsOf(m_moment->systems.front(), *m_moment);
         lines.front().tip =
             tr("The percentage of all requests that succeeded before their deadline. Requests to crashed or frozen "
                "nodes are not counted.");
         lines.back().tip =
             tr("Time from request to response over the whole run. The first value is the median write latency.");
-        for (const MeterLine& line : lines)
+        for (const MetricRow& line : lines)
             out += definition(line.name, line.tip);
         return out;
     }

@@ -76,21 +76,21 @@ compare::Share shareOf(const compare::Availability& asked, const NodeSet& nodes)
     return out;
 }
 
-MeterLine availabilityRow(const ComparedMeters& meters) {
-    const compare::Share& lately = meters.lately.together;
-    const compare::Share& whole = meters.whole.together;
-    MeterLine out{CompareText::tr("Availability"), {}, {}, {}, {}};
+MetricRow availabilityRow(const SystemMetrics& metrics) {
+    const compare::Share& lately = metrics.lately.together;
+    const compare::Share& whole = metrics.whole.together;
+    MetricRow out{CompareText::tr("Availability"), {}, {}, {}, {}};
     out.tip = CompareText::tr(
                   "The percentage of requests in the last two seconds that succeeded before their deadline. Since the "
                   "start, %1 of %2 have succeeded.")
                   .arg(whole.succeeded)
                   .arg(whole.due) +
               u' ' + CompareText::tr("Requests to crashed or frozen nodes are not counted.");
-    const NodeSet& stopped = meters.lately.stopped;
+    const NodeSet& stopped = metrics.lately.stopped;
     if (lately.due == 0 && !stopped.empty()) {
         out.value = CompareText::tr("%1%").arg(0);
         out.details = CompareText::tr("no node is running");
-        out.gauge = MeterLine::Gauge{0, 100};
+        out.gauge = MetricRow::Gauge{0, 100};
         out.isBad = true;
         return out;
     }
@@ -99,12 +99,12 @@ MeterLine availabilityRow(const ComparedMeters& meters) {
         out.details = CompareText::tr("waiting for responses");
         return out;
     }
-    out.gauge = MeterLine::Gauge{lately.percent(), 100};
+    out.gauge = MetricRow::Gauge{lately.percent(), 100};
     out.value = CompareText::tr("%1%").arg(lately.percent());
     out.isBad = lately.succeeded < lately.due;
-    const Gaps gaps = gapsIn(meters.lately);
-    const auto at = [&meters](const NodeSet& nodes, const QString& all, const QString& some) {
-        return nodes.size() == std::ssize(meters.lately.byServer) ? all : some.arg(atNodes(nodes));
+    const Gaps gaps = gapsIn(metrics.lately);
+    const auto at = [&metrics](const NodeSet& nodes, const QString& all, const QString& some) {
+        return nodes.size() == std::ssize(metrics.lately.byServer) ? all : some.arg(atNodes(nodes));
     };
     if (gaps.some.empty()) {
         out.details =
@@ -122,13 +122,13 @@ MeterLine availabilityRow(const ComparedMeters& meters) {
     return out;
 }
 
-MeterLine consistencyLine(const ComparedMeters& meters) {
+MetricRow consistencyLine(const SystemMetrics& metrics) {
     const QString tip =
         CompareText::tr("The strongest consistency model that is satisfied by all reads and writes since the start.");
     const auto line = [&tip](int strength, const QString& value, const QString& details) {
-        return MeterLine{CompareText::tr("Consistency"), value, details, tip, MeterLine::Gauge{strength, 3}};
+        return MetricRow{CompareText::tr("Consistency"), value, details, tip, MetricRow::Gauge{strength, 3}};
     };
-    switch (meters.consistency) {
+    switch (metrics.consistency) {
         case compare::Consistency::Linearizable:
             return line(3, CompareText::tr("linearizable"), CompareText::tr("every read so far was up to date"));
         case compare::Consistency::Sequential:
@@ -143,14 +143,14 @@ MeterLine consistencyLine(const ComparedMeters& meters) {
     return line(0, CompareText::tr("none"), CompareText::tr("a client's reads went back in time"));
 }
 
-MeterLine oldReadsLine(const ComparedMeters& meters) {
-    MeterLine out{CompareText::tr("Stale reads"), QString::number(meters.oldReads.count), {}, {}, {}};
+MetricRow oldReadsLine(const SystemMetrics& metrics) {
+    MetricRow out{CompareText::tr("Stale reads"), QString::number(metrics.oldReads.count), {}, {}, {}};
     out.tip = CompareText::tr(
         "The number of reads since the start that returned an old value even though a newer write had been "
         "acknowledged before the read began.");
-    out.details = meters.oldReads.count == 0
+    out.details = metrics.oldReads.count == 0
                       ? CompareText::tr("no read missed an acknowledged write")
-                      : CompareText::tr("since the start; up to %1 stale").arg(ageOf(meters.oldReads.oldest));
+                      : CompareText::tr("since the start; up to %1 stale").arg(ageOf(metrics.oldReads.oldest));
     return out;
 }
 
@@ -160,11 +160,11 @@ bool isExchanging(const ComparedMoment& moment) {
     return moment.lastCut() && !moment.cut() && moment.now - moment.lastCut()->until < Exchange;
 }
 
-MeterLine lostLine(const ComparedSystem& system, const ComparedMoment& moment) {
-    const ComparedMeters& meters = system.meters;
-    const compare::Lost& lost = meters.lost;
+MetricRow lostLine(const ComparedSystem& system, const ComparedMoment& moment) {
+    const SystemMetrics& metrics = system.metrics;
+    const compare::Lost& lost = metrics.lost;
     const std::size_t gone = lost.withoutCrossed();
-    MeterLine out{CompareText::tr("Lost writes"), QString::number(gone), {}, {}, {}};
+    MetricRow out{CompareText::tr("Lost writes"), QString::number(gone), {}, {}, {}};
     out.tip = CompareText::tr(
         "Acknowledged writes that no longer exist. A write is lost if it is overwritten by the other side of a "
         "partition, overwritten by a write that was acknowledged before it began, or lost from disk. A write is at "
@@ -174,11 +174,11 @@ MeterLine lostLine(const ComparedSystem& system, const ComparedMoment& moment) {
     if (isExchanging(moment) && system.plan.config.protocol == Protocol::Eventual) {
         out.value = CompareText::tr("...", "unknown");
         out.details = CompareText::tr("the sides are exchanging writes");
-    } else if (meters.atRisk > 0) {
+    } else if (metrics.atRisk > 0) {
         out.isBad = true;
         out.value = gone == 0
-                        ? CompareText::tr("%1 at risk").arg(meters.atRisk)
-                        : CompareText::tr("%1 lost, %2 at risk", "numbers of writes").arg(gone).arg(meters.atRisk);
+                        ? CompareText::tr("%1 at risk").arg(metrics.atRisk)
+                        : CompareText::tr("%1 lost, %2 at risk", "numbers of writes").arg(gone).arg(metrics.atRisk);
         out.details = CompareText::tr("will be lost when the partition heals");
     } else if (const compare::LostWrite* last = exampleIn(system, moment)) {
         const QString text = last->to.empty()      ? CompareText::tr("key %1 = %2 on node %3 was lost")
@@ -186,12 +186,12 @@ MeterLine lostLine(const ComparedSystem& system, const ComparedMoment& moment) {
                                                    : CompareText::tr("key %1 = %2 on node %3 overwritten by %4");
         out.details = text.arg(last->write.key).arg(spelt(last->write.value)).arg(last->write.node.value);
         if (!last->to.empty()) out.details = out.details.arg(spelt(last->to));
-    } else if (meters.settled > 0 && !meters.siblings.empty()) {
+    } else if (metrics.settled > 0 && !metrics.siblings.empty()) {
         QStringList values;
-        for (const std::string& value : meters.siblings)
+        for (const std::string& value : metrics.siblings)
             values << spelt(value);
         out.details =
-            CompareText::tr("clients read siblings %n time(s), e.g. %1", nullptr, static_cast<int>(meters.settled))
+            CompareText::tr("clients read siblings %n time(s), e.g. %1", nullptr, static_cast<int>(metrics.settled))
                 .arg(values.join(u" | "_s));
     } else if (lost.toOwnSide > 0) {
         out.details = CompareText::tr("overwritten by concurrent writes: %1").arg(lost.toOwnSide);
@@ -201,17 +201,17 @@ MeterLine lostLine(const ComparedSystem& system, const ComparedMoment& moment) {
     return out;
 }
 
-MeterLine latencyLine(const ComparedMeters& meters) {
-    MeterLine out{CompareText::tr("Latency"), CompareText::tr("...", "unknown"), {}, {}, {}};
+MetricRow latencyLine(const SystemMetrics& metrics) {
+    MetricRow out{CompareText::tr("Latency"), CompareText::tr("...", "unknown"), {}, {}, {}};
     out.tip = CompareText::tr(
         "Time from request to response since the last fault was injected or cleared. The first value is the median "
         "write latency.");
-    if (meters.writes.count == 0) return out;
-    out.value = CompareText::tr("%1 per write").arg(millisOf(meters.writes.median));
+    if (metrics.writes.count == 0) return out;
+    out.value = CompareText::tr("%1 per write").arg(millisOf(metrics.writes.median));
     out.details =
-        meters.reads.count == 0
-            ? CompareText::tr("p99 %1; no successful reads").arg(millisOf(meters.writes.p99))
-            : CompareText::tr("p99 %1; %2 per read").arg(millisOf(meters.writes.p99), millisOf(meters.reads.median));
+        metrics.reads.count == 0
+            ? CompareText::tr("p99 %1; no successful reads").arg(millisOf(metrics.writes.p99))
+            : CompareText::tr("p99 %1; %2 per read").arg(millisOf(metrics.writes.p99), millisOf(metrics.reads.median));
     return out;
 }
 
@@ -247,29 +247,29 @@ QString availabilityClause(const ComparedSystem& system, const compare::Availabi
 }
 
 QString writeTime(const ComparedSystem& system) {
-    const ComparedMeters& meters = system.meters;
-    if (meters.writes.count == 0) return {};
+    const SystemMetrics& metrics = system.metrics;
+    if (metrics.writes.count == 0) return {};
     QString usual =
-        CompareText::tr("a write to %1 takes %2").arg(systemCalled(system.plan), millisOf(meters.writes.median));
-    if (meters.slow.empty()) return usual;
+        CompareText::tr("a write to %1 takes %2").arg(systemCalled(system.plan), millisOf(metrics.writes.median));
+    if (metrics.slow.empty()) return usual;
     return CompareText::tr("%1 (%2 on %3)", "median write latency, latency on the slow nodes, those nodes")
-        .arg(usual, millisOf(meters.slowest), atNodes(meters.slow));
+        .arg(usual, millisOf(metrics.slowest), atNodes(metrics.slow));
 }
 
 QString risk(const ComparedSystem& system) {
-    if (system.meters.atRisk == 0)
+    if (system.metrics.atRisk == 0)
         return CompareText::tr("%1 has no acknowledged writes at risk").arg(systemCalled(system.plan));
-    return CompareText::tr("%1 has %n acknowledged write(s) at risk", nullptr, static_cast<int>(system.meters.atRisk))
+    return CompareText::tr("%1 has %n acknowledged write(s) at risk", nullptr, static_cast<int>(system.metrics.atRisk))
         .arg(systemCalled(system.plan));
 }
 
 QString totalLoss(const ComparedSystem& system) {
-    const int count = static_cast<int>(system.meters.lost.withoutCrossed());
+    const int count = static_cast<int>(system.metrics.lost.withoutCrossed());
     return CompareText::tr("%1 lost %n acknowledged write(s)", nullptr, count).arg(systemCalled(system.plan));
 }
 
 QString loss(const ComparedSystem& system) {
-    const compare::Lost& lost = system.meters.lost;
+    const compare::Lost& lost = system.metrics.lost;
     const int count = static_cast<int>(lost.withoutCrossed());
     if (count == 0) return CompareText::tr("%1 lost no acknowledged writes").arg(systemCalled(system.plan));
     if (lost.toOtherSide == lost.withoutCrossed())
@@ -282,8 +282,8 @@ QString loss(const ComparedSystem& system) {
 
 /// Like loss(), but separates the last partition, which the CAP conclusion describes, from the rest of the run.
 QString lossAfterHealing(const ComparedSystem& system) {
-    const std::size_t last = system.meters.cuts.back().lost;
-    if (last == system.meters.lost.withoutCrossed()) return loss(system);
+    const std::size_t last = system.metrics.cuts.back().lost;
+    if (last == system.metrics.lost.withoutCrossed()) return loss(system);
     return last == 0 ? CompareText::tr("%1 in total, none due to the last partition").arg(totalLoss(system))
                      : CompareText::tr("%1 in total, %2 due to the last partition").arg(totalLoss(system)).arg(last);
 }
@@ -312,24 +312,24 @@ QString together(const ComparedMoment& moment, QString (*part)(const ComparedSys
 /// The writes that were lost, also without a cut; while none is, the time that a write takes.
 QString price(const ComparedMoment& moment) {
     const bool isPaid = std::ranges::any_of(
-        moment.systems, [](const ComparedSystem& system) { return system.meters.lost.withoutCrossed() > 0; });
+        moment.systems, [](const ComparedSystem& system) { return system.metrics.lost.withoutCrossed() > 0; });
     return together(moment, isPaid ? loss : writeTime);
 }
 
 /// A sentence on what the systems answered, and the time of which that is true.
 QString recentAvailabilitySentence(const ComparedMoment& moment) {
     const bool isWhole = std::ranges::all_of(moment.systems, [](const ComparedSystem& system) {
-        const compare::Share& lately = system.meters.lately.together;
+        const compare::Share& lately = system.metrics.lately.together;
         return lately.due > 0 && lately.succeeded == lately.due && lately.excluded == 0;
     });
     const auto recentClause = [](const ComparedSystem& system) {
-        return availabilityClause(system, system.meters.lately);
+        return availabilityClause(system, system.metrics.lately);
     };
     const QString clauses =
         isWhole ? CompareText::tr("both systems were fully available") : joined(moment, recentClause);
     if (clauses.isEmpty()) return CompareText::tr("Waiting for responses.");
     const bool isOld = moment.isPast() || moment.isOver;
-    const bool isSinceChange = moment.systems.front().meters.isSinceChange;
+    const bool isSinceChange = moment.systems.front().metrics.isSinceChange;
     const QString when = isOld                     ? CompareText::tr("just before that, %1")
                          : !isSinceChange          ? CompareText::tr("in the last two seconds, %1")
                          : moment.faults.isEmpty() ? CompareText::tr("since recovery, %1")
@@ -392,12 +392,12 @@ QString sizesOf(const compare::Cut& cut) {
     return out.join(QStringLiteral(" | "));
 }
 
-std::vector<MeterLine> meterLinesOf(const ComparedSystem& system, const ComparedMoment& moment) {
-    const ComparedMeters& meters = system.meters;
-    std::vector<MeterLine> out{availabilityRow(meters), consistencyLine(meters), oldReadsLine(meters),
-                               lostLine(system, moment), latencyLine(meters)};
-    if (meters.writes.count + meters.reads.count + meters.whole.together.due > 0) return out;
-    for (MeterLine& line : out)  // nobody has been answered yet, so there is nothing to judge
+std::vector<MetricRow> metricRowsOf(const ComparedSystem& system, const ComparedMoment& moment) {
+    const SystemMetrics& metrics = system.metrics;
+    std::vector<MetricRow> out{availabilityRow(metrics), consistencyLine(metrics), oldReadsLine(metrics),
+                               lostLine(system, moment), latencyLine(metrics)};
+    if (metrics.writes.count + metrics.reads.count + metrics.whole.together.due > 0) return out;
+    for (MetricRow& line : out)  // nobody has been answered yet, so there is nothing to judge
         line = {line.name, CompareText::tr("...", "unknown"), {}, line.tip, {}};
     return out;
 }
@@ -425,11 +425,11 @@ QString availabilityText(const AvailabilitySpan& span, int servers) {
 
 QString verdictOf(const ComparedSystem& system) {
     QStringList out{
-        asSentence(availabilityClause(system, system.meters.whole)),
+        asSentence(availabilityClause(system, system.metrics.whole)),
         asSentence(CompareText::tr("observed consistency: %1 (%2)", "consistency model, explanation")
-                       .arg(consistencyLine(system.meters).value, consistencyLine(system.meters).details)),
-        system.meters.lost.withoutCrossed() == 0 && system.meters.atRisk > 0 ? QString() : asSentence(loss(system)),
-        system.meters.atRisk > 0 ? asSentence(risk(system)) : QString(), asSentence(writeTime(system))};
+                       .arg(consistencyLine(system.metrics).value, consistencyLine(system.metrics).details)),
+        system.metrics.lost.withoutCrossed() == 0 && system.metrics.atRisk > 0 ? QString() : asSentence(loss(system)),
+        system.metrics.atRisk > 0 ? asSentence(risk(system)) : QString(), asSentence(writeTime(system))};
     out.removeAll(QString());
     return out.join(u' ').replace(u"。 "_s, u"。"_s);
 }
@@ -457,7 +457,7 @@ QString faultText(const ComparedMoment& moment) {
 QString anomalyText(const ComparedSystem& system) {
     if (system.breach.empty()) return {};
     const QString text =
-        system.meters.consistency == compare::Consistency::None
+        system.metrics.consistency == compare::Consistency::None
             ? CompareText::tr("%1 violated monotonic reads: a client had already seen a newer value",
                               "within a sentence")
         : compare::oldReadsIn(system.breach).count > 0

@@ -3,7 +3,7 @@
 
 #include "app/ui/frame/sentence_bar.h"
 #include "app/workspaces/compare/compared_moment.h"
-#include "app/workspaces/compare/meter_table.h"
+#include "app/workspaces/compare/metric_table.h"
 #include "app/workspaces/compare/system_text.h"
 
 namespace qs::app {
@@ -17,7 +17,7 @@ const compare::LostWrite* exampleIn(const ComparedSystem& system, const Compared
 /// Sizes of the sides of a cut, the largest first: "3 | 2".
 QString sizesOf(const compare::Cut& cut);
 /// The meters of one of the systems at that moment.
-std::vector<MeterLine> meterLinesOf(const ComparedSystem& system, const ComparedMoment& moment);
+std::vector<MetricRow> metricRowsOf(const ComparedSystem& system, const ComparedMoment& moment);
 /// `servers`: number of all servers.
 QString availabilityText(const AvailabilitySpan& span, int servers);
 /// The same for little room; may be empty.

@@ -83,7 +83,7 @@ Scene stillSceneOf(const TraceIndex& index) {
 }
 
 /// Finds the servers whose writes take much longer than those of all, as if they were far away.
-void noteSlow(ComparedMeters& out, const compare::History& history, VirtualTime since) {
+void noteSlow(SystemMetrics& out, const compare::History& history, VirtualTime since) {
     std::map<NodeId, compare::History> writes;
     for (const compare::Operation& op : history)
         if (op.isWrite && op.asked >= since) writes[op.node].push_back(op);
@@ -152,12 +152,12 @@ std::vector<CutCost> costsOf(const compare::System& system, VirtualTime deadline
 
 }  // namespace
 
-ComparedMeters metersOf(const compare::System& system, VirtualTime deadline) {
+SystemMetrics metricsOf(const compare::System& system, VirtualTime deadline) {
     const compare::History& history = system.history();
     const compare::Lineage& lineage = system.lineage();
     const std::vector<compare::Cut>& cuts = system.cuts();
     const VirtualTime now = system.simulator().now();
-    ComparedMeters out;
+    SystemMetrics out;
     // Without its first moment the span has the same number of requests at any time.
     const VirtualTime from = now - deadline - Lately + VirtualTime{1};
     const VirtualTime changed = system.changedAt();

@@ -45,8 +45,8 @@ struct CutCost {
     std::size_t atRisk = 0;    ///< 0 once the cut has ended
 };
 
-/// The figures of one system. engine/simulation/compare/meters.h defines each of them.
-struct ComparedMeters {
+/// The figures of one system. engine/simulation/compare/metrics.h defines each of them.
+struct SystemMetrics {
     /// Availability of the requests whose deadline fell into the last two seconds, and that came after the last fault
     /// or healing. Without requests until each server that runs has had a few.
     compare::Availability lately;
@@ -68,7 +68,7 @@ struct ComparedMeters {
     compare::Latency allReads;
 };
 /// `deadline`: that of the workload.
-ComparedMeters metersOf(const compare::System& system, VirtualTime deadline);
+SystemMetrics metricsOf(const compare::System& system, VirtualTime deadline);
 
 /// A time during which the same servers answered.
 struct AvailabilitySpan {
@@ -93,7 +93,7 @@ struct ComparedSystem {
     /// siblings, or nothing if there was no answer. nullopt: nobody has asked yet, or no node is running.
     std::vector<std::optional<QStringList>> values;
     std::map<NodeId, std::vector<FaultAct>> acts;  ///< what can be done to each node
-    ComparedMeters meters;
+    SystemMetrics metrics;
     std::vector<AvailabilitySpan> availability;  ///< of the whole run, also while the past is shown
     /// The operations because of which the run so far is no more consistent than the meter says; may be empty.
     compare::History breach;

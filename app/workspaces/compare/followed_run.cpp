@@ -9,9 +9,9 @@ namespace qs::app {
 namespace {
 
 /// Whether a later proof would say no more. One with an old read names the answer that is wrong.
-bool isFinal(const compare::History& breach, const ComparedMeters& meters) {
+bool isFinal(const compare::History& breach, const SystemMetrics& metrics) {
     if (breach.empty()) return false;
-    return meters.consistency == compare::Consistency::None || meters.oldReads.count == 0 ||
+    return metrics.consistency == compare::Consistency::None || metrics.oldReads.count == 0 ||
            compare::oldReadsIn(breach).count > 0;
 }
 
@@ -74,12 +74,12 @@ void FollowedRun::note() {
     Figures out{m_comparison.now(), {}, {}};
     for (std::size_t i = 0; i < m_indices.size(); ++i) {
         const compare::System& system = m_comparison.systems()[i];
-        out.meters.push_back(metersOf(system, m_comparison.plan().load.deadline));
-        const compare::Consistency now = out.meters.back().consistency;
+        out.metrics.push_back(metricsOf(system, m_comparison.plan().load.deadline));
+        const compare::Consistency now = out.metrics.back().consistency;
         const Figures* before = m_figures.empty() ? nullptr : &m_figures.back();
-        const bool wasNone = before && before->meters[i].consistency == compare::Consistency::None;
-        const bool isSame =
-            before && isFinal(before->breaches[i], out.meters.back()) && wasNone == (now == compare::Consistency::None);
+        const bool wasNone = before && before->metrics[i].consistency == compare::Consistency::None;
+        const bool isSame = before && isFinal(before->breaches[i], out.metrics.back()) &&
+                            wasNone == (now == compare::Consistency::None);
         out.breaches.push_back(breachIn(system, now, before ? before->breaches[i] : compare::History(), isSame));
     }
     if (!m_figures.empty() && m_figures.back().at == out.at) m_figures.pop_back();
@@ -139,7 +139,7 @@ ComparedMomentPtr FollowedRun::moment(std::optional<PastMoment> past) {
         if (i == 0) out->faults = activeFaults(index);
         out->systems.push_back(comparedSystemOf(m_comparison.systems()[i], index, out->plan.load.deadline,
                                                 past ? past->key : ShownRegister));
-        out->systems.back().meters = figures.meters[i];
+        out->systems.back().metrics = figures.metrics[i];
         out->systems.back().breach = figures.breaches[i];
         index.showLive();
     }

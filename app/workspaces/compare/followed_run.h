@@ -43,7 +43,7 @@ private:
     /// The figures of all systems at a moment. They speak of all that had happened by then, so they are kept.
     struct Figures {
         VirtualTime at;
-        std::vector<ComparedMeters> meters;
+        std::vector<SystemMetrics> metrics;
         std::vector<compare::History> breaches;
     };
 

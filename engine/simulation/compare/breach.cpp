@@ -4,7 +4,7 @@
 #include <map>
 
 #include "engine/simulation/compare/linearizable.h"
-#include "engine/simulation/compare/meters.h"
+#include "engine/simulation/compare/metrics.h"
 #include "engine/simulation/compare/workload.h"
 
 namespace qs::compare {

@@ -8,7 +8,7 @@
 #include "engine/invariants/check.h"
 #include "engine/invariants/read_only_servers.h"
 #include "engine/simulation/compare/distance.h"
-#include "engine/simulation/compare/meters.h"
+#include "engine/simulation/compare/metrics.h"
 #include "engine/simulation/compare/plan.h"
 #include "engine/simulation/scenario/scenario.h"
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "engine/base/membership.h"
-#include "engine/simulation/compare/meters.h"
+#include "engine/simulation/compare/metrics.h"
 #include "engine/trace/record/batch.h"
 
 namespace qs::compare {

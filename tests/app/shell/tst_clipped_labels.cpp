@@ -19,7 +19,7 @@
 #include "app/views/history/events/event_list.h"
 #include "app/workspaces/compare/compare_page.h"
 #include "app/workspaces/compare/compare_topology_view.h"
-#include "app/workspaces/compare/meter_table.h"
+#include "app/workspaces/compare/metric_table.h"
 #include "engine/base/phrases.h"
 #include "tests/support/batches.h"
 #include "tests/support/clipped_text.h"
@@ -132,8 +132,8 @@ private slots:
             QVERIFY(QTest::qWaitFor([&] { return page->shown() && page->shown()->now >= until; }, 60'000));
             scene->settle();
             wrong << test::clippedTexts(*page) << test::misplacedWidgets(*page);
-            for (const MeterTable* meters : page->findChildren<MeterTable*>())
-                wrong << meters->shortened();
+            for (const MetricTable* metrics : page->findChildren<MetricTable*>())
+                wrong << metrics->shortened();
             if (language != u"en"_s) wrong << test::englishIn(*page);
         };
         look(nullptr, {});
@@ -166,8 +166,8 @@ private slots:
             QVERIFY(QTest::qWaitFor([&] { return page->shown()->now >= until; }, 60'000));
             scene->settle();
             QStringList wrong = test::clippedTexts(*page) + test::misplacedWidgets(*page);
-            for (const MeterTable* meters : page->findChildren<MeterTable*>())
-                wrong << meters->shortened();
+            for (const MetricTable* metrics : page->findChildren<MetricTable*>())
+                wrong << metrics->shortened();
             for (const QLabel* label : page->findChildren<QLabel*>())
                 if (const auto* line = dynamic_cast<const ElidedLabel*>(label); line && line->isElided())
                     wrong << line->text();

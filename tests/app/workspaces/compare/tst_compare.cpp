@@ -129,7 +129,7 @@ private slots:
         for (std::size_t i = 0; i < last->systems.size(); ++i) {
             const compare::System& system = alone.systems()[i];
             const compare::History& history = system.history();
-            const ComparedMeters& shown = last->systems[i].meters;
+            const SystemMetrics& shown = last->systems[i].metrics;
             QVERIFY(system.refusals().empty());
             QCOMPARE(figuresOf(shown.whole, shown.consistency, shown.oldReads, shown.atRisk, shown.lost,
                                shown.allWrites, shown.allReads),
@@ -140,10 +140,10 @@ private slots:
         }
         const ComparedSystem& zab = last->systems.at(0);
         const ComparedSystem& store = last->systems.at(1);
-        QCOMPARE(meterLinesOf(zab, *last).front().value, u"60%"_s);
-        QCOMPARE(meterLinesOf(store, *last).front().value, u"100%"_s);
-        QCOMPARE(zab.meters.atRisk, std::size_t{0});
-        QVERIFY(store.meters.atRisk > 0);
+        QCOMPARE(metricRowsOf(zab, *last).front().value, u"60%"_s);
+        QCOMPARE(metricRowsOf(store, *last).front().value, u"100%"_s);
+        QCOMPARE(zab.metrics.atRisk, std::size_t{0});
+        QVERIFY(store.metrics.atRisk > 0);
         QCOMPARE(availabilityText(zab.availability.back(), 5), u"3 of 5 nodes available"_s);
         QCOMPARE(availabilityText(store.availability.back(), 5), u"all nodes respond"_s);
         QVERIFY(!zab.values.at(0)->isEmpty() && zab.values.at(1)->isEmpty());
@@ -184,8 +184,8 @@ private slots:
         QVERIFY(!moment->lastCut());
         QCOMPARE(moment->distances.size(), std::size_t{5});
         QCOMPARE(faultText(*moment), u"320 ms quorum round trip"_s);
-        QVERIFY(moment->systems[0].meters.writes.median >= VirtualTime::ofMs(300));
-        QVERIFY(moment->systems[1].meters.writes.median < VirtualTime::ofMs(20));
+        QVERIFY(moment->systems[0].metrics.writes.median >= VirtualTime::ofMs(300));
+        QVERIFY(moment->systems[1].metrics.writes.median < VirtualTime::ofMs(20));
         QVERIFY(moment->systems[0].served.size() > 15);
         b.press("compareHeal");
         QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->faults.isEmpty(); }, PatienceMs));
@@ -255,7 +255,7 @@ private slots:
         }
         const ComparedMomentPtr moment = run.moment();
         const ComparedSystem& zab = moment->systems[0];
-        QVERIFY(zab.meters.oldReads.count > 0);
+        QVERIFY(zab.metrics.oldReads.count > 0);
         const compare::Operation& last = zab.breach.back();
         QVERIFY2(!last.isWrite && last.node.value >= 4, qPrintable(operationText(last)));
         QVERIFY2(anomalyText(zab).endsWith(u"had already been overwritten"_s), qPrintable(anomalyText(zab)));
@@ -280,9 +280,9 @@ private slots:
     void what_is_not_decided_is_not_denied() {
         ComparedMoment moment;
         ComparedSystem system;
-        system.meters.consistency = compare::Consistency::Undecided;
-        system.meters.whole.together.due = 1;
-        QVERIFY(meterLinesOf(system, moment).at(1).details.endsWith(u"possibly sequential"_s));
+        system.metrics.consistency = compare::Consistency::Undecided;
+        system.metrics.whole.together.due = 1;
+        QVERIFY(metricRowsOf(system, moment).at(1).details.endsWith(u"possibly sequential"_s));
     }
 
     /// As for another language: the page is made anew, and the run goes on.
@@ -336,7 +336,7 @@ private slots:
         run.execute({{{}, "heal all"}});
         run.runFor(VirtualTime::ofMs(3000));
         const ComparedMomentPtr moment = run.moment();
-        const QString details = meterLinesOf(moment->systems[1], *moment)[3].details;
+        const QString details = metricRowsOf(moment->systems[1], *moment)[3].details;
         const QString value = details.section(u" on node "_s, 0, 0);
         QVERIFY2(details.startsWith(u"key 0 = "_s) && details.contains(u"overwritten by"_s), qPrintable(details));
         QVERIFY2(std::ranges::any_of(moment->systems[1].lost,
@@ -347,8 +347,8 @@ private slots:
                  qPrintable(value));
         const Sentence sentence = sentenceOf(*moment, true);
         QVERIFY2(sentence.why.startsWith(u"For example, "_s + value), qPrintable(sentence.why));
-        QVERIFY2(sentence.what.contains(
-                     u"the AP store lost %1 acknowledged write"_s.arg(moment->systems[1].meters.lost.withoutCrossed())),
+        QVERIFY2(sentence.what.contains(u"the AP store lost %1 acknowledged write"_s.arg(
+                     moment->systems[1].metrics.lost.withoutCrossed())),
                  qPrintable(sentence.what));
     }
 
@@ -389,7 +389,7 @@ private slots:
             const ComparedMomentPtr past = run.moment(PastMoment{proof.ended, proof.key});
             const ComparedSystem& then = past->systems[i];
             QVERIFY(past->isPast() && past->now == proof.ended);
-            QVERIFY(then.meters.consistency != compare::Consistency::Linearizable);
+            QVERIFY(then.metrics.consistency != compare::Consistency::Linearizable);
             QVERIFY(std::ranges::any_of(then.values, [&proof](const std::optional<QStringList>& values) {
                 return values && values->contains(QString::fromStdString(proof.value));
             }));
@@ -441,9 +441,9 @@ private slots:
         run.execute(ordersOf(Preset::TwoFar, *run.moment()));
         run.runFor(VirtualTime::ofMs(20'000));
         const ComparedMomentPtr moment = run.moment();
-        const std::size_t crossed = moment->systems[1].meters.lost.toOwnSide;
+        const std::size_t crossed = moment->systems[1].metrics.lost.toOwnSide;
         QVERIFY(crossed > 1);
-        const MeterLine line = meterLinesOf(moment->systems[1], *moment)[3];
+        const MetricRow line = metricRowsOf(moment->systems[1], *moment)[3];
         QVERIFY(line.value == u"0"_s && !line.isBad);
         QCOMPARE(line.details, u"overwritten by concurrent writes: %1"_s.arg(crossed));
         const Sentence sentence = sentenceOf(*moment, true);
@@ -460,7 +460,7 @@ private slots:
         const ComparedMomentPtr moment = run.moment();
         const ComparedSystem& store = moment->systems[1];
         QVERIFY(!store.lost.empty());
-        const MeterLine line = meterLinesOf(store, *moment)[3];
+        const MetricRow line = metricRowsOf(store, *moment)[3];
         QVERIFY(line.isBad);
         QCOMPARE(line.value, QString::number(store.lost.size()));
         QVERIFY2(verdictOf(store).contains(u"lost %1 acknowledged write(s)."_s.arg(store.lost.size())),
@@ -476,7 +476,7 @@ private slots:
             run.runFor(VirtualTime::ofMs(4000));
             const ComparedMomentPtr some = run.moment();
             for (const ComparedSystem& system : some->systems) {
-                QCOMPARE(meterLinesOf(system, *some).front().details, u"all running nodes respond"_s);
+                QCOMPARE(metricRowsOf(system, *some).front().details, u"all running nodes respond"_s);
                 QVERIFY2(verdictOf(system).contains(u"was available on all running nodes"_s),
                          qPrintable(verdictOf(system)));
             }
@@ -484,7 +484,7 @@ private slots:
             run.execute({{{}, fault + " 3,4,5"}});
             run.runFor(VirtualTime::ofMs(4000));
             const ComparedMomentPtr all = run.moment();
-            QCOMPARE(meterLinesOf(all->systems[1], *all).front().details, u"no node is running"_s);
+            QCOMPARE(metricRowsOf(all->systems[1], *all).front().details, u"no node is running"_s);
             QVERIFY(sentenceOf(*all, true).what.contains(u"had no running nodes"_s));
         }
     }
@@ -543,7 +543,7 @@ private slots:
         };
         QVERIFY(cutAndHeal().endsWith(u"to the partition."_s));
         const QString second = cutAndHeal();
-        const std::size_t lost = run.moment()->systems[1].meters.cuts.back().lost;
+        const std::size_t lost = run.moment()->systems[1].metrics.cuts.back().lost;
         QVERIFY2(second.endsWith(u"in total, %1 due to the last partition."_s.arg(lost)), qPrintable(second));
         const QString third = cutAndHeal();
         QVERIFY2(third.endsWith(u"in total, none due to the last partition."_s), qPrintable(third));
@@ -552,9 +552,9 @@ private slots:
     void the_age_of_a_stale_read_is_not_rounded_to_zero() {
         const auto details = [](std::int64_t us) {
             ComparedSystem system;
-            system.meters.whole.together.due = 1;
-            system.meters.oldReads = {1, VirtualTime{us}};
-            return meterLinesOf(system, ComparedMoment()).at(2).details.section(u"up to "_s, 1);
+            system.metrics.whole.together.due = 1;
+            system.metrics.oldReads = {1, VirtualTime{us}};
+            return metricRowsOf(system, ComparedMoment()).at(2).details.section(u"up to "_s, 1);
         };
         QCOMPARE(details(300), u"less than 1 ms stale"_s);
         QCOMPARE(details(12'000), u"12 ms stale"_s);
@@ -571,7 +571,7 @@ private slots:
         run.runFor(VirtualTime::ofMs(6000));
         const ComparedMomentPtr moment = run.moment();
         const ComparedSystem& store = moment->systems[1];
-        QVERIFY(meterLinesOf(store, *moment).back().details.endsWith(u"no successful reads"_s));
+        QVERIFY(metricRowsOf(store, *moment).back().details.endsWith(u"no successful reads"_s));
         QCOMPARE(availabilityText(store.availability.back(), 5), u"all running nodes respond"_s);
         QCOMPARE(shortAvailabilityText(store.availability.back(), 5), u"4 of 5"_s);
         QCOMPARE(store.availability.size(), std::size_t{1});
@@ -636,7 +636,7 @@ private slots:
         }
         QVERIFY(refusing > 100);
         const ComparedMomentPtr last = run.moment();
-        QCOMPARE(meterLinesOf(last->systems[0], *last).front().details, u"no node responds"_s);
+        QCOMPARE(metricRowsOf(last->systems[0], *last).front().details, u"no node responds"_s);
     }
 
     void a_saved_report_can_be_opened() {
@@ -663,9 +663,9 @@ private slots:
         run.execute({{{}, "heal all"}});
         run.runFor(VirtualTime::ofMs(3000));
         const ComparedMomentPtr moment = run.moment();
-        const std::vector<std::string>& siblings = moment->systems[1].meters.siblings;
+        const std::vector<std::string>& siblings = moment->systems[1].metrics.siblings;
         QVERIFY(siblings.size() > 1);
-        const QString details = meterLinesOf(moment->systems[1], *moment)[3].details;
+        const QString details = metricRowsOf(moment->systems[1], *moment)[3].details;
         QVERIFY2(details.endsWith(QString::fromStdString(siblings[0] + " | " + siblings[1])), qPrintable(details));
     }
 
@@ -727,8 +727,8 @@ private slots:
         QCOMPARE(name->text(), u"ZAB with sync"_s);
         const ComparedMoment& after = *b.page.shown();
         QVERIFY(after.now == before->now && after.cut() && after.cut()->since == before->cut()->since);
-        QVERIFY(after.systems[0].meters.reads.median > before->systems[0].meters.reads.median);
-        QVERIFY(meterLinesOf(after.systems[1], after) == meterLinesOf(before->systems[1], *before));
+        QVERIFY(after.systems[0].metrics.reads.median > before->systems[0].metrics.reads.median);
+        QVERIFY(metricRowsOf(after.systems[1], after) == metricRowsOf(before->systems[1], *before));
         b.press("compareStart");
         QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->cuts.empty(); }, PatienceMs));
     }
@@ -760,14 +760,14 @@ private slots:
     }
 
     void reportsElidedMetricText() {
-        MeterTable meters(nullptr);
-        meters.setLines({{u"Lost writes"_s, u"0, 4 at risk"_s, u"Heal to see which are lost"_s, {}}});
-        meters.resize(600, MeterTable::RowHeight);
-        QCOMPARE(meters.shortened(), QStringList());
-        meters.resize(300, MeterTable::RowHeight);
-        QCOMPARE(meters.shortened(), QStringList{u"Heal to see which are lost"_s});
-        meters.setLines({{u"Lost writes"_s, u"a value that is too wide for any column"_s, {}, {}}});
-        QCOMPARE(meters.shortened(), QStringList{u"a value that is too wide for any column"_s});
+        MetricTable metrics(nullptr);
+        metrics.setLines({{u"Lost writes"_s, u"0, 4 at risk"_s, u"Heal to see which are lost"_s, {}}});
+        metrics.resize(600, MetricTable::RowHeight);
+        QCOMPARE(metrics.shortened(), QStringList());
+        metrics.resize(300, MetricTable::RowHeight);
+        QCOMPARE(metrics.shortened(), QStringList{u"Heal to see which are lost"_s});
+        metrics.setLines({{u"Lost writes"_s, u"a value that is too wide for any column"_s, {}, {}}});
+        QCOMPARE(metrics.shortened(), QStringList{u"a value that is too wide for any column"_s});
     }
 
     void availabilitySpansDescribeFailingNodes() {

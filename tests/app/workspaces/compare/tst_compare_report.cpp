@@ -54,7 +54,7 @@ private slots:
         const ComparedMomentPtr moment = run.moment();
         const QString html = reportOf(*moment);
         const QString risk =
-            u"The AP store has %1 acknowledged write(s) at risk."_s.arg(moment->systems[1].meters.atRisk);
+            u"The AP store has %1 acknowledged write(s) at risk."_s.arg(moment->systems[1].metrics.atRisk);
         QVERIFY2(html.contains(risk), qPrintable(risk));
         QVERIFY(!html.contains(u"The AP store lost no acknowledged writes"_s));
         QVERIFY(html.contains(u"A fault was still active when the run ended: Partition 3 | 2."_s));
@@ -67,7 +67,7 @@ private slots:
             run.runFor(VirtualTime::ofMs(6000));
             run.execute(ordersOf(preset, *run.moment()));
             run.runFor(VirtualTime::ofMs(10'100));
-            atRisk.push_back(run.moment()->systems[1].meters.atRisk);
+            atRisk.push_back(run.moment()->systems[1].metrics.atRisk);
             run.execute({{{}, "heal all"}});
         }
         run.runFor(VirtualTime::ofMs(4000));

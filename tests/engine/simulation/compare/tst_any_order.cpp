@@ -5,7 +5,7 @@
 #include "engine/base/rng.h"
 #include "engine/simulation/compare/any_order.h"
 #include "engine/simulation/compare/linearizable.h"
-#include "engine/simulation/compare/meters.h"
+#include "engine/simulation/compare/metrics.h"
 #include "engine/simulation/compare/workload.h"
 #include "engine/zookeeper/tree/txn.h"
 

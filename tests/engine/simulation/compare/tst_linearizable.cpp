@@ -6,7 +6,7 @@
 #include "engine/base/rng.h"
 #include "engine/simulation/compare/breach.h"
 #include "engine/simulation/compare/linearizable.h"
-#include "engine/simulation/compare/meters.h"
+#include "engine/simulation/compare/metrics.h"
 
 namespace tst_linearizable {
 

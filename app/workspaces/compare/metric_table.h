@@ -8,7 +8,7 @@
 
 namespace qs::app {
 
-struct MeterLine {
+struct MetricRow {
     /// Number of filled parts of a gauge.
     struct Gauge {
         int filled = 0;
@@ -21,21 +21,21 @@ struct MeterLine {
     QString tip;
     std::optional<Gauge> gauge = {};
     bool isBad = false;  ///< something was given up here: the value has the colour of a fault
-    bool operator==(const MeterLine&) const = default;
+    bool operator==(const MetricRow&) const = default;
 };
 
-class MeterTable : public QWidget {
+class MetricTable : public QWidget {
     Q_OBJECT
 public:
     static constexpr int RowHeight = 34;  ///< in pixels, to be scaled
     static constexpr int LowRowHeight = 28;
 
-    explicit MeterTable(QWidget* parent);
+    explicit MetricTable(QWidget* parent);
 
-    void setLines(std::vector<MeterLine> lines);
+    void setLines(std::vector<MetricRow> lines);
     /// `on`: two meters share a row, without their gauges and their details.
     void setBrief(bool on);
-    const std::vector<MeterLine>& lines() const { return m_lines; }
+    const std::vector<MetricRow>& lines() const { return m_lines; }
     /// The words that have too little room, and end in an ellipsis.
     QStringList shortened() const;
 
@@ -52,7 +52,7 @@ private:
     Columns columns() const;
     QRect rowAt(std::size_t row) const;
 
-    std::vector<MeterLine> m_lines;
+    std::vector<MetricRow> m_lines;
     bool m_isBrief = false;
 };
 

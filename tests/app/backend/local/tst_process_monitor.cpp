@@ -1,11 +1,11 @@
-// Tests ProcessMeter: parsing of /proc/PID/stat, and the processor time and memory that a process uses.
+// Tests ProcessMonitor: parsing of /proc/PID/stat, and the processor time and memory that a process uses.
 #include <QCoreApplication>
 #include <QTest>
 #include <chrono>
 
-#include "app/backend/local/process_meter.h"
+#include "app/backend/local/process_monitor.h"
 
-namespace tst_process_meter {
+namespace tst_process_monitor {
 
 using namespace qs::app;
 
@@ -20,7 +20,7 @@ void burn(std::chrono::milliseconds time) {
 
 }  // namespace
 
-class TstProcessMeter : public QObject {
+class TstProcessMonitor : public QObject {
     Q_OBJECT
 private slots:
     void aNameMayHoldAnything() {
@@ -40,14 +40,14 @@ private slots:
     }
 
     void itsOwnProcess() {
-        ProcessMeter meter;
+        ProcessMonitor monitor;
         const qint64 self = QCoreApplication::applicationPid();
-        const auto first = meter.look(self);
+        const auto first = monitor.look(self);
         QVERIFY(first);
         QCOMPARE(first->cores, 0.0);
         QVERIFY(first->bytes > (qint64{1} << 20));
         burn(std::chrono::milliseconds(60));
-        const auto second = meter.look(self);
+        const auto second = monitor.look(self);
         QVERIFY(second && second->cores > 0);
         const QString said = QString::number(second->cores);
         // This thread used at most one core between the two calls. Other threads of the process may add some.
@@ -55,18 +55,18 @@ private slots:
     }
 
     void anotherProcessBeginsAnew() {
-        ProcessMeter meter;
-        QVERIFY(meter.look(QCoreApplication::applicationPid()));
-        const auto other = meter.look(1);
+        ProcessMonitor monitor;
+        QVERIFY(monitor.look(QCoreApplication::applicationPid()));
+        const auto other = monitor.look(1);
         QVERIFY(other);
         QCOMPARE(other->cores, 0.0);
     }
 
-    void thereIsNoSuchProcess() { QVERIFY(!ProcessMeter().look(0)); }
+    void thereIsNoSuchProcess() { QVERIFY(!ProcessMonitor().look(0)); }
 };
 
-QTEST_GUILESS_MAIN(TstProcessMeter)
+QTEST_GUILESS_MAIN(TstProcessMonitor)
 
-}  // namespace tst_process_meter
+}  // namespace tst_process_monitor
 
-#include "tst_process_meter.moc"
+#include "tst_process_monitor.moc"

@@ -1,4 +1,4 @@
-#include "app/workspaces/compare/meter_table.h"
+#include "app/workspaces/compare/metric_table.h"
 
 #include <QFontMetrics>
 #include <QHelpEvent>
@@ -24,11 +24,11 @@ constexpr int BoxSide = 12;
 constexpr int BoxGap = 3;
 constexpr int GaugeGap = 10;  ///< between a gauge and the value, and behind the value
 
-int widthOf(const MeterLine::Gauge& gauge) {
+int widthOf(const MetricRow::Gauge& gauge) {
     return scaled(gauge.parts > MaxBoxes ? BarWidth : gauge.parts * (BoxSide + BoxGap) - BoxGap);
 }
 
-void paintGauge(QPainter& p, const MeterLine::Gauge& gauge, QPoint left, const Theme& theme) {
+void paintGauge(QPainter& p, const MetricRow::Gauge& gauge, QPoint left, const Theme& theme) {
     if (gauge.parts > MaxBoxes) {
         const QRect bar(left.x(), left.y() - scaled(BarHeight) / 2, scaled(BarWidth), scaled(BarHeight));
         p.fillRect(bar, theme.grid);
@@ -45,31 +45,31 @@ void paintGauge(QPainter& p, const MeterLine::Gauge& gauge, QPoint left, const T
 
 }  // namespace
 
-MeterTable::MeterTable(QWidget* parent) : QWidget(parent) {
+MetricTable::MetricTable(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("metrics"));
     setAccessibleName(tr("Metrics"));
 }
 
-void MeterTable::setLines(std::vector<MeterLine> lines) {
+void MetricTable::setLines(std::vector<MetricRow> lines) {
     if (lines == m_lines) return;
     m_lines = std::move(lines);
     QStringList text;
-    for (const MeterLine& line : m_lines)
+    for (const MetricRow& line : m_lines)
         text << tr("%1: %2, %3", "metric name, value, details").arg(line.name, line.value, line.details);
     setAccessibleDescription(text.join(u'\n'));
     update();
     renewTip(*this);
 }
 
-void MeterTable::setBrief(bool on) {
+void MetricTable::setBrief(bool on) {
     m_isBrief = on;
     update();
 }
 
-MeterTable::Columns MeterTable::columns() const {
+MetricTable::Columns MetricTable::columns() const {
     const QFontMetrics plain(typeFont(Type::Text));
     int names = 0;
-    for (const MeterLine& line : m_lines)
+    for (const MetricRow& line : m_lines)
         names = std::max(names, plain.horizontalAdvance(line.name));
     Columns out;
     out.value = names + scaled(m_isBrief ? GaugeGap : ColumnGap);
@@ -77,17 +77,17 @@ MeterTable::Columns MeterTable::columns() const {
     return out;
 }
 
-QRect MeterTable::rowAt(std::size_t row) const {
+QRect MetricTable::rowAt(std::size_t row) const {
     const int abreast = m_isBrief ? 2 : 1;
     const int place = static_cast<int>(row);
     const QSize size(width() / abreast, height() / ((static_cast<int>(m_lines.size()) + abreast - 1) / abreast));
     return {QPoint(place % abreast * size.width(), place / abreast * size.height()), size};
 }
 
-QStringList MeterTable::shortened() const {
+QStringList MetricTable::shortened() const {
     const Columns at = columns();
     QStringList out;
-    for (const MeterLine& line : m_lines) {
+    for (const MetricRow& line : m_lines) {
         const int gauge = line.gauge && !m_isBrief ? widthOf(*line.gauge) + scaled(GaugeGap) : 0;
         const int value = gauge + QFontMetrics(typeFont(Type::Text, true)).horizontalAdvance(line.value);
         if (at.value + value > at.details - scaled(GaugeGap)) out << line.value;
@@ -97,7 +97,7 @@ QStringList MeterTable::shortened() const {
     return out;
 }
 
-void MeterTable::paintEvent(QPaintEvent*) {
+void MetricTable::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
     const Theme theme = themeOf(palette());
@@ -109,7 +109,7 @@ void MeterTable::paintEvent(QPaintEvent*) {
                    QFontMetrics(font).elidedText(text, Qt::ElideRight, box.width()));
     };
     for (std::size_t i = 0; i < m_lines.size(); ++i) {
-        const MeterLine& line = m_lines[i];
+        const MetricRow& line = m_lines[i];
         const QRect row = rowAt(i);
         p.fillRect(QRect(0, row.top(), width(), 1), theme.border);
         draw(row.adjusted(0, 0, at.value - row.width(), 0), typeFont(Type::Text), theme.muted, line.name);
@@ -123,7 +123,7 @@ void MeterTable::paintEvent(QPaintEvent*) {
     }
 }
 
-bool MeterTable::event(QEvent* event) {
+bool MetricTable::event(QEvent* event) {
     if (event->type() != QEvent::ToolTip || m_lines.empty()) return QWidget::event(event);
     const auto* help = static_cast<QHelpEvent*>(event);
     for (std::size_t i = 0; i < m_lines.size(); ++i)
@@ -133,4 +133,4 @@ bool MeterTable::event(QEvent* event) {
 
 }  // namespace qs::app
 
-#include "moc_meter_table.cpp"
+#include "moc_metric_table.cpp"

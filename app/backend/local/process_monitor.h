@@ -19,7 +19,7 @@ struct ProcessCounters {
     static std::optional<ProcessCounters> parse(std::string_view text);
 };
 
-class ProcessMeter {
+class ProcessMonitor {
 public:
     /// The usage since the last call for the same process. The first call for a process reports 0 cores. nullopt: there
     /// is no such process.

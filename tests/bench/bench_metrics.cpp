@@ -27,7 +27,7 @@ double timeOf(Work work) {
     return static_cast<double>(std::clock() - before) / CLOCKS_PER_SEC;
 }
 
-void readAllMeters(const System& system, VirtualTime deadline) {
+void readAllMetrics(const System& system, VirtualTime deadline) {
     const History& history = system.history();
     QVERIFY(availabilityOf(history, deadline, {}, system.simulator().now()).together.succeeded > 20'000);
     QVERIFY(consistencyOf(history, system.lineage()) != Consistency::Linearizable);
@@ -40,16 +40,16 @@ void readAllMeters(const System& system, VirtualTime deadline) {
 
 }  // namespace
 
-class BenchMeters : public QObject {
+class BenchMetrics : public QObject {
     Q_OBJECT
 private slots:
-    void theMetersKeepUpWithTheSystems() {
+    void metricsAreFasterThanSimulation() {
         const Plan plan = parsePlan(Busy, "busy").value();
         Comparison comparison(plan);
         const double simulating = timeOf([&] { comparison.runUntil(plan.end); });
         double judging = 0;
         for (const System& system : comparison.systems()) {
-            const double seconds = timeOf([&] { readAllMeters(system, plan.load.deadline); });
+            const double seconds = timeOf([&] { readAllMetrics(system, plan.load.deadline); });
             const auto operations = static_cast<double>(system.history().size());
             QCOMPARE(operations, 30'000.0);
             qInfo("all metrics on %.0f operations: %.3f s, %.0f per second", operations, seconds, operations / seconds);
@@ -60,6 +60,6 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(BenchMeters)
+QTEST_APPLESS_MAIN(BenchMetrics)
 
-#include "bench_meters.moc"
+#include "bench_metrics.moc"

@@ -1,4 +1,4 @@
-#include "engine/simulation/compare/meters.h"
+#include "engine/simulation/compare/metrics.h"
 
 #include <algorithm>
 

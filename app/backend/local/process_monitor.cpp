@@ -1,4 +1,4 @@
-#include "app/backend/local/process_meter.h"
+#include "app/backend/local/process_monitor.h"
 
 #include <unistd.h>
 
@@ -30,7 +30,7 @@ std::optional<ProcessCounters> ProcessCounters::parse(std::string_view text) {
     return ProcessCounters{fields[User] + fields[System], fields[Resident]};
 }
 
-std::optional<ProcessUsage> ProcessMeter::look(qint64 pid) {
+std::optional<ProcessUsage> ProcessMonitor::look(qint64 pid) {
     QFile stat(u"/proc/%1/stat"_s.arg(pid));
     if (!stat.open(QIODevice::ReadOnly)) return std::nullopt;
     const auto now = ProcessCounters::parse(stat.readAll().toStdString());
