@@ -53,15 +53,15 @@ public:
         return std::ranges::any_of(m_play.m_state.clients(), [&](const auto& client) {
             const SessionId session = client.second.session;
             return session &&
-                   (m_play.m_requests.outsideName(session) == name || m_play.m_requests.clientOf(session) == name);
+                   (m_play.m_requests.externalName(session) == name || m_play.m_requests.clientOf(session) == name);
         });
     }
     std::vector<std::string> clients() const override {
         std::vector<std::string> out;
         for (const auto& [connection, client] : m_play.m_state.clients()) {
             if (!client.session) continue;
-            const std::string& outside = m_play.m_requests.outsideName(client.session);
-            const std::string& name = outside.empty() ? m_play.m_requests.clientOf(client.session) : outside;
+            const std::string& external = m_play.m_requests.externalName(client.session);
+            const std::string& name = external.empty() ? m_play.m_requests.clientOf(client.session) : external;
             if (!name.empty()) out.push_back(name);
         }
         return out;

@@ -24,11 +24,11 @@ QList<Endpoint> withEarlierPorts(QList<Endpoint> endpoints, const QList<Endpoint
 QString connectString(QList<Endpoint> endpoints, const QString& host = QStringLiteral("127.0.0.1"));
 
 /// One connected outside client.
-struct OutsideClient {
+struct ExternalClient {
     ConnectionId connection;
     NodeId node;
     QString address;  ///< address and port of the client, like "127.0.0.1:51034"
-    bool operator==(const OutsideClient&) const = default;
+    bool operator==(const ExternalClient&) const = default;
 };
 
 }  // namespace qs::app

@@ -104,7 +104,7 @@ void LiveSession::begin(const SimulatorBackendOptions& simulator) {
     if (simulator.scenario) {
         if (!simulator.scenario->file.empty())
             m_window->files().remember(QString::fromStdString(simulator.scenario->file), simulator.repeat);
-        m_run.playFile(lastOutsideConnection(*simulator.scenario));
+        m_run.playFile(lastExternalConnection(*simulator.scenario));
     }
     m_repeating = simulator.repeat && simulator.challenge.kind == Challenge::Kind::None;
     if (m_repeating) emit m_live.noticed(MainWindow::tr("Replaying the run..."));
@@ -185,8 +185,8 @@ void LiveSession::connectUp() {
         m_live.setSpeed(now);
         showMoment();
     });
-    connect(&backend, &Backend::outsideWaits, this, [this](bool waits) {
-        m_live.setOutsideWaits(waits);
+    connect(&backend, &Backend::externalClientDelayed, this, [this](bool waits) {
+        m_live.setExternalClientWaiting(waits);
         if (waits)
             emit m_live.noticed(
                 MainWindow::tr("An external client is waiting because the simulation is slowed down. Click the speed "

@@ -105,7 +105,7 @@ MainWindow::MainWindow(const WindowInfo& info, const Context& context, ThemeChoi
     connect(m_files, &RunFiles::said, &m_live, &LiveStatus::noticed);
     connect(m_transport, &Transport::stepByHandAsked, this, [this](const command::Command& it) { m_sink.submit(it); });
     connect(&m_live, &LiveStatus::failed, this, [this] { m_files->setOver(true); });
-    connect(&m_live, &LiveStatus::outsideChanged, this, [this] { m_files->setEndpoints(m_live.endpoints()); });
+    connect(&m_live, &LiveStatus::connectionsChanged, this, [this] { m_files->setEndpoints(m_live.endpoints()); });
     connect(&m_live, &LiveStatus::challengeAsked, m_files, &RunFiles::beginChallenge);
     connect(&m_run.state, &ViewState::cursorChanged, this, &MainWindow::showCursor);
     connect(&m_run.index, &TraceIndex::updated, this, [this] { m_history->follow(); });

@@ -370,7 +370,7 @@ QStringList RunFiles::programsLeftBehind() const {
     if (!local || local->keepRunning) return {};
     QStringList out;
     for (const auto& [connection, client] : m_run.index.live().clients())
-        if (client.outside && client.session) out << shortSessionName(client.session, m_run.clients.requests);
+        if (client.external && client.session) out << shortSessionName(client.session, m_run.clients.requests);
     out.sort();
     return out;
 }

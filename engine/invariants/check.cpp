@@ -157,8 +157,8 @@ Suite::Suite(const Suite& other)
     : m_shared(other.m_shared.copy()),
       m_served(other.m_served),
       m_partial(other.m_partial),
-      m_outside(other.m_outside),
-      m_outsideSince(other.m_outsideSince) {
+      m_outOfModelFault(other.m_outOfModelFault),
+      m_outOfModelSeq(other.m_outOfModelSeq) {
     for (const auto& check : other.m_checks) {
         add(check->clone());
         m_checks.back()->share(m_shared);
@@ -172,16 +172,16 @@ void Suite::add(std::unique_ptr<Check> check) {
 }
 
 void Suite::noteFault(const trace::Record& r, const trace::Tables& tables) {
-    if (!m_outside.empty()) return;
+    if (!m_outOfModelFault.empty()) return;
     if (const auto* lost = trace::as<trace::DiskLost>(r)) {
-        m_outside = say<Phrase::FaultAtNode>(tables.said(lost->reason), tables.nameOf(r.node));
+        m_outOfModelFault = say<Phrase::FaultAtNode>(tables.said(lost->reason), tables.nameOf(r.node));
     } else if (const auto* dropped = trace::as<trace::MessageDropped>(r)) {
         if (dropped->reason == trace::DropReason::Lost && !trace::losesMessages(dropped->channel))
-            m_outside = say<Phrase::MessagesLost>();
+            m_outOfModelFault = say<Phrase::MessagesLost>();
     } else if (const auto* repeated = trace::as<trace::MessageRepeated>(r)) {
-        if (!trace::losesMessages(repeated->channel)) m_outside = say<Phrase::MessagesRepeated>();
+        if (!trace::losesMessages(repeated->channel)) m_outOfModelFault = say<Phrase::MessagesRepeated>();
     }
-    m_outsideSince = r.seq;
+    m_outOfModelSeq = r.seq;
 }
 
 void Suite::observe(trace::Batch& batch, const trace::Tables& tables) {
@@ -198,8 +198,8 @@ void Suite::observe(trace::Batch& batch, const trace::Tables& tables) {
     m_shared.tree->forgetBefore(m_served.zxid());
     for (const auto& check : m_checks) {
         for (auto& finding : check->takeFindings()) {
-            if (!m_outside.empty() && finding.record > m_outsideSince)
-                finding.text = say<Phrase::AfterFault>(finding.text, m_outside);
+            if (!m_outOfModelFault.empty() && finding.record > m_outOfModelSeq)
+                finding.text = say<Phrase::AfterFault>(finding.text, m_outOfModelFault);
             batch.findings.push_back(std::move(finding));
         }
     }

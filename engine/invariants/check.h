@@ -111,9 +111,9 @@ private:
     /// The checks that read each event type, as indices in m_checks. The array index is that of the type in
     /// trace::Event.
     std::array<std::vector<std::size_t>, trace::Kinds::Count> m_wanting;
-    bool m_partial = false;            ///< see isPartial()
-    Text m_outside;                    ///< description of the first fault outside the model; empty: none so far
-    std::uint64_t m_outsideSince = 0;  ///< seq of the record of the first fault outside the model; unused before it
+    bool m_partial = false;             ///< see isPartial()
+    Text m_outOfModelFault;             ///< description of the first fault outside the model; empty: none so far
+    std::uint64_t m_outOfModelSeq = 0;  ///< seq of the record of the first fault outside the model; unused before it
 };
 
 }  // namespace qs::check

@@ -17,7 +17,7 @@ bool HealthyCore::observe(const trace::Record& r, const trace::Tables& tables) {
 
 /// True if the command disturbs the ensemble. All commands do, except those of outside clients and `client ...`.
 bool HealthyCore::onCommand(const trace::CommandIssued& command, const trace::Tables& tables) {
-    return command.source != trace::CommandSource::OutsideClient && !tables.text(command.text).starts_with("client ");
+    return command.source != trace::CommandSource::ExternalClient && !tables.text(command.text).starts_with("client ");
 }
 
 bool HealthyCore::onNode(const trace::Record& r) {

@@ -30,7 +30,7 @@ QByteArray firstDifference(const QByteArray& want, const QByteArray& got) {
 }
 
 /// Whether the record may lack a cause: only commands and the first start of each node may.
-bool comesFromOutside(const trace::Record& r) {
+bool needsNoCause(const trace::Record& r) {
     const auto* started = trace::as<trace::NodeStarted>(r);
     return trace::as<trace::CommandIssued>(r) || (started && started->incarnation == 1);
 }
@@ -77,7 +77,7 @@ private slots:
                 committed = committed || trace::as<trace::Committed>(r) || trace::as<trace::ValueAccepted>(r) ||
                             trace::as<trace::VersionKept>(r);
                 QVERIFY2(r.cause < r.seq, qPrintable(QString::number(r.seq)));
-                QVERIFY2(r.cause != 0 || comesFromOutside(r), qPrintable(QString::number(r.seq)));
+                QVERIFY2(r.cause != 0 || needsNoCause(r), qPrintable(QString::number(r.seq)));
             }
             QVERIFY(established);
             QVERIFY(committed);

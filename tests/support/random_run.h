@@ -156,14 +156,14 @@ private:
             m_said = "Who \"leads\"? \xe8\xb0\x81";
             run.logSaying(m_said);
         } else {
-            outside();
+            actAsExternalClient();
         }
     }
 
     /// An outside client comes, says something, perhaps nonsense, or goes.
-    void outside() {
+    void actAsExternalClient() {
         const auto execute = [this](const command::Command& command, bool keepAlive = false) {
-            (void)run.execute(command, trace::CommandSource::OutsideClient, keepAlive);
+            (void)run.execute(command, trace::CommandSource::ExternalClient, keepAlive);
         };
         const ConnectionId connection{static_cast<std::uint32_t>(1 + 2 * m_rng.below(4))};
         switch (m_rng.below(6)) {

@@ -65,14 +65,14 @@ signals:
     /// Only emitted with Capabilities::playsScenarios.
     void scenarioEnded(const qs::scenario::Report& report);
     void endpointsChanged(const QList<qs::app::Endpoint>& endpoints);
-    void clientsChanged(const QList<qs::app::OutsideClient>& clients);
+    void clientsChanged(const QList<qs::app::ExternalClient>& clients);
     /// `leader` is the established leader, or null if no leader is serving.
     void leaderChanged(qs::NodeId leader);
     /// `speed` is in virtual seconds per real second. `why` is "paused", "slow: messages in flight" or a speed such as
     /// "2x". It is empty for a backend that runs in real time.
     void paceChanged(double speed, const qs::Text& why);
     /// `waits` is true if slow motion delays the response to an external client by more than one real second.
-    void outsideWaits(bool waits);
+    void externalClientDelayed(bool waits);
     /// Emitted up to twice a second. `realTime` is the measured number of virtual seconds per real second.
     void rateMeasured(double recordsPerSecond, double realTime);
     /// Emitted once a second by backends with server processes, with one entry for each running process.

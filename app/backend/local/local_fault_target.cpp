@@ -141,7 +141,7 @@ void LocalFaultTarget::trackClients(const trace::Batch& batch) {
             const executor::ClientInfo info = client(candidate);
             return command::NameUse{info.builtIn != nullptr, info.external, info.fault};
         });
-        record(command::format(command::NameClient{unnamed, name}), trace::CommandSource::OutsideClient);
+        record(command::format(command::NameClient{unnamed, name}), trace::CommandSource::ExternalClient);
     }
     for (auto& [name, fault] : m_clientFaults) {
         const SessionId session = client(name).session;

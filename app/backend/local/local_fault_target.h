@@ -2,8 +2,8 @@
 // client receive them again.
 #pragma once
 
+#include "app/backend/local/external_client_names.h"
 #include "app/backend/local/local_clients.h"
-#include "app/backend/local/outside_names.h"
 #include "app/backend/local/server_supervisor.h"
 #include "engine/simulation/executor/fault_target.h"
 #include "engine/trace/record/disk_faults.h"
@@ -72,7 +72,7 @@ private:
     ServerSupervisor& m_servers;
     TraceSource& m_trace;
     LocalClients& m_clients;
-    OutsideNames m_external;
+    ExternalClientNames m_external;
     std::set<Link> m_cuts;
     std::map<Link, VirtualTime> m_delays;
     std::map<NodeId, trace::DiskFaults> m_disks;

@@ -34,7 +34,7 @@ CommandLog::CommandLog(const sim::SimulatorConfig& config, const BilingualText& 
 
 void CommandLog::add(const scenario::ExecutedCommand& executed, bool keepAlive) {
     m_before = {m_steps.size(), m_last, m_recorded};
-    const bool isGiven = !executed.settles && executed.source != trace::CommandSource::OutsideClient;
+    const bool isGiven = !executed.settles && executed.source != trace::CommandSource::ExternalClient;
     if (m_recording && isGiven && !m_recorded) m_recorded = m_steps.size();
     std::string step = wayTo(executed, m_last.at, m_last.events);
     m_last.at = executed.at;

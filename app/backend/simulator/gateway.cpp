@@ -111,10 +111,10 @@ QList<Endpoint> Gateway::endpoints() const {
     return out;
 }
 
-QList<OutsideClient> Gateway::clients() const {
-    QList<OutsideClient> out;
+QList<ExternalClient> Gateway::clients() const {
+    QList<ExternalClient> out;
     for (const auto& [id, client] : m_clients) {
-        if (client.socket) out.append(OutsideClient{id, client.logic.node(), client.address});
+        if (client.socket) out.append(ExternalClient{id, client.logic.node(), client.address});
     }
     return out;
 }
@@ -184,7 +184,7 @@ void Gateway::accept(NodeId node) {
         m_nextConnection += 2;
         socket->setReadBufferSize(ReadBuffer);
         socket->setSocketOption(QAbstractSocket::LowDelayOption, 1);
-        Client& client = m_clients.emplace(id, Client{OutsideConnection(id, node, m_clock.elapsed()), socket, address})
+        Client& client = m_clients.emplace(id, Client{ExternalConnection(id, node, m_clock.elapsed()), socket, address})
                              .first->second;
         client.logic.setFrozen(port.silent);
         connect(socket, &QTcpSocket::readyRead, this, [this, id] { read(id, false); });
@@ -265,11 +265,11 @@ void Gateway::deliver(const std::vector<sim::ClientOutput>& outputs, VirtualTime
     sweep();
 }
 
-std::vector<OutsideCommand> Gateway::takeCommands() {
-    std::vector<OutsideCommand> out;
+std::vector<ExternalCommand> Gateway::takeCommands() {
+    std::vector<ExternalCommand> out;
     for (auto& [id, client] : m_clients) {
         if (!client.logic.hasCommands()) continue;
-        for (OutsideCommand& each : client.logic.takeCommands())
+        for (ExternalCommand& each : client.logic.takeCommands())
             out.push_back(std::move(each));
     }
     sweep();

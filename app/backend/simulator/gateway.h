@@ -15,7 +15,7 @@
 #include "app/backend/api/backend.h"
 #include "app/backend/net/peer_program.h"
 #include "app/backend/net/port_block.h"
-#include "app/backend/simulator/outside_connection.h"
+#include "app/backend/simulator/external_connection.h"
 
 class QTcpServer;
 class QTcpSocket;
@@ -42,7 +42,7 @@ public:
     /// Keeps connection numbers up to `upTo` free for the connections of a scenario.
     void reserve(ConnectionId upTo);
     QList<Endpoint> endpoints() const;
-    QList<OutsideClient> clients() const;
+    QList<ExternalClient> clients() const;
     /// The program that has the connection; not known if there are more than MaxProgramLookups connections.
     PeerProgram programOf(ConnectionId connection) const;
     /// Number of connections whose commands have not been taken yet.
@@ -59,7 +59,7 @@ public:
     void heedCuts(const std::function<bool(ConnectionId)>& isCutOff);
     void deliver(const std::vector<sim::ClientOutput>& outputs, VirtualTime virtualNow);
     /// Removes and returns the waiting commands of all connections. The commands of one connection are in order.
-    std::vector<OutsideCommand> takeCommands();
+    std::vector<ExternalCommand> takeCommands();
     /// Resets a connection, because the Lab refused one of its commands. `why`: the reason, for the log.
     void refused(ConnectionId connection, const Text& why);
     /// Breaks the connection of a client, as a network does. The Lab learns it like any other end of a connection.
@@ -73,7 +73,7 @@ public:
 signals:
     void commandsWaiting();
     void endpointsChanged(const QList<qs::app::Endpoint>& endpoints);
-    void clientsChanged(const QList<qs::app::OutsideClient>& clients);
+    void clientsChanged(const QList<qs::app::ExternalClient>& clients);
     void logged(const qs::Text& line);
 
 private:
@@ -84,7 +84,7 @@ private:
         bool silent = false;
     };
     struct Client {
-        OutsideConnection logic;
+        ExternalConnection logic;
         QTcpSocket* socket;  ///< socket of the client; null once closed
         QString address;
         bool isCutOff = false;  ///< see heedCuts()

@@ -32,9 +32,9 @@ std::optional<Result<Text>> GatewayBridge::intercept(const command::Command& com
 bool GatewayBridge::executeRequests() {
     const auto commands = m_gateway.takeCommands();
     bool opened = false;  // The previous command opened a connection, so this one carries the first bytes.
-    for (const OutsideCommand& each : commands) {
+    for (const ExternalCommand& each : commands) {
         if (opened) nameClient(std::get<command::ConnectionSend>(each.command));
-        const auto result = m_run.execute(each.command, trace::CommandSource::OutsideClient, each.keepAlive);
+        const auto result = m_run.execute(each.command, trace::CommandSource::ExternalClient, each.keepAlive);
         if (!result.ok()) m_gateway.refused(connectionOf(each.command), result.error().text);
         opened = result.ok() && std::holds_alternative<command::ConnectionOpen>(each.command);
     }
@@ -49,7 +49,7 @@ void GatewayBridge::nameClient(const command::ConnectionSend& handshake) {
     const std::string name =
         m_programs.choose(m_gateway.programOf(handshake.connection),
                           [this](const std::string& each) { return m_run.simulator().useOf(each); });
-    (void)m_run.execute(command::NameClient{handshake.connection, name}, trace::CommandSource::OutsideClient, false);
+    (void)m_run.execute(command::NameClient{handshake.connection, name}, trace::CommandSource::ExternalClient, false);
 }
 
 void GatewayBridge::updateGateway() {

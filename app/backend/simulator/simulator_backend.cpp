@@ -102,7 +102,7 @@ bool SimulatorBackend::openPorts() {
     connect(m_gateway.get(), &Gateway::clientsChanged, this, &Backend::clientsChanged);
     connect(m_gateway.get(), &Gateway::logged, this, &Backend::logged);
     connect(m_gateway.get(), &Gateway::commandsWaiting, this, &SimulatorBackend::onRequestsPending);
-    if (m_options.scenario) m_gateway->reserve(lastOutsideConnection(*m_options.scenario));
+    if (m_options.scenario) m_gateway->reserve(lastExternalConnection(*m_options.scenario));
     if (m_options.clientPort == 0 || simulator().config().protocol == Protocol::Paxos) return true;
     Text problem = roomProblem(m_options.clientPort, nodes);
     if (problem.empty()) {
@@ -116,7 +116,7 @@ bool SimulatorBackend::openPorts() {
     if (m_ended) {
         emit portsBusy(problem);
     } else {
-        emit logged(qs::say<Phrase::NoOutsideClients>(problem));
+        emit logged(qs::say<Phrase::NoExternalClients>(problem));
     }
     return !m_ended;
 }

@@ -79,7 +79,7 @@ void SimulatorReporter::reportClientWait(bool slowMotion, qint64 longestWaitMs, 
     if (longestWaitMs > OverdueMs) m_lastLongWaitUs = nowUs;
     if (!slowMotion) m_lastLongWaitUs = 0;
     const bool waits = m_lastLongWaitUs > 0 && nowUs - m_lastLongWaitUs < HoldUs;
-    if (std::exchange(m_clientWaits, waits) != waits) emit m_backend.outsideWaits(waits);
+    if (std::exchange(m_clientWaits, waits) != waits) emit m_backend.externalClientDelayed(waits);
 }
 
 }  // namespace qs::app

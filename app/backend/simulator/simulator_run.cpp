@@ -20,7 +20,7 @@ void append(trace::Batch& to, trace::Batch from) {
     if (!from.checks.empty()) to.checks = std::move(from.checks);
 }
 
-ConnectionId lastOutsideConnection(const scenario::Scenario& scenario) {
+ConnectionId lastExternalConnection(const scenario::Scenario& scenario) {
     ConnectionId last;
     for (const scenario::Step& step : scenario.steps) {
         const auto* done = std::get_if<scenario::Do>(&step.action);
@@ -57,7 +57,7 @@ void SimulatorRun::takeCommands() {
 
 void SimulatorRun::noteRenaming(const command::Command& command, trace::CommandSource source) {
     const auto* named = std::get_if<command::NameClient>(&command);
-    if (named && source != trace::CommandSource::OutsideClient) m_renamings.push_back(*named);
+    if (named && source != trace::CommandSource::ExternalClient) m_renamings.push_back(*named);
 }
 
 std::vector<command::NameClient> SimulatorRun::takeRenamings() {

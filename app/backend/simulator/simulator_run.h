@@ -101,7 +101,7 @@ private:
 };
 
 /// The highest number of an outside connection in the scenario's commands; none: no such connection.
-ConnectionId lastOutsideConnection(const scenario::Scenario& scenario);
+ConnectionId lastExternalConnection(const scenario::Scenario& scenario);
 /// Appends `from` to `to`. Requires: `from` is the part of the trace that follows `to`.
 void append(trace::Batch& to, trace::Batch from);
 

@@ -74,7 +74,7 @@ SessionLife lifeOf(SessionId session, std::int32_t timeoutMs, const TraceIndex& 
         const std::string then = clients.requests.nameAt(clients.requests.nameOf(session), index.shown().seq());
         const VirtualTime cut = index.intervals().cutSince(then, span->node, now);
         out.isCutOff = !cut.isNever();
-        out.isOutside = span->outside;
+        out.isExternal = span->external;
         since = std::min(silentSince(*span, index, clientIndex), std::max(cut, span->from));
     }
     if (since.isNever()) return out;
@@ -96,7 +96,7 @@ NodeId replicaToList(const TraceIndex& index, NodeId last) {
 
 QString lifetimeText(const SessionLife& life) {
     const double left = static_cast<double>(life.left.us) / 1e6;
-    const QString seconds = life.isOutside ? u'~' + QString::number(std::ceil(left)) : QString::number(left, 'f', 1);
+    const QString seconds = life.isExternal ? u'~' + QString::number(std::ceil(left)) : QString::number(left, 'f', 1);
     switch (life.state) {
         case SessionLife::State::Renewed:
             return SessionText::tr("connected");
@@ -126,7 +126,7 @@ QString clientName(SessionId session, const RequestTracker& requests) {
     const std::string& client = requests.clientOf(session);
     if (isWindowClient(client)) return SessionText::tr("client \"%1\"").arg(QString::fromStdString(client));
     if (!client.empty()) return SessionText::tr("client %1").arg(QString::fromStdString(client));
-    return QString::fromStdString(requests.outsideName(session));
+    return QString::fromStdString(requests.externalName(session));
 }
 
 QString listedName(SessionId session, const RequestTracker& requests) {

@@ -61,7 +61,7 @@ struct SessionLife {
     bool isCutOff = false;  ///< a cut between the client and its node has made the session silent
     /// The client is another program, whose pings the trace does not hold. It may have been silent for longer than
     /// `left` tells, even in the state Renewed.
-    bool isOutside = false;
+    bool isExternal = false;
 };
 SessionLife lifeOf(SessionId session, std::int32_t timeoutMs, const TraceIndex& index, const ClientInfo& clients);
 QString lifetimeText(const SessionLife& life);

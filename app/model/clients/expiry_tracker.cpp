@@ -11,8 +11,8 @@ namespace {
 /// Longest time from a refusal to the new session of the same client, and from that session to its name.
 constexpr VirtualTime SoonAfter = VirtualTime::ofMs(5000);
 
-bool isOutside(const ConnectionSpan* span) {
-    return span && span->outside;
+bool isExternal(const ConnectionSpan* span) {
+    return span && span->external;
 }
 
 }  // namespace
@@ -24,7 +24,7 @@ void ExpiryTracker::apply(const trace::Record& r) {
         if (verbOf(call->opcode) == command::ClientVerb::Close) onEnded(call->session, r.at);
     } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
         if (!gone->session && m_index.tables().said(gone->reason).phrase == Phrase::SessionExpired)
-            onRefused({r.seq, r.at, {}, isOutside(m_index.clientIndex().connection(gone->connection))});
+            onRefused({r.seq, r.at, {}, isExternal(m_index.clientIndex().connection(gone->connection))});
     } else if (const auto* opened = trace::as<trace::SessionOpened>(r); opened && !m_awaited.empty()) {
         // A session survives if the leader that expired it fails before it can close the session.
         std::erase_if(m_awaited, [opened](const Event& each) { return each.session == opened->session; });
@@ -45,7 +45,7 @@ void ExpiryTracker::advance(VirtualTime now) {
 void ExpiryTracker::onExpired(const trace::Record& record, SessionId session) {
     if (std::ranges::count(m_awaited, session, &Event::session) != 0) return;
     const ConnectionSpan* last = m_index.clientIndex().connectionOf(session, record.at);
-    m_awaited.push_back({record.seq, record.at, session, isOutside(last)});
+    m_awaited.push_back({record.seq, record.at, session, isExternal(last)});
     m_running.push_back(m_awaited.back());
     const bool isFaulty = m_index.intervals().clientFault(m_requests.nameOf(session), record.seq).any();
     if (last && last->isLeft && last->to <= record.at && !isFaulty) onEnded(session, last->to);
@@ -67,10 +67,11 @@ void ExpiryTracker::onRefused(Event refusal) {
     std::vector<SessionId> running;
     std::vector<SessionId> ended;
     for (const Event& each : m_awaited)
-        if (each.outside == refusal.outside) (m_ends.contains(each.session) ? ended : running).push_back(each.session);
+        if (each.external == refusal.external)
+            (m_ends.contains(each.session) ? ended : running).push_back(each.session);
     const Event* last = m_refusals.empty() ? nullptr : &m_refusals.back();
     const bool follows =
-        last && last->session && last->outside == refusal.outside && refusal.at - last->at <= SoonAfter;
+        last && last->session && last->external == refusal.external && refusal.at - last->at <= SoonAfter;
     if (running.empty() && follows) {
         refusal.session = last->session;
     } else if (const std::vector<SessionId>& askers = running.empty() ? ended : running; askers.size() == 1) {
@@ -88,7 +89,7 @@ void ExpiryTracker::onBack(const Event& opened) {
     if (expired == m_awaited.end()) return;
     for (auto refusal = m_refusals.rbegin(); refusal != m_refusals.rend(); ++refusal) {
         if (refusal->seq < expired->seq || opened.at - refusal->at > SoonAfter) break;
-        if (refusal->session || refusal->seq > opened.seq || refusal->outside != expired->outside) continue;
+        if (refusal->session || refusal->seq > opened.seq || refusal->external != expired->external) continue;
         refusal->session = expired->session;
         return inform(expired->session, {ExpiryNews::Kind::Told, refusal->at});
     }
@@ -109,7 +110,7 @@ ExpiryNews ExpiryTracker::newsOf(SessionId session, VirtualTime t) const {
     if (expired == m_awaited.end()) return {ExpiryNews::Kind::Perhaps};
     const auto later = std::ranges::upper_bound(m_refusals, expired->seq, {}, &Event::seq);
     const bool mayBeIts = std::any_of(later, m_refusals.end(), [&](const Event& each) {
-        return !each.session && each.at <= t && each.outside == expired->outside;
+        return !each.session && each.at <= t && each.external == expired->external;
     });
     return {mayBeIts ? ExpiryNews::Kind::Perhaps : ExpiryNews::Kind::None};
 }

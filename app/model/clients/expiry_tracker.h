@@ -50,7 +50,7 @@ private:
         std::uint64_t seq = 0;
         VirtualTime at;
         SessionId session;  ///< none: a refusal whose session is not known
-        bool outside = false;
+        bool external = false;
     };
 
     void onExpired(const trace::Record& record, SessionId session);

@@ -47,11 +47,11 @@ std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTrac
     std::set<std::string> names;
     for (const auto& [connection, view] : state.clients()) {
         if (!view.session) continue;
-        const std::string& name = view.outside ? requests.outsideName(view.session) : requests.clientOf(view.session);
-        const PlacedClient client{view.node, name, connection, view.since, false, view.outside};
+        const std::string& name = view.external ? requests.externalName(view.session) : requests.clientOf(view.session);
+        const PlacedClient client{view.node, name, connection, view.since, false, view.external};
         names.insert(name);
         // A frozen node keeps the connection of a client that has moved on, perhaps with a new session.
-        const bool isOwn = !view.outside && !name.empty();
+        const bool isOwn = !view.external && !name.empty();
         const std::pair key(isOwn ? SessionId() : view.session, isOwn ? name : std::string());
         const auto [at, isNew] = placed.try_emplace(key, out.size());
         if (isNew) {
@@ -67,13 +67,13 @@ std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTrac
     }
     const auto& processes = state.recipes().clients();
     for (PlacedClient& client : out) {
-        const auto process = client.outside ? processes.end() : processes.find(client.name);
+        const auto process = client.external ? processes.end() : processes.find(client.name);
         client.isFrozen = process != processes.end() && process->second.state == trace::ClientState::Frozen;
         client.link = linkOf(state, requests.nameAt(client.name, state.seq()), client.node);
         const auto own = requests.clients().find(client.name);
-        client.stays = !client.outside && own != requests.clients().end() && own->second.home;
+        client.stays = !client.external && own != requests.clients().end() && own->second.home;
         if (!client.name.empty()) client.last = requests.history().last(client.name, state.now());
-        if (!client.outside && own != requests.clients().end())
+        if (!client.external && own != requests.clients().end())
             client.lostAt = lostAt(own->second, client.last, state.now());
     }
     std::ranges::sort(out, {}, [](const PlacedClient& c) { return std::tie(c.node, c.name, c.connection); });
@@ -83,7 +83,7 @@ std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTrac
 NodeId nodeOf(const std::string& client, const ClusterState& state, const RequestTracker& requests) {
     const ClientView* newest = nullptr;
     for (const auto& [connection, view] : state.clients()) {
-        const bool its = view.session && !view.outside && requests.clientOf(view.session) == client;
+        const bool its = view.session && !view.external && requests.clientOf(view.session) == client;
         if (its && (!newest || newest->since <= view.since)) newest = &view;
     }
     return newest ? newest->node : NodeId{};

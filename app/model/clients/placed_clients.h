@@ -21,7 +21,7 @@ struct PlacedClient {
     ConnectionId connection;  ///< none: the client has no connection with a session
     VirtualTime since = {};   ///< time at which the connection got its session
     bool stays = false;       ///< the client connects to this node alone
-    bool outside = false;
+    bool external = false;
     bool isFrozen = false;                    ///< the process of the client stands still
     ClientLink link = ClientLink::Good;       ///< the fault between the client and `node`
     std::optional<RequestOutcome> last = {};  ///< the last request and its answer
@@ -32,7 +32,8 @@ struct PlacedClient {
 /// A client on which the user acts.
 struct ChosenClient {
     std::string name;
-    ConnectionId outside;  ///< its connection, if it is a program outside; none: it is a client of this program
+    ConnectionId
+        externalConnection;  ///< its connection, if it is a program outside; none: it is a client of this program
 };
 
 /// All clients that have a session, and those of this program that wait for one, by node and name.

@@ -92,15 +92,15 @@ const std::string& RequestTracker::clientOf(SessionId session) const {
     return guessed == m_guesses.end() ? nobody : guessed->second;
 }
 
-const std::string& RequestTracker::outsideName(SessionId session) const {
+const std::string& RequestTracker::externalName(SessionId session) const {
     static const std::string nobody;
-    const auto it = m_outsideNames.find(session);
-    return it == m_outsideNames.end() ? nobody : it->second;
+    const auto it = m_externalNames.find(session);
+    return it == m_externalNames.end() ? nobody : it->second;
 }
 
 const std::string& RequestTracker::nameOf(SessionId session) const {
     const std::string& own = clientOf(session);
-    return own.empty() ? outsideName(session) : own;
+    return own.empty() ? externalName(session) : own;
 }
 
 std::string RequestTracker::presentName(std::string client, std::uint64_t seq) const {
@@ -170,13 +170,13 @@ void RequestTracker::nameOwn(SessionId session, const std::string& client) {
 /// A session of an own client without a name gets that of the first client that can have opened it here.
 void RequestTracker::onOpened(const trace::Record& record, const trace::SessionOpened& opened) {
     const auto given = m_connectionNames.extract(opened.connection);
-    if (const auto known = m_outsideNames.find(opened.session); known != m_outsideNames.end()) {
+    if (const auto known = m_externalNames.find(opened.session); known != m_externalNames.end()) {
         const std::string program = programOf(known->second);
-        if (program != known->second) nameOutside(opened.session, program);  // its program has come back
+        if (program != known->second) nameExternal(opened.session, program);  // its program has come back
     } else if (given) {
-        nameOutside(opened.session, given.mapped());
+        nameExternal(opened.session, given.mapped());
     }
-    if (const ConnectionSpan* span = m_index->connection(opened.connection); span && span->outside) return;
+    if (const ConnectionSpan* span = m_index->connection(opened.connection); span && span->external) return;
     if (const auto known = m_clients.find(clientOf(opened.session)); known != m_clients.end()) {
         // The leader that found the session silent fell before it could end it.
         std::erase_if(known->second.lost, [&](const LostSession& lost) { return lost.session == opened.session; });
@@ -231,33 +231,33 @@ void RequestTracker::onNamed(const trace::Record& record, const command::NameCli
     const ConnectionSpan* span = m_index->connection(named.connection);
     const bool hasSession = span && span->session && span->to.isNever();
     const std::string before =
-        hasSession ? outsideName(span->session) : std::exchange(m_connectionNames[named.connection], named.name);
-    if (hasSession) nameOutside(span->session, named.name);
-    if (before.empty() || std::get<trace::CommandIssued>(record.event).source == trace::CommandSource::OutsideClient)
+        hasSession ? externalName(span->session) : std::exchange(m_connectionNames[named.connection], named.name);
+    if (hasSession) nameExternal(span->session, named.name);
+    if (before.empty() || std::get<trace::CommandIssued>(record.event).source == trace::CommandSource::ExternalClient)
         return;
     m_renamings.push_back({record.seq, before, named.name, hasSession});
     if (!hasSession) return;
-    for (auto& [session, name] : m_outsideNames)
+    for (auto& [session, name] : m_externalNames)
         if (name == before || programOf(name) == before)
-            renameOutside(session, named.name + name.substr(before.size()));
+            renameExternal(session, named.name + name.substr(before.size()));
 }
 
 /// Gives the session the name that its client has in commands from now on. A program that was started anew has the name
 /// of the one before, whose session may live on: that session gets a number, so that the name means one session.
-void RequestTracker::nameOutside(SessionId session, const std::string& name) {
+void RequestTracker::nameExternal(SessionId session, const std::string& name) {
     std::erase_if(m_named, [session](const auto& named) { return named.second == session; });
     const auto [holder, isFree] = m_named.try_emplace(name, session);
     if (!isFree) {
         const SessionId before = std::exchange(holder->second, session);
-        renameOutside(before, name + EarlierMark + std::to_string(++m_earlier[name]));
+        renameExternal(before, name + EarlierMark + std::to_string(++m_earlier[name]));
     }
-    renameOutside(session, name);
+    renameExternal(session, name);
 }
 
-void RequestTracker::renameOutside(SessionId session, const std::string& name) {
-    std::string& known = m_outsideNames[session];
+void RequestTracker::renameExternal(SessionId session, const std::string& name) {
+    std::string& known = m_externalNames[session];
     for (auto& [call, asked] : m_open)
-        if (asked.outside && asked.request.client == known) asked.request.client = name;
+        if (asked.external && asked.request.client == known) asked.request.client = name;
     m_history.rename(known, name);
     known = name;
 }
@@ -302,7 +302,7 @@ std::optional<std::string> RequestTracker::callerOf(const trace::Record& record,
     if (callers.empty()) return std::nullopt;
     const auto earlier = std::ranges::count_if(m_index->openConnections(), [&](ConnectionId id) {
         const ConnectionSpan& other = *m_index->connection(id);
-        return id < call.connection && !other.outside && other.node == record.node && other.session &&
+        return id < call.connection && !other.external && other.node == record.node && other.session &&
                !m_names.contains(other.session);
     });
     const std::size_t rank = std::min(static_cast<std::size_t>(earlier), callers.size() - 1);
@@ -313,7 +313,7 @@ std::optional<std::string> RequestTracker::callerOf(const trace::Record& record,
 
 void RequestTracker::onCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path) {
     if (!m_index->openConnections().contains(call.connection)) return;
-    if (m_index->connection(call.connection)->outside) return onOutsideCall(record, call, path);
+    if (m_index->connection(call.connection)->external) return onExternalCall(record, call, path);
     const auto caller = callerOf(record, call, path);
     if (!caller || !m_clients.contains(*caller)) return;  // a client that shares a lock asks without a command
     std::deque<Asked>& waiting = m_waiting[*caller];
@@ -330,22 +330,22 @@ void RequestTracker::onCall(const trace::Record& record, const trace::ClientCall
     waiting.erase(waiting.begin(), std::next(found));
 }
 
-void RequestTracker::onOutsideCall(const trace::Record& record, const trace::ClientCall& call,
-                                   const std::string& path) {
+void RequestTracker::onExternalCall(const trace::Record& record, const trace::ClientCall& call,
+                                    const std::string& path) {
     const auto verb = verbOf(call.opcode);
     if (verb == ClientVerb::Close)
         std::erase_if(m_named, [&call](const auto& named) { return named.second == call.session; });
     if (!verb || !isKept(*verb)) return;
-    auto name = m_outsideNames.find(call.session);
-    if (name == m_outsideNames.end()) {
-        const std::size_t count = m_outsideNames.size();
+    auto name = m_externalNames.find(call.session);
+    if (name == m_externalNames.end()) {
+        const std::size_t count = m_externalNames.size();
         if (count == RequestHistory::MaxExternalClients) return;
-        name = m_outsideNames.emplace(call.session, "client " + std::to_string(count + 1)).first;
+        name = m_externalNames.emplace(call.session, "client " + std::to_string(count + 1)).first;
     }
     Asked asked;
-    asked.number = ++m_outsideAsked;
+    asked.number = ++m_externalRequestCount;
     asked.path = call.path;
-    asked.outside = true;
+    asked.external = true;
     asked.request.client = name->second;
     asked.request.request.verb = *verb;
     asked.request.request.path = path;
@@ -364,11 +364,11 @@ void RequestTracker::onReturn(const trace::Record& record, const trace::ClientRe
     const ClientVerb verb = asked.request.request.verb;
     asked.request.error = response.error;
     asked.request.zxid = response.zxid;
-    if (verb == ClientVerb::Multi && response.error == tree::ErrorCode::Ok && !asked.outside) {
+    if (verb == ClientVerb::Multi && response.error == tree::ErrorCode::Ok && !asked.external) {
         asked.request.error = errorOfMulti(response.session, response.xid, tables);
     }
     const bool ok = asked.request.error == tree::ErrorCode::Ok;
-    if (verb == ClientVerb::Get && ok && !asked.outside) {
+    if (verb == ClientVerb::Get && ok && !asked.external) {
         const std::string& path = tables.text(asked.path);
         const check::StoreGhost::Versions& kept = m_disks.versions(record.node, path);
         asked.request.read = kept.empty() ? readResult(path, m_index->applied(record.node), m_committed, tables)
@@ -404,7 +404,7 @@ void RequestTracker::onGivenUp(const trace::Record& record, const trace::Request
 void RequestTracker::finish(Asked asked, VirtualTime at) {
     asked.request.at = at;
     m_history.update(asked.number, asked.request);
-    if (!asked.outside) m_responses.push_back(std::move(asked.request));
+    if (!asked.external) m_responses.push_back(std::move(asked.request));
 }
 
 }  // namespace qs::app

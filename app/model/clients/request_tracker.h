@@ -68,7 +68,7 @@ public:
     /// name is that of a client that can have opened the session.
     const std::string& clientOf(SessionId session) const;
     /// Name of an outside session in the history, such as "client 1"; empty: none of its requests is kept.
-    const std::string& outsideName(SessionId session) const;
+    const std::string& externalName(SessionId session) const;
     /// The name by which commands know the session's client, be it one of this program or not; empty: it has none.
     const std::string& nameOf(SessionId session) const;
     /// The present name of the client that had this name at the record `seq`. The window shows no other name.
@@ -85,12 +85,12 @@ private:
         std::uint64_t number = 0;
         RequestOutcome request;
         trace::TextRef path = {};  ///< path of the call, with the client's chroot
-        bool outside = false;
+        bool external = false;
     };
 
     void onNamed(const trace::Record& record, const command::NameClient& named);
-    void nameOutside(SessionId session, const std::string& name);
-    void renameOutside(SessionId session, const std::string& name);
+    void nameExternal(SessionId session, const std::string& name);
+    void renameExternal(SessionId session, const std::string& name);
     void onOpened(const trace::Record& record, const trace::SessionOpened& opened);
     void onExpired(SessionId session, VirtualTime at);
     void nameOwn(SessionId session, const std::string& client);
@@ -101,7 +101,7 @@ private:
     std::pair<bool, std::uint64_t> rankOf(const std::string& client) const;
     void onCommand(const trace::Record& record, const std::string& text);
     void onCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path);
-    void onOutsideCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path);
+    void onExternalCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path);
     void onReturn(const trace::Record& record, const trace::ClientReturn& response);
     void onGivenUp(const trace::Record& record, const trace::RequestGivenUp& gaveUp);
     void lose(Asked& asked, VirtualTime at);
@@ -120,16 +120,16 @@ private:
     std::map<SessionId, std::string> m_names;               ///< names that a call has shown
     std::map<SessionId, std::string> m_guesses;             ///< names of sessions without a call
     std::set<std::string> m_hadSession;                     ///< all names that have been in m_names
-    std::map<SessionId, std::string> m_outsideNames;
+    std::map<SessionId, std::string> m_externalNames;
     std::map<std::string, int> m_earlier;      ///< number of sessions that had the name before
     std::map<std::string, SessionId> m_named;  ///< sessions that have not ended, by the names that commands gave them
     std::map<std::string, OwnClient> m_clients;
     std::map<std::string, std::deque<Asked>> m_waiting;  ///< requests that no server has received yet, by client's name
     std::map<RequestKey, Asked> m_open;                  ///< requests received by a server and not answered
     RequestHistory m_history;
-    std::uint64_t m_outsideAsked = 0;  ///< number of requests of outside clients so far
-    check::StoreGhost m_disks;         ///< those of an AP store; empty for other protocols
-    trace::TxnRef m_committed;         ///< newest committed transaction
+    std::uint64_t m_externalRequestCount = 0;  ///< number of requests of outside clients so far
+    check::StoreGhost m_disks;                 ///< those of an AP store; empty for other protocols
+    trace::TxnRef m_committed;                 ///< newest committed transaction
 };
 
 }  // namespace qs::app

@@ -84,8 +84,8 @@ ClientRequest closeRequest(const std::string& client) {
     return request;
 }
 
-command::Command breakingOf(const std::string& client, ConnectionId outside) {
-    if (outside && !command::isClientName(client)) return command::ConnectionClose{outside};
+command::Command breakingOf(const std::string& client, ConnectionId external) {
+    if (external && !command::isClientName(client)) return command::ConnectionClose{external};
     return command::ResetClient{client};
 }
 

@@ -39,7 +39,7 @@ command::ClientRequest unwatchRequest(const std::string& path);
 command::ClientRequest closeRequest(const std::string& client);
 /// Breaks the connection of a client. `outside`: the connection, if a program outside has it. It is needed only if the
 /// client has no name that commands know.
-command::Command breakingOf(const std::string& client, ConnectionId outside);
+command::Command breakingOf(const std::string& client, ConnectionId external);
 
 /// Whether the window writes, or has written, through the client of this name.
 bool isWindowClient(const std::string& name);

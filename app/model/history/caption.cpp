@@ -311,7 +311,7 @@ private:
         if (m_before.recipes().clientOf(e.session)) return none();
         if (m_before.isLeaderless()) return none();  // the picture has no data of an AP store, and would say so
         const auto client = m_before.clients().find(e.connection);
-        if (client == m_before.clients().end() || client->second.outside) return none();
+        if (client == m_before.clients().end() || client->second.external) return none();
         constexpr std::uint64_t SearchBack = 256;
         for (std::uint64_t seq = m_r.seq - 1; m_context.records.contains(seq) && seq + SearchBack > m_r.seq; --seq) {
             const auto* call = trace::as<trace::ClientCall>(m_context.records.at(seq));

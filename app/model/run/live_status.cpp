@@ -22,8 +22,8 @@ void LiveStatus::setRecording(bool on) {
     if (std::exchange(m_recording, on) != on) emit timeChanged();
 }
 
-void LiveStatus::setOutsideWaits(bool waits) {
-    if (std::exchange(m_outsideWaits, waits) != waits) emit timeChanged();
+void LiveStatus::setExternalClientWaiting(bool waits) {
+    if (std::exchange(m_isExternalClientWaiting, waits) != waits) emit timeChanged();
 }
 
 void LiveStatus::setMoment(VirtualTime moment) {
@@ -31,11 +31,11 @@ void LiveStatus::setMoment(VirtualTime moment) {
 }
 
 void LiveStatus::setEndpoints(const QList<Endpoint>& endpoints) {
-    if (std::exchange(m_endpoints, endpoints) != endpoints) emit outsideChanged();
+    if (std::exchange(m_endpoints, endpoints) != endpoints) emit connectionsChanged();
 }
 
-void LiveStatus::setClients(const QList<OutsideClient>& clients) {
-    if (std::exchange(m_clients, clients) != clients) emit outsideChanged();
+void LiveStatus::setClients(const QList<ExternalClient>& clients) {
+    if (std::exchange(m_clients, clients) != clients) emit connectionsChanged();
 }
 
 void LiveStatus::setUsage(const QList<ReplicaUsage>& usage) {

@@ -45,11 +45,11 @@ public:
     const Capabilities& capabilities() const { return m_capabilities; }
     bool isRecording() const { return m_recording; }
     /// True: a program outside waits for its answer, because the pace is slow.
-    bool outsideWaits() const { return m_outsideWaits; }
+    bool isExternalClientWaiting() const { return m_isExternalClientWaiting; }
     /// The virtual time that the picture shows between two batches of the trace.
     VirtualTime moment() const { return m_moment; }
     const QList<Endpoint>& endpoints() const { return m_endpoints; }
-    const QList<OutsideClient>& clients() const { return m_clients; }
+    const QList<ExternalClient>& clients() const { return m_clients; }
     const QList<ReplicaUsage>& usage() const { return m_usage; }
     /// Reason for which the ensemble has ended, or could not start; empty while it runs.
     const QString& failure() const { return m_failure; }
@@ -67,10 +67,10 @@ public:
     void setSpeed(const Speed& speed);
     void setCapabilities(const Capabilities& capabilities);
     void setRecording(bool on);
-    void setOutsideWaits(bool waits);
+    void setExternalClientWaiting(bool waits);
     void setMoment(VirtualTime moment);
     void setEndpoints(const QList<Endpoint>& endpoints);
-    void setClients(const QList<OutsideClient>& clients);
+    void setClients(const QList<ExternalClient>& clients);
     void setUsage(const QList<ReplicaUsage>& usage);
     void setFailure(const QString& why);
     void setLooks(const Looks& looks);
@@ -82,9 +82,9 @@ public:
     void reportResult(const QString& command, bool ok, const QString& text);
 
 signals:
-    void timeChanged();  ///< pace, speed, capabilities, recording, outsideWaits()
+    void timeChanged();  ///< pace, speed, capabilities, recording, isExternalClientWaiting()
     void momentChanged();
-    void outsideChanged();  ///< endpoints, clients
+    void connectionsChanged();  ///< endpoints, clients
     void usageChanged();
     void failed();
     void looksChanged();
@@ -114,10 +114,10 @@ private:
     Speed m_speed;
     Capabilities m_capabilities = SimulatorCapabilities;
     bool m_recording = false;
-    bool m_outsideWaits = false;
+    bool m_isExternalClientWaiting = false;
     VirtualTime m_moment;
     QList<Endpoint> m_endpoints;
-    QList<OutsideClient> m_clients;
+    QList<ExternalClient> m_clients;
     QList<ReplicaUsage> m_usage;
     QString m_failure;
     Looks m_looks;

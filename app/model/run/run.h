@@ -59,7 +59,7 @@ private:
         const bool ofSession = std::holds_alternative<tree::CreateSessionTxn>(txn.body) ||
                                std::holds_alternative<tree::CloseSessionTxn>(txn.body);
         const ConnectionSpan* span = ofSession ? nullptr : clients.sessions.connectionOf(txn.session, record.at);
-        return span && span->outside && span->id > m_lastOfFile;
+        return span && span->external && span->id > m_lastOfFile;
     }
 
     bool m_unsaved = false;

@@ -59,13 +59,13 @@ void ClientIndex::close(ConnectionSpan& span, VirtualTime at) {
 
 void ClientIndex::onSession(const trace::Record& record) {
     if (const auto* connected = trace::as<trace::ClientConnected>(record)) {
-        m_connections[connected->connection] = {record.node, connected->outside,   {}, record.at, VirtualTime::never(),
+        m_connections[connected->connection] = {record.node, connected->external,  {}, record.at, VirtualTime::never(),
                                                 {},          connected->connection};
         m_open.insert(connected->connection);
         m_activeWatches.erase(connected->connection);
     } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
         const auto span = m_connections.find(opened->connection);
-        m_sessions[opened->session] = {record.node, span != m_connections.end() && !span->second.outside};
+        m_sessions[opened->session] = {record.node, span != m_connections.end() && !span->second.external};
         if (span == m_connections.end()) return;
         span->second.session = opened->session;
         m_bySession[opened->session].push_back(opened->connection);

@@ -30,7 +30,7 @@ struct WatchSpan {
 
 struct ConnectionSpan {
     NodeId node;
-    bool outside = false;
+    bool external = false;
     SessionId session;  ///< session of the connection; none: the handshake has not ended yet
     VirtualTime from;
     VirtualTime to = VirtualTime::never();

@@ -164,7 +164,7 @@ void ClusterState::apply(const trace::Record& r) {
             [&](const trace::Of<trace::LogEvents> auto&) { m_zab.apply(r, node, tables, *m_histories); },
             [&](const trace::Of<trace::ZabEvents> auto&) { m_zab.apply(r, node, tables, *m_histories); },
             [&](const trace::ClientConnected& e) {
-                m_clients[e.connection] = {e.connection, r.node, {}, e.outside, 0, {}};
+                m_clients[e.connection] = {e.connection, r.node, {}, e.external, 0, {}};
             },
             [&](const trace::ClientDisconnected& e) { m_clients.erase(e.connection); },
             [&](const trace::SessionOpened& e) {

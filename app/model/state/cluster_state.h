@@ -69,7 +69,7 @@ struct ClientView {
     ConnectionId connection;
     NodeId node;
     SessionId session;  ///< session of the client; none until the handshake has ended
-    bool outside = false;
+    bool external = false;
     std::int32_t timeoutMs = 0;
     VirtualTime since;  ///< time at which the connection got its session
 };

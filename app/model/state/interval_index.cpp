@@ -20,7 +20,7 @@ bool isOfRenaming(const trace::Record& r, const RecordStore& records) {
 
 std::optional<command::Command> connectionResetOf(const trace::Record& r, const trace::Tables& tables) {
     const auto* issued = trace::as<trace::CommandIssued>(r);
-    if (!issued || issued->source == trace::CommandSource::OutsideClient) return std::nullopt;
+    if (!issued || issued->source == trace::CommandSource::ExternalClient) return std::nullopt;
     const std::string& text = tables.text(issued->text);
     if (!text.starts_with("reset client ") && !text.ends_with(" close")) return std::nullopt;  // Faster than parsing.
     const auto parsed = command::parse(text);

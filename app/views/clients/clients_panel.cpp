@@ -40,7 +40,7 @@ ClientsPanel::ClientsPanel(const Context& context, const QString& host, QWidget*
     connect(&m_timer, &QTimer::timeout, this, &ClientsPanel::refreshNow);
     connect(&context.run.index, &TraceIndex::updated, this, refreshLater);
     connect(&context.run.index, &TraceIndex::momentChanged, this, &ClientsPanel::refreshNow);
-    connect(&context.live, &LiveStatus::outsideChanged, this, &ClientsPanel::refreshNow);
+    connect(&context.live, &LiveStatus::connectionsChanged, this, &ClientsPanel::refreshNow);
     connect(&context.live, &LiveStatus::refreshAsked, this, &ClientsPanel::refreshNow);
     connect(m_sessions, &SessionView::znodeChosen, this, &ClientsPanel::znodeChosen);
     refreshNow();
@@ -57,15 +57,15 @@ void ClientsPanel::refreshNow() {
     m_sessions->setReadOnly(m_context.sink.whyNot(command::ClientRequest{}));
     m_sessions->refresh(m_replica);
     m_connect->setEndpoints(m_context.live.endpoints());
-    QList<OutsideClient> clients = m_context.live.clients();
+    QList<ExternalClient> clients = m_context.live.clients();
     std::map<ConnectionId, SessionId> sessions;
     std::map<ConnectionId, QString> names;
     for (const auto& [connection, client] : index.live().clients()) {
         // Server processes have their connections themselves, so that only the trace tells of them.
-        const bool isListed = std::ranges::find(clients, connection, &OutsideClient::connection) != clients.end();
-        if (client.outside && !isListed) clients.append(OutsideClient{connection, client.node, {}});
+        const bool isListed = std::ranges::find(clients, connection, &ExternalClient::connection) != clients.end();
+        if (client.external && !isListed) clients.append(ExternalClient{connection, client.node, {}});
         sessions.emplace(connection, client.session);
-        const std::string& name = m_context.run.clients.requests.outsideName(client.session);
+        const std::string& name = m_context.run.clients.requests.externalName(client.session);
         if (!name.empty()) names.emplace(connection, QString::fromStdString(name));
     }
     m_connect->setClients(clients, sessions, names);

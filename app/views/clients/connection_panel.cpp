@@ -93,7 +93,8 @@ void ConnectionPanel::setEndpoints(const QList<Endpoint>& endpoints) {
     if (std::exchange(m_endpoints, known) != known) fillLines();
 }
 
-void ConnectionPanel::setClients(const QList<OutsideClient>& clients, const std::map<ConnectionId, SessionId>& sessions,
+void ConnectionPanel::setClients(const QList<ExternalClient>& clients,
+                                 const std::map<ConnectionId, SessionId>& sessions,
                                  const std::map<ConnectionId, QString>& names) {
     if (clients == m_clients && sessions == m_sessions && names == m_names) return;
     m_clients = clients;
@@ -110,7 +111,7 @@ void ConnectionPanel::fillLines() {
 
 void ConnectionPanel::fillClients() {
     m_list->clear();
-    for (const OutsideClient& client : m_clients) {
+    for (const ExternalClient& client : m_clients) {
         const QString node = QString::fromStdString(toString(client.node));
         const auto name = m_names.find(client.connection);
         const QString address = client.address.isEmpty() ? tr("unknown") : client.address;

@@ -26,7 +26,7 @@ public:
     /// the ensemble after a crash.
     void setEndpoints(const QList<Endpoint>& endpoints);
     /// `sessions` and `names` have an entry for each connection that has a session or a name.
-    void setClients(const QList<OutsideClient>& clients, const std::map<ConnectionId, SessionId>& sessions = {},
+    void setClients(const QList<ExternalClient>& clients, const std::map<ConnectionId, SessionId>& sessions = {},
                     const std::map<ConnectionId, QString>& names = {});
 
 private:
@@ -36,7 +36,7 @@ private:
 
     const QString m_host;
     QList<Endpoint> m_endpoints;  ///< port 0: the node has never listened
-    QList<OutsideClient> m_clients;
+    QList<ExternalClient> m_clients;
     std::map<ConnectionId, SessionId> m_sessions;
     std::map<ConnectionId, QString> m_names;
     CodeText* m_connect;

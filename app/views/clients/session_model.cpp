@@ -160,12 +160,12 @@ bool SessionModel::hasExpired(const QModelIndex& index) const {
     return index.isValid() && m_sessions.at(rowOf(sessionAt(index))).life.state == SessionLife::State::Expired;
 }
 
-ConnectionId SessionModel::outsideConnectionOf(SessionId session) const {
+ConnectionId SessionModel::externalConnectionOf(SessionId session) const {
     const std::size_t row = rowOf(session);
     if (row == m_sessions.size()) return {};
     for (const SessionDetail& detail : m_sessions[row].details) {
         const ConnectionSpan* span = m_clientState.sessions.connection(detail.connection);
-        if (detail.kind == SessionDetail::Kind::Connection && span && span->outside) return detail.connection;
+        if (detail.kind == SessionDetail::Kind::Connection && span && span->external) return detail.connection;
     }
     return {};
 }
@@ -249,7 +249,7 @@ QVariant SessionModel::sessionData(const Session& session, int column, int role)
     if (role == FractionRole && column == Life && runsOut && session.timeoutMs > 0) {
         return static_cast<double>(session.life.left.us) / 1000.0 / session.timeoutMs;
     }
-    if (role == Qt::EditRole) return QString::fromStdString(m_clientState.requests.outsideName(session.id));
+    if (role == Qt::EditRole) return QString::fromStdString(m_clientState.requests.externalName(session.id));
     if (role == PathsRole) return pathsOf(session, column);
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
     if (column == At) return placeOf(session);
@@ -278,23 +278,23 @@ QVariant SessionModel::data(const QModelIndex& index, int role) const {
     return hasText ? detailText(*detail, index.column()) : QVariant();
 }
 
-ConnectionId SessionModel::outsideConnection(SessionId session) const {
+ConnectionId SessionModel::activeExternalConnection(SessionId session) const {
     for (const auto& [connection, client] : m_index.clients())
-        if (client.session == session && client.outside) return connection;
+        if (client.session == session && client.external) return connection;
     return {};
 }
 
 Qt::ItemFlags SessionModel::flags(const QModelIndex& index) const {
     const Qt::ItemFlags usual = QAbstractItemModel::flags(index);
     const bool named = index.isValid() && !detailAt(index) && index.column() == What;
-    return named && outsideConnection(sessionAt(index)) ? usual | Qt::ItemIsEditable : usual;
+    return named && activeExternalConnection(sessionAt(index)) ? usual | Qt::ItemIsEditable : usual;
 }
 
 bool SessionModel::setData(const QModelIndex& index, const QVariant& value, int role) {
     const std::string name = value.toString().trimmed().toStdString();
     if (role != Qt::EditRole || !command::isClientName(name)) return false;
     const SessionId session = sessionAt(index);
-    if (name != m_clientState.requests.outsideName(session)) emit renamed(outsideConnection(session), name);
+    if (name != m_clientState.requests.externalName(session)) emit renamed(activeExternalConnection(session), name);
     return true;
 }
 

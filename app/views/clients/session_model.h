@@ -45,7 +45,7 @@ public:
     bool hasExpired(const QModelIndex& index) const;
     SessionId sessionAt(const QModelIndex& index) const;
     /// The connection of the session, if a program outside has it; else none.
-    ConnectionId outsideConnectionOf(SessionId session) const;
+    ConnectionId externalConnectionOf(SessionId session) const;
     /// The connection, ephemeral or watch in that row; null: the row is a session.
     const SessionDetail* detailAt(const QModelIndex& index) const;
     /// Index of the session's row; invalid: there is no such session.
@@ -88,7 +88,7 @@ private:
     /// Row of the session; m_sessions.size() if there is none.
     std::size_t rowOf(SessionId session) const;
     /// The connection of an outside client; none: another client, or it is not connected.
-    ConnectionId outsideConnection(SessionId session) const;
+    ConnectionId activeExternalConnection(SessionId session) const;
     void setDetails(std::size_t row, std::vector<SessionDetail> details);
     static QStringList pathsOf(const Session& session, int column);
     static QString placeOf(const Session& session);

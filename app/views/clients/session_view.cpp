@@ -243,7 +243,7 @@ void SessionView::openMenu(QPoint where) {
     QMenu menu(this);
     menu.setToolTipsVisible(true);
     menu.addActions(m_view->actions());
-    const auto deeds = clientDeeds(nameChosen(), m_model->outsideConnectionOf(currentSession()), m_index.live());
+    const auto deeds = clientDeeds(nameChosen(), m_model->externalConnectionOf(currentSession()), m_index.live());
     menu.addSeparator();
     for (const ClientDeed& deed : deeds) {
         // The menu has these two already, and for a session without a client, too.
@@ -271,9 +271,9 @@ void SessionView::addPaths(QMenu& menu) {
 
 /// The command that breaks the connection of the chosen session; none: it has no connection that could be broken.
 std::optional<command::Command> SessionView::breaking() const {
-    const ConnectionId outside = m_model->outsideConnectionOf(currentSession());
-    const std::string client = outside ? nameChosen() : clientChosen();
-    return client.empty() && !outside ? std::nullopt : std::optional(breakingOf(client, outside));
+    const ConnectionId external = m_model->externalConnectionOf(currentSession());
+    const std::string client = external ? nameChosen() : clientChosen();
+    return client.empty() && !external ? std::nullopt : std::optional(breakingOf(client, external));
 }
 
 SessionId SessionView::currentSession() const {
@@ -299,8 +299,8 @@ void SessionView::refreshActions() {
     m_reset->setEnabled(whyNot.isEmpty());
     m_reset->setToolTip(whyNot.isEmpty() ? commandText(*breaking()) : whyNot);
     const std::string client = clientChosen();
-    const bool outside = client.empty() || m_model->outsideConnectionOf(currentSession());
-    m_close->setEnabled(m_readOnly.isEmpty() && !outside);
+    const bool external = client.empty() || m_model->externalConnectionOf(currentSession());
+    m_close->setEnabled(m_readOnly.isEmpty() && !external);
     m_close->setToolTip(m_close->isEnabled()    ? commandText(closeRequest(client))
                         : !m_readOnly.isEmpty() ? m_readOnly
                                                 : tr("Only the client that opened the session can close it."));

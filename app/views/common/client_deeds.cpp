@@ -29,8 +29,8 @@ ClientDeed connecting(const std::string& client, NodeSet cutFrom) {
 
 }  // namespace
 
-std::vector<ClientDeed> clientDeeds(const std::string& client, ConnectionId outside, const ClusterState& now) {
-    std::vector<ClientDeed> out{{Icon::Split, ClientDeeds::tr("Break connection"), breakingOf(client, outside),
+std::vector<ClientDeed> clientDeeds(const std::string& client, ConnectionId external, const ClusterState& now) {
+    std::vector<ClientDeed> out{{Icon::Split, ClientDeeds::tr("Break connection"), breakingOf(client, external),
                                  ClientDeeds::tr("will reconnect")}};
     if (!command::isClientName(client)) return out;
     const trace::ClientLinkChanged fault = faultOf(client, now);

@@ -21,7 +21,7 @@ struct ClientDeed {
 
 /// The deeds, in the order of the menu. A fault that is in force can be ended. `client`: name of the client.
 /// `outside`: its connection, if it is a program outside; its name may then be none that commands know.
-std::vector<ClientDeed> clientDeeds(const std::string& client, ConnectionId outside, const ClusterState& now);
+std::vector<ClientDeed> clientDeeds(const std::string& client, ConnectionId external, const ClusterState& now);
 /// Whether the client is cut off from every node.
 bool isCutFromAll(const std::string& client, const ClusterState& now);
 /// Cuts the client off from all nodes; or connects it again if it is cut off from all.

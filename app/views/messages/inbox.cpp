@@ -88,7 +88,7 @@ command::MessageSelector thisFirst(const InboxItem& item, const TraceIndex& inde
     return out;
 }
 
-QString outsideWhy() {
+QString outOfModelReason() {
     return Inbox::tr(
         "Outside the fault model: a connection never drops or duplicates individual messages. Allow such faults above "
         "first.");
@@ -202,18 +202,18 @@ bool isOutsideModel(const InboxItem& item) {
     return !trace::losesMessages(item.message.channel);
 }
 
-Offer dropOffer(const InboxItem& item, const TraceIndex& index, bool outside) {
+Offer dropOffer(const InboxItem& item, const TraceIndex& index, bool allowOutOfModel) {
     if (item.isTimer()) return {{}, noTimer()};
     if (item.state == InboxItem::State::AtFrozen)
         return {{}, Inbox::tr("The message has already arrived and cannot be dropped.")};
-    if (isOutsideModel(item) && !outside) return {{}, outsideWhy()};
+    if (isOutsideModel(item) && !allowOutOfModel) return {{}, outOfModelReason()};
     return {command::Drop{thisOne(item, index)}};
 }
 
-Offer duplicateOffer(const InboxItem& item, const TraceIndex& index, bool outside) {
+Offer duplicateOffer(const InboxItem& item, const TraceIndex& index, bool allowOutOfModel) {
     if (item.isTimer()) return {{}, noTimer()};
     if (item.state == InboxItem::State::AtFrozen) return {{}, Inbox::tr("The message has already arrived.")};
-    if (isOutsideModel(item) && !outside) return {{}, outsideWhy()};
+    if (isOutsideModel(item) && !allowOutOfModel) return {{}, outOfModelReason()};
     return {command::Duplicate{thisOne(item, index)}};
 }
 

@@ -49,8 +49,8 @@ Offer deliverOffer(const InboxItem& item, const TraceIndex& index);
 Offer holdOffer(const InboxItem& item);
 Offer releaseOffer(const InboxItem& item, const TraceIndex& index);
 /// `outside`: faults outside the fault model are allowed.
-Offer dropOffer(const InboxItem& item, const TraceIndex& index, bool outside);
-Offer duplicateOffer(const InboxItem& item, const TraceIndex& index, bool outside);
+Offer dropOffer(const InboxItem& item, const TraceIndex& index, bool allowOutOfModel);
+Offer duplicateOffer(const InboxItem& item, const TraceIndex& index, bool allowOutOfModel);
 bool isOutsideModel(const InboxItem& item);
 /// The offer, unless the window shows the past or `sink` refuses such commands.
 Offer permitted(const Offer& offer, const TraceIndex& index, const CommandSink& sink);

@@ -20,13 +20,13 @@ NodeInbox::NodeInbox(const TraceIndex& index, ViewState& view, CommandSink& sink
       m_view(view),
       m_sink(sink),
       m_live(live),
-      m_outside(named(new QCheckBox(tr("Allow dr&ops and duplicates"), this), u"inboxOutside"_s)),
+      m_outOfModel(named(new QCheckBox(tr("Allow dr&ops and duplicates"), this), u"inboxOutside"_s)),
       m_hint(named(wrappingLabel(this), u"inboxHint"_s)),
       m_tree(named(new QTreeView(this), u"inbox"_s)) {
-    m_outside->setToolTip(
+    m_outOfModel->setToolTip(
         tr("ZAB assumes reliable FIFO connections. Dropping or duplicating a single message breaks this assumption, so "
            "later violations are marked as outside the fault model."));
-    m_column->addWidget(m_outside);
+    m_column->addWidget(m_outOfModel);
     m_column->addWidget(m_hint);
     m_column->addWidget(m_tree, 1);
     setUpTree();
@@ -37,7 +37,7 @@ NodeInbox::NodeInbox(const TraceIndex& index, ViewState& view, CommandSink& sink
         const QModelIndex row = m_model.indexOf(known);
         if (row.isValid()) m_tree->setCurrentIndex(row);
     });
-    connect(m_outside, &QCheckBox::toggled, this, &NodeInbox::refreshControls);
+    connect(m_outOfModel, &QCheckBox::toggled, this, &NodeInbox::refreshControls);
     refreshNow();
 }
 
@@ -106,15 +106,15 @@ void NodeInbox::refreshControls() {
             setOffer(action, {{}, tr("Select a message or timer above.")});
         return;
     }
-    const bool outside = m_outside->isChecked();
-    const bool badge = outside && !item->isTimer() && isOutsideModel(*item);
+    const bool outOfModel = m_outOfModel->isChecked();
+    const bool badge = outOfModel && !item->isTimer() && isOutsideModel(*item);
     m_buttons[Drop]->setText(badge ? tr("Dro&p (outside model)") : tr("Dro&p"));
     m_buttons[Duplicate]->setText(badge ? tr("D&uplicate (outside model)") : tr("D&uplicate"));
     setOffer(Deliver, deliverOffer(*item, m_index));
     setOffer(Hold, holdOffer(*item));
     setOffer(Release, releaseOffer(*item, m_index));
-    setOffer(Drop, dropOffer(*item, m_index, outside));
-    setOffer(Duplicate, duplicateOffer(*item, m_index, outside));
+    setOffer(Drop, dropOffer(*item, m_index, outOfModel));
+    setOffer(Duplicate, duplicateOffer(*item, m_index, outOfModel));
 }
 
 void NodeInbox::setOffer(std::size_t action, const Offer& offer) {

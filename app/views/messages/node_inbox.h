@@ -35,7 +35,7 @@ private:
     ViewState& m_view;
     CommandSink& m_sink;
     const LiveStatus& m_live;
-    QCheckBox* m_outside;
+    QCheckBox* m_outOfModel;
     QLabel* m_hint;
     QTreeView* m_tree;
     std::array<QPushButton*, ActionCount> m_buttons{};

@@ -176,7 +176,7 @@ Narrator::Text Narrator::describeCommand(const trace::CommandIssued& command) co
                 return tr("Your command.");
             case trace::CommandSource::Scenario:
                 return tr("Scenario command.");
-            case trace::CommandSource::OutsideClient:
+            case trace::CommandSource::ExternalClient:
                 return tr("External client request.");
             case trace::CommandSource::Campaign:
                 break;

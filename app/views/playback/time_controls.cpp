@@ -58,7 +58,7 @@ void TimeControls::updateSizes() {
 
 void TimeControls::refreshPace() {
     const Speed& speed = m_live.speed();
-    const bool waits = m_live.outsideWaits();
+    const bool waits = m_live.isExternalClientWaiting();
     m_pace->setText(!m_live.capabilities().timeControl ? tr("real time")
                     : waits                            ? tr("use real time")
                                                        : paceText(m_live.pace()));

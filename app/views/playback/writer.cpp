@@ -183,7 +183,7 @@ QString Writer::whyNoRequest(const std::string& client) const {
 }
 
 void Writer::fillClientMenu(QMenu& menu, const ChosenClient& client) {
-    const QString noRequest = client.outside ? QString() : whyNoRequest(client.name);
+    const QString noRequest = client.externalConnection ? QString() : whyNoRequest(client.name);
     const auto add = [&](Icon icon, const QString& text, const QString& tip, const command::Command& needed, auto act) {
         QString why = m_context.sink.whyNot(needed);
         if (why.isEmpty() && std::holds_alternative<command::ClientRequest>(needed)) why = noRequest;
@@ -194,7 +194,7 @@ void Writer::fillClientMenu(QMenu& menu, const ChosenClient& client) {
     const auto offer = [&](Icon icon, const QString& text, const command::Command& command) {
         add(icon, text, commandText(command), command, [this, command] { m_context.sink.submit(command); });
     };
-    if (!client.outside) {
+    if (!client.externalConnection) {
         command::ClientRequest read;
         read.client = client.name;
         read.path = UsualPath;
@@ -205,9 +205,9 @@ void Writer::fillClientMenu(QMenu& menu, const ChosenClient& client) {
         offer(Icon::Watch, tr("Read"), read);
         menu.addSeparator();
     }
-    for (const ClientDeed& deed : clientDeeds(client.name, client.outside, m_context.run.index.live()))
+    for (const ClientDeed& deed : clientDeeds(client.name, client.externalConnection, m_context.run.index.live()))
         offer(deed.icon, deed.text, deed.command);
-    if (client.outside) return;
+    if (client.externalConnection) return;
     const auto& clients = m_context.run.index.live().recipes().clients();
     const auto known = clients.find(client.name);
     const bool isFrozen = known != clients.end() && known->second.state == trace::ClientState::Frozen;

@@ -25,10 +25,10 @@ VirtualTime newsAt(const PlacedClient& client) {
 }
 
 /// The command of the request without the client's name: "set /hello "c"".
-QString requestText(const RequestOutcome& asked, bool outside) {
+QString requestText(const RequestOutcome& asked, bool external) {
     QString text = WindowClient::text(asked.request).section(QStringLiteral(": "), 1);
     // The data that an outside client writes are not known.
-    if (outside && text.endsWith(QStringLiteral(" \"\""))) text.chop(3);
+    if (external && text.endsWith(QStringLiteral(" \"\""))) text.chop(3);
     return text;
 }
 
@@ -91,7 +91,7 @@ QString responseText(const PlacedClient& client, bool stands) {
 }
 
 QString whoAndWhere(const PlacedClient& client) {
-    const QString name = client.outside                            ? spelt(client.name)
+    const QString name = client.external                           ? spelt(client.name)
                          : client.name == WindowClient::ClientName ? CardText::tr("you")
                                                                    : CardText::tr("client %1").arg(spelt(client.name));
     if (!client.connection && !client.stays) return CardText::tr("%1, not connected").arg(name);
@@ -108,7 +108,7 @@ ClientCard cardOf(const PlacedClient& client, const CardMoment& moment) {
     out.name = client.name;
     out.symbol = symbolOf(client);
     out.client = whoAndWhere(client);
-    if (client.last) out.request = requestText(*client.last, client.outside);
+    if (client.last) out.request = requestText(*client.last, client.external);
     const bool isWritten =
         client.last && signOf(*client.last) == ResponseStatus::Good && isWrite(client.last->request.verb);
     if (isWritten && moment.isGone && moment.isGone(client.last->zxid)) {
@@ -145,14 +145,14 @@ bool hasNews(const PlacedClient& client, VirtualTime now) {
     const VirtualTime answered = client.last->at;
     const ResponseStatus sign = signOf(*client.last);
     if (sign == ResponseStatus::Waits || sign == ResponseStatus::Unknown || now - answered < NewsFor) return true;
-    if (sign == ResponseStatus::Good || client.outside) return false;
+    if (sign == ResponseStatus::Good || client.external) return false;
     return client.since <= answered || now - client.since < NewsFor;
 }
 
 }  // namespace
 
 ClientItem symbolOf(const PlacedClient& client) {
-    return {client.connection, client.outside, isWindowClient(client.name)};
+    return {client.connection, client.external, isWindowClient(client.name)};
 }
 
 std::vector<ClientCard> takeCards(std::vector<PlacedClient>& clients, const CardMoment& moment, NodeId selected) {

@@ -20,7 +20,7 @@ enum class ResponseStatus { Waits, Good, Bad, Unknown, Past };
 /// The symbol of a client at its node.
 struct ClientItem {
     ConnectionId connection;  ///< none: the client is not connected
-    bool outside = false;
+    bool external = false;
     bool writes = false;  ///< the client through which the window writes
     bool operator==(const ClientItem&) const = default;
 };

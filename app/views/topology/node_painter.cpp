@@ -154,7 +154,7 @@ void paintClients(QPainter& p, const NodeItem& node, const Layout& layout, const
         p.setPen(QPen(theme.request, 1));
         p.drawLine(tie.pointAt((layout.nodeRadius + 2) / tie.length()), at);
         p.setPen(QPen(theme.request, 1.5));
-        p.setBrush(node.clients[i].outside ? theme.request : theme.surface);
+        p.setBrush(node.clients[i].external ? theme.request : theme.surface);
         const qreal half = node.clients[i].writes ? 8 : 5;
         const QRectF box(at.x() - half, at.y() - half, 2 * half, 2 * half);
         p.drawRoundedRect(box, half * 0.4, half * 0.4);

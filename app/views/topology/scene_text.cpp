@@ -268,7 +268,7 @@ QString SceneText::explain(const ProposalView& p, const TraceIndex& index) {
 QString SceneText::explain(const ClientView& c, const RequestTracker& requests) {
     QStringList lines{tr("%1, on node %2").arg(shortSessionName(c.session, requests), QString::number(c.node.value))};
     if (isWindowClient(requests.clientOf(c.session))) lines << tr("The Write button uses this client.");
-    if (c.outside) lines << tr("This is an external client.");
+    if (c.external) lines << tr("This is an external client.");
     lines << tr("Session %1, timeout %2 ms.").arg(spelt(c.session)).arg(c.timeoutMs);
     return lines.join(QLatin1Char('\n'));
 }

@@ -316,10 +316,10 @@ TopologyCanvas::Hit TopologyCanvas::hitAt(QPointF point) const {
 
 std::optional<ChosenClient> TopologyCanvas::clientOf(const Hit& hit) const {
     if (const ClientCard* card = hit.card)
-        return ChosenClient{card->name, card->symbol.outside ? card->symbol.connection : ConnectionId()};
+        return ChosenClient{card->name, card->symbol.external ? card->symbol.connection : ConnectionId()};
     const ClientView* client = hit.client;
     if (!client || !m_requests) return {};
-    if (client->outside) return ChosenClient{m_requests->outsideName(client->session), client->connection};
+    if (client->external) return ChosenClient{m_requests->externalName(client->session), client->connection};
     const std::string& name = m_requests->clientOf(client->session);
     return name.empty() ? std::nullopt : std::optional(ChosenClient{name, {}});
 }

@@ -52,7 +52,7 @@ void TopologyCommands::deliver(const FlightView& message) const {
 void TopologyCommands::fillClientMenu(QMenu& menu, const ChosenClient& client) const {
     menu.setToolTipsVisible(true);
     const QString name = QString::fromStdString(client.name);
-    addMenuTitle(menu, client.outside ? name : tr("Client %1").arg(name));
+    addMenuTitle(menu, client.externalConnection ? name : tr("Client %1").arg(name));
     clientActions(menu, client);
 }
 

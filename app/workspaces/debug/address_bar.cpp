@@ -45,7 +45,7 @@ void AddressBar::refresh() {
     m_address->setMaximumWidth(letters * m_address->fontMetrics().horizontalAdvance(u'0'));
     std::set<SessionId> sessions;  // one that was cut off has its old connection for a while, too
     for (const auto& [connection, client] : m_context.run.index.clients())
-        if (client.outside && client.session) sessions.insert(client.session);
+        if (client.external && client.session) sessions.insert(client.session);
     const auto programs = static_cast<int>(sessions.size());
     m_count->setText(programs == 0 ? tr("No programs connected") : tr("%n program(s) connected", nullptr, programs));
 }

@@ -86,7 +86,7 @@ void ClientFaults::showClient(const PlacedClient* client) {
     // A client that is cut off loses its session, and can still be connected again.
     const std::string& selected = m_context.run.state.selectedClient();
     const std::string name = command::isClientName(selected) ? selected : std::string("client");
-    const ConnectionId outside = client && client->outside ? client->connection : ConnectionId();
+    const ConnectionId externalConnection = client && client->external ? client->connection : ConnectionId();
     const bool isAny = !selected.empty();
     const QString gone = isAny ? tr("This client has no session.") : tr("Select a client in the Sessions list first.");
     const QString nobody = client ? QString() : gone;
@@ -99,7 +99,7 @@ void ClientFaults::showClient(const PlacedClient* client) {
         const QString never = m_context.sink.whyNot(command);
         return never.isEmpty() ? other : never;
     };
-    for (ClientDeed deed : clientDeeds(name, outside, now)) {
+    for (ClientDeed deed : clientDeeds(name, externalConnection, now)) {
         if (std::holds_alternative<command::ExpireSession>(deed.command)) {
             const auto its = now.clients().find(client ? client->connection : ConnectionId());
             if (isNameless && its != now.clients().end())
@@ -109,7 +109,7 @@ void ClientFaults::showClient(const PlacedClient* client) {
         if (std::holds_alternative<command::DelayClient>(deed.command))
             offer(Delay, deed, whyNot(deed.command, isNameless ? nameless : nobody));
         if (deed.icon == Icon::Split && !std::holds_alternative<command::CutClient>(deed.command)) {
-            if (isNameless) deed.command = breakingOf(client->name, outside);
+            if (isNameless) deed.command = breakingOf(client->name, externalConnection);
             offer(Break, deed, whyNot(deed.command, away));
         }
     }

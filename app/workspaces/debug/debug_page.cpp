@@ -87,7 +87,7 @@ DebugPage::DebugPage(const Context& context, DebugHooks hooks, QWidget* parent)
     connect(&m_soon, &QTimer::timeout, this, &DebugPage::refresh);
     connect(&context.run.index, &TraceIndex::updated, this, &DebugPage::refreshLater);
     connect(&context.run.index, &TraceIndex::momentChanged, this, &DebugPage::refresh);
-    for (const auto signal : {&LiveStatus::outsideChanged, &LiveStatus::refreshAsked, &LiveStatus::trapChanged})
+    for (const auto signal : {&LiveStatus::connectionsChanged, &LiveStatus::refreshAsked, &LiveStatus::trapChanged})
         connect(&context.live, signal, this, &DebugPage::refresh);
     connect(&context.run.state, &ViewState::changed, m_faults, &ClientFaults::refresh);
 }
@@ -174,8 +174,8 @@ void DebugPage::refresh() {
 void DebugPage::chooseFirst() {
     if (!m_context.run.state.selectedClient().empty()) return;
     for (const auto& [connection, client] : m_context.run.index.live().clients()) {
-        const std::string& name = m_context.run.clients.requests.outsideName(client.session);
-        if (client.outside && !name.empty()) return m_context.run.state.selectClient(name);
+        const std::string& name = m_context.run.clients.requests.externalName(client.session);
+        if (client.external && !name.empty()) return m_context.run.state.selectClient(name);
     }
 }
 

@@ -55,7 +55,7 @@ CodePanel::CodePanel(const LiveStatus& live, QWidget* parent)
     connect(copy, &QPushButton::clicked, this,
             [this] { QGuiApplication::clipboard()->setText(m_code->toPlainText()); });
     connect(m_library, &QComboBox::currentIndexChanged, this, &CodePanel::fill);
-    connect(&live, &LiveStatus::outsideChanged, this, &CodePanel::fill);
+    connect(&live, &LiveStatus::connectionsChanged, this, &CodePanel::fill);
     dress();
     fill();
 }

@@ -16,7 +16,7 @@ struct CardLife {
 /// A program outside that is connected gets no bar: it may have stopped, and the trace would not tell.
 void RecipeCard::showLife(const SessionLife& session, std::int32_t timeoutMs) {
     runsOut = session.state != SessionLife::State::Renewed;
-    const bool isKnown = runsOut || !session.isOutside;
+    const bool isKnown = runsOut || !session.isExternal;
     sessionText = runsOut   ? lifetimeText(session)
                   : isKnown ? CardLife::tr("session")
                             : CardLife::tr("session timeout %1 s").arg(timeoutMs / 1000.0);

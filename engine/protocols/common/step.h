@@ -40,7 +40,7 @@ struct Persisted {
 
 struct ClientOpened {
     ConnectionId connection;
-    bool outside = false;
+    bool external = false;
     std::string address = "127.0.0.1";
     std::uint16_t port = 0;
 };

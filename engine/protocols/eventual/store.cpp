@@ -105,7 +105,7 @@ void Store::step(const Input& input, VirtualTime now, Effects& out) {
                    [&](const Persisted& i) { onPersisted(i.id, out); },
                    [&](const ClientOpened& i) {
                        m_connections[i.connection] = {};
-                       emitEvent(out, trace::ClientConnected{i.connection, i.outside});
+                       emitEvent(out, trace::ClientConnected{i.connection, i.external});
                    },
                    [&](const ClientReceived& i) { onBytes(i.connection, i.bytes, out); },
                    [&](const ClientClosed& i) { forget(i.connection, say<Phrase::ClientClosed>(), out); },

@@ -83,19 +83,19 @@ std::optional<Error> Collector::readInto(Run& run) {
 }
 
 std::uint64_t Collector::note(VirtualTime at, NodeId server, const trace::Emitted& what, std::uint64_t cause) {
-    return hold(at, server, trace::withTexts(what.event, ofOutside(what.text.value_or(Text())), {}), cause);
+    return hold(at, server, trace::withTexts(what.event, internExternalText(what.text.value_or(Text())), {}), cause);
 }
 
 std::uint64_t Collector::note(VirtualTime at, const trace::Event& event, const std::pair<Text, Text>& texts,
                               std::uint64_t cause) {
     const std::uint64_t out =
-        hold(at, {}, trace::withTexts(event, ofOutside(texts.first), ofOutside(texts.second)), cause);
+        hold(at, {}, trace::withTexts(event, internExternalText(texts.first), internExternalText(texts.second)), cause);
     if (cause == 0 && m_own.contains(texts.first.english)) m_speakers[out] = texts.first.english;
     return out;
 }
 
-trace::TextRef Collector::ofOutside(const Text& text) {
-    std::vector<trace::TextRef>& texts = m_runs.at(Outside).texts;
+trace::TextRef Collector::internExternalText(const Text& text) {
+    std::vector<trace::TextRef>& texts = m_runs.at(ExternalRun).texts;
     texts.push_back(m_journal.text(text));
     return {static_cast<std::uint32_t>(texts.size() - 1)};
 }
@@ -107,7 +107,7 @@ std::uint64_t Collector::hold(VirtualTime at, NodeId server, const trace::Event&
     record.cause = cause;
     record.node = server;
     record.event = event;
-    m_runs.at(Outside).waiting.push_back(record);
+    m_runs.at(ExternalRun).waiting.push_back(record);
     return record.seq;
 }
 
@@ -218,18 +218,18 @@ void Collector::tell(Run& run) {
     };
     if (auto* e = std::get_if<trace::ClientConnected>(&record.event)) {
         m_clients[{run.node, e->connection}] = {++m_lastClient};
-        e->outside = !ownAt(run.node, e->connection);
+        e->external = !ownAt(run.node, e->connection);
     }
     const auto* call = std::get_if<trace::ClientCall>(&record.event);
     if (call && m_journal.cause() == 0) m_journal.setCause(commandBehind(run.node, call->connection));
-    if (&run == &m_runs.at(Outside) && m_journal.cause() == 0) m_journal.setCause(causeOfNote(record.seq));
+    if (&run == &m_runs.at(ExternalRun) && m_journal.cause() == 0) m_journal.setCause(causeOfNote(record.seq));
     OwnClient* hears = nullptr;
     if (const auto* response = trace::as<trace::ClientReturn>(record)) hears = ownAt(run.node, response->connection);
     if (const auto* event = trace::as<trace::WatchFired>(record)) hears = ownAt(run.node, event->connection);
     if (const auto* expired = trace::as<trace::SessionExpired>(record)) {
         // A session that was silent for too long has its timer as the cause.
         const auto ordered = m_ending.extract(expired->session);
-        if (ordered && m_journal.cause() == 0) m_journal.setCause(seqOf(m_runs.at(Outside), ordered.mapped()));
+        if (ordered && m_journal.cause() == 0) m_journal.setCause(seqOf(m_runs.at(ExternalRun), ordered.mapped()));
     }
     trace::visitFields(record.event, rename);
     run.seqs.push_back(write(run, record));
@@ -250,7 +250,7 @@ std::uint64_t Collector::heardBy(OwnClient& client) const {
 
 /// Seq of the newest command that was written, and removes those before it; 0: none was.
 std::uint64_t Collector::newestOf(std::deque<std::uint64_t>& commands) const {
-    const Run& run = m_runs.at(Outside);
+    const Run& run = m_runs.at(ExternalRun);
     while (commands.size() > 1 && seqOf(run, commands[1]) != 0)
         commands.pop_front();
     return commands.empty() ? 0 : seqOf(run, commands.front());
@@ -336,7 +336,7 @@ void Collector::finishFound(Run& run) {
 std::uint64_t Collector::onStarted(NodeId node) {
     if (m_alive.contains(node)) onKilled(node);  // the end of its earlier process was not announced
     const auto by = m_startedBy.find(node);
-    if (by != m_startedBy.end()) m_journal.setCause(seqOf(m_runs.at(Outside), by->second));
+    if (by != m_startedBy.end()) m_journal.setCause(seqOf(m_runs.at(ExternalRun), by->second));
     m_alive.insert(node);
     std::erase_if(m_clients, [node](const auto& client) { return client.first.first == node; });
     return say(node, Event{trace::NodeStarted{++m_incarnations[node]}});

@@ -21,7 +21,7 @@ namespace qs::control {
 class Collector {
 public:
     /// `origin`: time 0 of the trace, on the monotonic clock.
-    explicit Collector(VirtualTime origin) : m_origin(origin) { m_runs[Outside]; }
+    explicit Collector(VirtualTime origin) : m_origin(origin) { m_runs[ExternalRun]; }
 
     /// Takes sections of the trace of `server`, see channel.h. Errors name the place. After an error nothing more of
     /// this process can be read.
@@ -82,7 +82,7 @@ private:
         bool ended = false;
     };
     using RunId = std::uint32_t;
-    static constexpr RunId Outside = std::numeric_limits<RunId>::max();  ///< greater than any process's id
+    static constexpr RunId ExternalRun = std::numeric_limits<RunId>::max();  ///< greater than any process's id
 
     /// One direction of a connection.
     struct Lane {
@@ -105,7 +105,7 @@ private:
     using LinkKey = std::pair<LinkName, std::set<NodeId>>;  ///< name and both ends
 
     /// Adds a text to those of the records from note(), and returns its index there.
-    trace::TextRef ofOutside(const Text& text);
+    trace::TextRef internExternalText(const Text& text);
     std::uint64_t hold(VirtualTime at, NodeId server, const trace::Event& event, std::uint64_t cause);
     std::optional<Error> readInto(Run& run);
     bool hasBegun();

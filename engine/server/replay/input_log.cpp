@@ -292,7 +292,7 @@ void put(Writer& w, const node::Input& input) {
                    [&](const zab::Input& e) { std::visit(ofPeers, e); },
                    [&](const node::ClientOpened& e) {
                        client(Kind::ClientOpened, e.connection);
-                       w.boolean(e.outside);
+                       w.boolean(e.external);
                        w.string(e.address);
                        w.i32(e.port);
                    },
@@ -340,7 +340,7 @@ Result<node::Input> readInput(Reader& r) {
             return node::Input{zab::Input{zab::Persisted{std::uint64_t{number} << 32U | connection()}}};
         case Kind::ClientOpened: {
             node::ClientOpened out{ConnectionId{number}};
-            out.outside = r.boolean();
+            out.external = r.boolean();
             out.address = r.string();
             out.port = static_cast<std::uint16_t>(r.i32());
             return node::Input{std::move(out)};

@@ -63,7 +63,7 @@ void ClientConnections::open(const ClientOpened& opened, StepContext& ctx) {
     c.openedMs = ctx.wallMs();
     c.lastReceivedAt = ctx.now;
     c.who = {{"ip", opened.address}};
-    ctx.emitEvent(trace::ClientConnected{c.id, opened.outside});
+    ctx.emitEvent(trace::ClientConnected{c.id, opened.external});
     if (ctx.config.rules.skipAcl) ctx.emitEvent(trace::Authenticated{c.id, {}, tree::superuserHash()});
 }
 

@@ -85,8 +85,9 @@ std::string totalsText(const Totals& t, Protocol protocol) {
         "  transactions committed: {}; {}\n"
         "  faults: {} ({} outside the fault model); epoch changes: {}; leader changes: {}; syncs: {} DIFF, {} TRUNC, "
         "{} SNAP\n",
-        t.acknowledged, t.operations, t.lost, t.committed, size, t.faults, t.outside, t.epochs, t.leaderChanges,
-        syncsOf(t, trace::SyncMode::Diff), syncsOf(t, trace::SyncMode::Trunc), syncsOf(t, trace::SyncMode::Snap));
+        t.acknowledged, t.operations, t.lost, t.committed, size, t.faults, t.outOfModelFaults, t.epochs,
+        t.leaderChanges, syncsOf(t, trace::SyncMode::Diff), syncsOf(t, trace::SyncMode::Trunc),
+        syncsOf(t, trace::SyncMode::Snap));
 }
 
 /// The checks on the runs, then those on the campaign itself.
@@ -156,7 +157,7 @@ std::string toJson(const SwarmResult& r, const std::string& replay, double cpuSe
                                 {"epochs", t.epochs},
                                 {"leaderChanges", t.leaderChanges},
                                 {"faults", t.faults},
-                                {"outsideFaults", t.outside},
+                                {"outsideFaults", t.outOfModelFaults},
                                 {"syncs",
                                  {{"DIFF", syncsOf(t, trace::SyncMode::Diff)},
                                   {"TRUNC", syncsOf(t, trace::SyncMode::Trunc)},

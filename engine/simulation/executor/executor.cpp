@@ -197,7 +197,7 @@ Response Executor::run(const command::ClientStart& c) {
 
 Response Executor::run(const command::ClientRequest& c) {
     const ClientInfo client = m_target.client(c.client);
-    if (client.external) return reject(say<Phrase::ClientIsOutside>(c.client));
+    if (client.external) return reject(say<Phrase::ClientIsExternal>(c.client));
     if (!client.builtIn) return reject(say<Phrase::NoSuchClient>(c.client));
     if (m_target.recipes().has(c.client)) return reject(say<Phrase::ClientRunsRecipe>(c.client));
     Text reason = recipe::refusal(client.process.state, c.client);
@@ -218,7 +218,7 @@ Response Executor::run(const command::ClientAct& c) {
     const recipe::Crew& recipes = m_target.recipes();
     const std::string name = recipes.clientOf(c);
     const ClientInfo client = m_target.client(name);
-    if (client.external) return reject(say<Phrase::ClientIsOutside>(name));
+    if (client.external) return reject(say<Phrase::ClientIsExternal>(name));
     const auto process = client.builtIn ? std::optional(client.process) : std::nullopt;
     if (Text reason = recipes.refusal(c, name, process); !reason.empty()) return reject(std::move(reason));
     accept();

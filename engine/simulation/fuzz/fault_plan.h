@@ -13,7 +13,7 @@ namespace qs::campaign {
 /// Draws a crash, a freeze or a cut, as command text. The command may be impossible when it is executed.
 std::string drawFault(const Membership& membership, Rng& rng);
 /// Draws a disk fault: a crash or loss of power between two file operations, a full, failing or slow disk, no free file
-/// descriptors, or short writes. outside_faults.h draws damage.
+/// descriptors, or short writes. out_of_model_faults.h draws damage.
 std::string drawDiskFault(const Membership& membership, Rng& rng);
 /// Draws a fault of messages: a hold, a delivery of held messages, a delay, a clog, a broken connection, or a lost
 /// vote.

@@ -8,7 +8,7 @@
 #include "engine/simulation/fuzz/client_program.h"
 #include "engine/simulation/fuzz/fault_plan.h"
 #include "engine/simulation/fuzz/hostile_bytes.h"
-#include "engine/simulation/fuzz/outside_faults.h"
+#include "engine/simulation/fuzz/out_of_model_faults.h"
 #include "engine/simulation/fuzz/storm_run.h"
 
 namespace qs::campaign {
@@ -106,7 +106,7 @@ public:
 private:
     void note(const trace::Record& r) override {
         m_goals.observe(r, m_simulator.tables());
-        m_outsideFaults.observe(r, m_simulator.tables());
+        m_outOfModelFaults.observe(r, m_simulator.tables());
         Totals& t = m_result.totals;
         if (trace::as<trace::Committed>(r)) ++t.committed;
         if (const auto* sync = trace::as<trace::SyncChosen>(r)) ++t.syncs[sync->mode];
@@ -207,11 +207,11 @@ private:
     /// until enough has happened with all replicas.
     void harmADisk() {
         if (!enoughHappened()) return;
-        const auto commands = m_outsideFaults.draw(m_simulator.tables(), m_rng);
+        const auto commands = m_outOfModelFaults.draw(m_simulator.tables(), m_rng);
         for (const std::string& command : commands)
             execute(command);
         if (!commands.empty()) ++m_result.totals.faults;
-        m_result.totals.outside = m_outsideFaults.outside();
+        m_result.totals.outOfModelFaults = m_outOfModelFaults.outOfModelCount();
     }
 
     void hostileConnection() {
@@ -233,7 +233,7 @@ private:
         const std::string command = late ? drawLeaderChange(m_rng) : drawAnyFault();
         // While a disk skips syncs, only harmADisk() may switch a computer off.
         const bool power = command.find("poweroff") != std::string::npos;
-        if ((power && m_outsideFaults.lying()) || !execute(command)) return;
+        if ((power && m_outOfModelFaults.lying()) || !execute(command)) return;
         ++m_result.totals.faults;
         if (!m_rng.chance(1, 4)) return;
         m_pauseFrom = m_simulator.now() + VirtualTime::ofMs(200);
@@ -246,7 +246,7 @@ private:
         VirtualTime nextFault = m_simulator.now() + VirtualTime::ofMs(1000);
         while (!over() && m_simulator.now() < MaxFaultPhase && (m_simulator.now() < FaultPhase || !enoughHappened())) {
             load();
-            if (m_rottenDisks && m_rng.chance(1, m_outsideFaults.lying() ? 20 : 60)) harmADisk();
+            if (m_rottenDisks && m_rng.chance(1, m_outOfModelFaults.lying() ? 20 : 60)) harmADisk();
             if (m_hostileClients && m_rng.chance(1, 40)) hostileConnection();
             if (m_simulator.now() >= nextFault) {
                 fault();
@@ -417,7 +417,7 @@ private:
     }
 
     GoalWatch m_goals{m_simulator.membership()};
-    OutsideFaults m_outsideFaults{m_simulator.membership()};
+    OutOfModelFaults m_outOfModelFaults{m_simulator.membership()};
     std::vector<ClientProgram> m_clients;
     std::set<std::string> m_granted;
     check::RegisterHistory m_registers;

@@ -22,7 +22,7 @@ void Totals::add(const Totals& other) {
     epochs += other.epochs;
     leaderChanges += other.leaderChanges;
     faults += other.faults;
-    outside += other.outside;
+    outOfModelFaults += other.outOfModelFaults;
     for (const auto& [mode, count] : other.syncs)
         syncs[mode] += count;
     records += other.records;

@@ -41,7 +41,7 @@ struct Totals {
     std::uint64_t faults = 0;              ///< faults injected, and commands drawn that end faults
     /// Faults outside the fault model, drawn only where the ensemble must survive them all the same. They are counted
     /// in `faults`, too.
-    std::uint64_t outside = 0;
+    std::uint64_t outOfModelFaults = 0;
     std::map<trace::SyncMode, std::uint64_t> syncs;
     std::uint64_t records = 0;
     VirtualTime simulated;

@@ -196,7 +196,7 @@ bool OperatorActions::isQuorumAlone(NodeId id) const {
 }
 
 /// Restores a server's backup, or takes one if there is none. All other servers must be idle and hold the data that the
-/// restored disk loses (see outside_faults.h).
+/// restored disk loses (see out_of_model_faults.h).
 void OperatorActions::restoreBackup() {
     const NodeId id = m_cluster.randomServer();
     const fs::path copy = m_cluster.at(id).folder() / "copy";

@@ -38,7 +38,7 @@ inline constexpr Words<trace::Role, 5> RoleKeywords{{{"down", trace::Role::Down}
                                                      {"observing", trace::Role::Observing}}};
 inline constexpr Words<trace::CommandSource, 4> SourceKeywords{{{"user", trace::CommandSource::User},
                                                                 {"scenario", trace::CommandSource::Scenario},
-                                                                {"external", trace::CommandSource::OutsideClient},
+                                                                {"external", trace::CommandSource::ExternalClient},
                                                                 {"campaign", trace::CommandSource::Campaign}}};
 inline constexpr Words<trace::SyncMode, 3> SyncKeywords{
     {{"diff", trace::SyncMode::Diff}, {"trunc", trace::SyncMode::Trunc}, {"snap", trace::SyncMode::Snap}}};

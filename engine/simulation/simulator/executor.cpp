@@ -97,7 +97,7 @@ public:
     }
     /// A program that connects may inherit the name of its earlier session or connection.
     bool isNameTaken(const std::string& name, trace::CommandSource source) const override {
-        const bool mayInherit = source == trace::CommandSource::OutsideClient;
+        const bool mayInherit = source == trace::CommandSource::ExternalClient;
         return m_sim.clients.find(name) || (!mayInherit && m_sim.clientNetwork.isExternal(name));
     }
     void startClient(const command::ClientStart& start, std::vector<NodeId> servers) override {
@@ -240,7 +240,7 @@ public:
     }
     Response run(const command::ResetClient& c) {
         if (c.after != 0 && m_clientNetwork.externalConnection(c.client))
-            return reject(say<Phrase::OutsideClientResetsAtOnce>());
+            return reject(say<Phrase::ExternalResetIsImmediate>());
         return Executor::run(c);
     }
 

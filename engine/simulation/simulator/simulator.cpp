@@ -172,8 +172,8 @@ std::vector<NodeId> Simulator::nodes(const command::Selection& selection) const 
 }
 
 bool Simulator::hasClient(const std::string& name) const {
-    if (const ConnectionId outside = m_simulation->clientNetwork.externalConnection(name))
-        return static_cast<bool>(m_simulation->clientNetwork.find(outside)->session);
+    if (const ConnectionId external = m_simulation->clientNetwork.externalConnection(name))
+        return static_cast<bool>(m_simulation->clientNetwork.find(external)->session);
     const SimClient* builtIn = m_simulation->clients.find(name);
     return builtIn && builtIn->connection && builtIn->machine.session();
 }

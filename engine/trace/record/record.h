@@ -43,7 +43,7 @@ enum class DurableKind : std::uint8_t { Txn, Truncation, Snapshot, AcceptedEpoch
 /// write(2) takes a part of the bytes.
 enum class DiskState : std::uint8_t { Ok, Full, Failing, Lying, Slow, Held, NoFiles, Short };
 enum class SyncMode : std::uint8_t { Diff, Trunc, Snap };
-enum class CommandSource : std::uint8_t { User, Scenario, OutsideClient, Campaign };
+enum class CommandSource : std::uint8_t { User, Scenario, ExternalClient, Campaign };
 enum class DropReason : std::uint8_t { ConnectionBroken, ReceiverDown, Superseded, Lost };
 using command::Spread;
 enum class LinkState : std::uint8_t { Up, Cut };
@@ -296,9 +296,9 @@ QS_FIELDS(ServingStopped);
 
 struct ClientConnected {
     ConnectionId connection;
-    bool outside;
+    bool external;
 };
-QS_FIELDS(ClientConnected, connection, outside);
+QS_FIELDS(ClientConnected, connection, external);
 struct ClientDisconnected {
     ConnectionId connection;
     SessionId session;

@@ -68,7 +68,7 @@ public:
                 return tr("command (user): %1", command);
             case CommandSource::Scenario:
                 return tr("command (scenario): %1", command);
-            case CommandSource::OutsideClient:
+            case CommandSource::ExternalClient:
                 return tr("command (external client): %1", command);
             case CommandSource::Campaign:
                 return tr("command (fuzzer): %1", command);
@@ -333,8 +333,8 @@ public:
     // --- Clients, sessions and watches -----------------------------------------------------------------------------
 
     Description operator()(const ClientConnected& e) const {
-        return e.outside ? tr("%1 connected (external)", client(e.connection))
-                         : tr("%1 connected", client(e.connection));
+        return e.external ? tr("%1 connected (external)", client(e.connection))
+                          : tr("%1 connected", client(e.connection));
     }
     Description operator()(const ClientDisconnected& e) const {
         const std::string known = m_presentation.clientOf(e.session);

@@ -27,7 +27,7 @@ bool isNotable(const Record& record) {
             [](const Of<PaxosEvents> auto&) { return true; },
             [](const Of<StoreEvents> auto&) { return true; },
             [](const Of<Never> auto&) { return false; },
-            [](const CommandIssued& e) { return e.source != CommandSource::OutsideClient; },
+            [](const CommandIssued& e) { return e.source != CommandSource::ExternalClient; },
             [](const Persisted& e) { return e.what == DurableKind::Truncation || e.what == DurableKind::Snapshot; },
             // The first start of a replica finds an empty disk, which is not notable.
             [](const DiskRead& e) { return e.last != Zxid{} || e.torn || e.unfinished; },

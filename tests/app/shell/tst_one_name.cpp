@@ -144,22 +144,22 @@ struct Bench : CommandSink {
         QVERIFY2(lab.execute(command::parse(text).value(), trace::CommandSource::User, false), text.c_str());
         pass(500);
     }
-    void outside(const command::Command& command) {
-        QVERIFY(lab.execute(command, trace::CommandSource::OutsideClient, false));
+    void executeExternal(const command::Command& command) {
+        QVERIFY(lab.execute(command, trace::CommandSource::ExternalClient, false));
     }
     /// A program with the name `name` opens a session, and asks for the lock with `identifier` in its znode.
     void join(std::uint32_t number, const std::string& name, const std::string& identifier) {
         const ConnectionId connection{number};
         codec::ConnectRequest request;
         request.timeoutMs = 30'000;
-        outside(command::ConnectionOpen{connection, NodeId{1}});
-        outside(command::NameClient{connection, name});
-        outside(command::ConnectionSend{connection, codec::encodeConnectRequest(request)});
+        executeExternal(command::ConnectionOpen{connection, NodeId{1}});
+        executeExternal(command::NameClient{connection, name});
+        executeExternal(command::ConnectionSend{connection, codec::encodeConnectRequest(request)});
         pass(200);
         constexpr std::int32_t EphemeralSequential = 3;
         const tree::CreateRequest create{
             "/f00__lock__", tree::Data(identifier), {{tree::AllPerms, "world", "anyone"}}, EphemeralSequential};
-        outside(command::ConnectionSend{connection, codec::encodeRequest(1, create)});
+        executeExternal(command::ConnectionSend{connection, codec::encodeRequest(1, create)});
         pass(200);
     }
     /// Starts `worker.py IDENTIFIER` as the process `number`, which is the number of its connection, too.
@@ -168,7 +168,7 @@ struct Bench : CommandSink {
         join(number, programs.choose({"worker", number, identifier}, useOf), identifier);
     }
     void kill(std::uint32_t number) {
-        outside(command::ConnectionClose{ConnectionId{number}});
+        executeExternal(command::ConnectionClose{ConnectionId{number}});
         ended.insert(number);
     }
     void rename(std::uint32_t number, const std::string& before, const std::string& name) {
@@ -287,7 +287,7 @@ private slots:
         Bench b;
         b.start(1, "worker-a");
         const tree::CreateRequest create{"/a", tree::Data(""), {{tree::AllPerms, "world", "anyone"}}, 0};
-        b.outside(command::ConnectionSend{ConnectionId{1}, codec::encodeRequest(2, create)});
+        b.executeExternal(command::ConnectionSend{ConnectionId{1}, codec::encodeRequest(2, create)});
         b.pass(200);
         QAbstractItemView& view = b.sessions();
         auto* znodes = b.window.findChild<ZnodePanel*>();

@@ -143,14 +143,14 @@ private slots:
         QCOMPARE(violationsOf("Z-11", suite), std::uint64_t{0});
         QCOMPARE(violationsOf("Z-11", copy), std::uint64_t{1});
     }
-    void theChannelDecidesWhatIsOutsideTheModel_data() {
+    void channelDeterminesWhetherFaultIsOutOfModel_data() {
         QTest::addColumn<trace::Channel>("channel");
         QTest::addColumn<bool>("outside");
         QTest::newRow("connection") << trace::Channel::Quorum << true;
         QTest::newRow("votes") << trace::Channel::Election << false;
         QTest::newRow("datagrams") << trace::Channel::Datagram << false;
     }
-    void theChannelDecidesWhatIsOutsideTheModel() {
+    void channelDeterminesWhetherFaultIsOutOfModel() {
         QFETCH(const trace::Channel, channel);
         QFETCH(const bool, outside);
         const std::array<trace::Event, 2> faults{trace::MessageDropped{1, trace::DropReason::Lost, channel},

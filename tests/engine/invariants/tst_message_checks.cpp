@@ -217,7 +217,7 @@ private slots:
         t.h.say(1, trace::MessageDropped{b, trace::DropReason::ConnectionBroken});
         QCOMPARE(t.order(), std::size_t{0});
     }
-    void aLossInsideAConnectionIsOutsideTheModel() {
+    void lossOnLiveConnectionIsOutOfModel() {
         Talk t;
         const auto a = t.send(3, 1, MessageKind::Proposal);
         const auto b = t.send(3, 1, MessageKind::Commit);

@@ -307,7 +307,7 @@ void StripPainter::paintEvent(QPainter& p, const trace::Record& r) const {
         p.drawLine(at + QPointF(-5, -5), at + QPointF(5, 5));
         p.drawLine(at + QPointF(-5, 5), at + QPointF(5, -5));
     } else if (const auto* command = trace::as<trace::CommandIssued>(r)) {
-        if (command->source == trace::CommandSource::OutsideClient) return;
+        if (command->source == trace::CommandSource::ExternalClient) return;
         put(m_theme.accent);
         p.drawPolygon(QPolygonF{at + QPointF(0, -8), at + QPointF(9, -4), at + QPointF(0, 0)});
         p.setPen(QPen(m_theme.accent, 1.4));

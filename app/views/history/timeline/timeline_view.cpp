@@ -93,7 +93,7 @@ void TimelineView::dropStripsFrom(double pixel) {
 
 void TimelineView::setClients(const ClientInfo& clients) {
     m_clients = &clients;
-    m_timeline.setPrograms([&clients](SessionId session) { return programOf(clients.requests.outsideName(session)); });
+    m_timeline.setPrograms([&clients](SessionId session) { return programOf(clients.requests.externalName(session)); });
     relayout();
 }
 

@@ -133,18 +133,18 @@ private slots:
         playsToTheSame(live);
     }
 
-    void bytesOfOutsideClientsAndTheirKeepAlives() {
+    void replaysExternalClientBytesAndKeepAlives() {
         Live live{SimulatorRun(someConfig())};
         live.pass(3000);
         const ConnectionId c{1};
-        const auto outside = [&](const command::Command& command, bool keepAlive) {
-            QVERIFY(live.run.execute(command, trace::CommandSource::OutsideClient, keepAlive).ok());
+        const auto executeExternal = [&](const command::Command& command, bool keepAlive) {
+            QVERIFY(live.run.execute(command, trace::CommandSource::ExternalClient, keepAlive).ok());
             live.run.runUntil(live.run.simulator().now());
         };
-        outside(command::ConnectionOpen{c, NodeId{1}}, false);
-        outside(command::ConnectionSend{c, "ruok"}, false);
+        executeExternal(command::ConnectionOpen{c, NodeId{1}}, false);
+        executeExternal(command::ConnectionSend{c, "ruok"}, false);
         live.pass(200);
-        outside(command::ConnectionClose{c}, true);
+        executeExternal(command::ConnectionClose{c}, true);
         live.user("kill 1");
         playsToTheSame(live);
         QVERIFY(live.text().find("close  # keep-alive\n") != std::string::npos);
@@ -264,9 +264,9 @@ private slots:
         QVERIFY(text.read() == whole);
     }
 
-    void numbersOfOutsideConnectionsAreKept() {
-        QCOMPARE(lastOutsideConnection(read("conn 7 open 1\nconn 3 open 2\nkill 1\n")), ConnectionId{7});
-        QCOMPARE(lastOutsideConnection(read("kill 1\n")), ConnectionId{});
+    void findsHighestExternalConnectionId() {
+        QCOMPARE(lastExternalConnection(read("conn 7 open 1\nconn 3 open 2\nkill 1\n")), ConnectionId{7});
+        QCOMPARE(lastExternalConnection(read("kill 1\n")), ConnectionId{});
     }
 };
 

@@ -66,11 +66,11 @@ private slots:
                                                      command::ConnectionSend{connection, test::handshake()},
                                                      command::ConnectionSend{connection, closeSession}};
                 for (const command::Command& each : commands) {
-                    QVERIFY(run.execute(each, trace::CommandSource::OutsideClient, false).ok());
+                    QVERIFY(run.execute(each, trace::CommandSource::ExternalClient, false).ok());
                     run.runUntil(run.simulator().now() + VirtualTime::ofMs(60));
                 }
                 // The server may have ended the connection already.
-                (void)run.execute(command::ConnectionClose{connection}, trace::CommandSource::OutsideClient, false);
+                (void)run.execute(command::ConnectionClose{connection}, trace::CommandSource::ExternalClient, false);
                 run.runUntil(run.simulator().now() + VirtualTime::ofMs(60));
                 QVERIFY(run.takeBatch().findings.empty());
                 run.simulator().takeClientOutput();

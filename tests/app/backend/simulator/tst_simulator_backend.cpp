@@ -55,7 +55,7 @@ public:
         connect(ensemble, &Backend::leaderChanged, this, [this](NodeId now) { leader = now; });
         connect(ensemble, &Backend::paceChanged, this, [this](double, const Text& why) { paces.append(english(why)); });
         connect(ensemble, &Backend::endpointsChanged, this, [this](const QList<Endpoint>& now) { endpoints = now; });
-        connect(ensemble, &Backend::clientsChanged, this, [this](const QList<OutsideClient>& now) { clients = now; });
+        connect(ensemble, &Backend::clientsChanged, this, [this](const QList<ExternalClient>& now) { clients = now; });
         connect(ensemble, &Backend::failed, this, [this](const Text& text) { failures.append(english(text)); });
         connect(ensemble, &Backend::portsBusy, this, [this](const Text& text) { busy.append(english(text)); });
         connect(ensemble, &Backend::logged, this, [this](const Text& line) { log.append(english(line)); });
@@ -64,7 +64,7 @@ public:
         connect(ensemble, &Backend::runReported, this, [this](const QString& text) { runs.append(text); });
         connect(ensemble, &Backend::rateMeasured, this, [this](double records, double) { rates.append(records); });
         connect(ensemble, &Backend::lessonMoved, this, [this](const LessonPlace& now) { lesson = now; });
-        connect(ensemble, &Backend::outsideWaits, this, [this](bool on) { waits.append(on); });
+        connect(ensemble, &Backend::externalClientDelayed, this, [this](bool on) { waits.append(on); });
         handle.start();
     }
 
@@ -131,7 +131,7 @@ public:
     QList<bool> waits;
     LessonPlace lesson;
     QList<Endpoint> endpoints;
-    QList<OutsideClient> clients;
+    QList<ExternalClient> clients;
     NodeId leader;
 };
 
@@ -333,7 +333,7 @@ private slots:
     }
 
     /// A client of the wall clock waits for the calm pace, and is told to the user.
-    void aSlowPaceTellsThatAnOutsideClientWaits() {
+    void reportsExternalClientDelayedByLowSpeed() {
         SimulatorBackendOptions options = quick();
         options.clientPort = 24440;
         Consumer consumer(options);
@@ -539,7 +539,7 @@ private slots:
     }
 
     /// Requests of outside clients, whose records come after the last event of a turn, meet a goal, too.
-    void aRequestFromOutsideMeetsTheGoal() {
+    void externalRequestMeetsGoal() {
         SimulatorBackendOptions options = quick();
         options.clientPort = 24430;
         Consumer consumer(options);

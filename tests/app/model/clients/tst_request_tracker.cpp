@@ -166,18 +166,18 @@ private slots:
         open(51, killed, false);
         b.ensemble.record(b.ensemble.Leader, trace::ClientDisconnected{ConnectionId{51}, killed, {}});
         open(53, fresh, false);
-        QCOMPARE(b.tracker.outsideName(fresh), std::string("python3"));
-        QCOMPARE(b.tracker.outsideName(killed), std::string("python3 #1"));
+        QCOMPARE(b.tracker.externalName(fresh), std::string("python3"));
+        QCOMPARE(b.tracker.externalName(killed), std::string("python3 #1"));
         open(55, killed, true);  // it was not killed: the newest connection has the name
-        QCOMPARE(b.tracker.outsideName(killed), std::string("python3"));
-        QCOMPARE(b.tracker.outsideName(fresh), std::string("python3 #2"));
+        QCOMPARE(b.tracker.externalName(killed), std::string("python3"));
+        QCOMPARE(b.tracker.externalName(fresh), std::string("python3 #2"));
         b.ensemble.record(b.ensemble.Leader, trace::SessionExpired{killed});
         open(57, SessionId{0x79}, false);  // the same program with its next session
-        QCOMPARE(b.tracker.outsideName(killed), std::string("python3"));
-        QCOMPARE(b.tracker.outsideName(SessionId{0x79}), std::string("python3"));
+        QCOMPARE(b.tracker.externalName(killed), std::string("python3"));
+        QCOMPARE(b.tracker.externalName(SessionId{0x79}), std::string("python3"));
     }
 
-    void an_outside_client_keeps_its_requests_under_another_name() {
+    void renamedExternalClientKeepsRequests() {
         Bench b;
         const ConnectionId connection{51};
         const SessionId session{0x77};
@@ -185,9 +185,9 @@ private slots:
         b.ensemble.record(b.ensemble.Leader, trace::SessionOpened{connection, session, 4000, false});
         b.ensemble.record(b.ensemble.Leader, trace::ClientCall{connection, session, 1, 4, b.ensemble.text("/a")});
         b.ensemble.flush();
-        QCOMPARE(b.tracker.outsideName(session), std::string("client 1"));
+        QCOMPARE(b.tracker.externalName(session), std::string("client 1"));
         b.run("name conn 51 billing");
-        QCOMPARE(b.tracker.outsideName(session), std::string("billing"));
+        QCOMPARE(b.tracker.externalName(session), std::string("billing"));
         b.ensemble.record(b.ensemble.Leader,
                           trace::ClientReturn{connection, session, 1, 4, tree::ErrorCode::Ok, {}, 0});
         b.ensemble.flush();

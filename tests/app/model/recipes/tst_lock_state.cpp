@@ -362,7 +362,7 @@ private slots:
     void the_session_of_a_program_runs_out_from_its_cut() {
         Bench b;
         b.joinAsProgram("a", 0);
-        QVERIFY(b.look().queue.at(0).life.isOutside);
+        QVERIFY(b.look().queue.at(0).life.isExternal);
         b.ensemble.pass(10'000);
         b.ensemble.record({}, trace::ClientLinkChanged{b.ensemble.text("a"), 0b1110, {}});
         b.ensemble.pass(2000);

@@ -17,7 +17,8 @@ private slots:
         Run run(trace::Setting{Membership::ofSize(3, 0)});
         ensemble.observer = [&run](const trace::Batch& batch) { run.append(batch); };
         const SessionId session{0x77};
-        ensemble.record({}, trace::CommandIssued{trace::CommandSource::OutsideClient, ensemble.text("conn 51 open 1")});
+        ensemble.record({},
+                        trace::CommandIssued{trace::CommandSource::ExternalClient, ensemble.text("conn 51 open 1")});
         ensemble.record(ensemble.Leader, trace::ClientConnected{ConnectionId{51}, true});
         ensemble.apply(tree::CreateSessionTxn{4000}, session);
         ensemble.record(ensemble.Leader, trace::SessionOpened{ConnectionId{51}, session, 4000, false});

@@ -267,8 +267,8 @@ private:
             add(trace::ReadOnlyChanged{on, At});
     }
     void clients() {
-        for (const bool outside : {false, true})
-            add(trace::ClientConnected{Connection, outside});
+        for (const bool external : {false, true})
+            add(trace::ClientConnected{Connection, external});
         add(trace::ClientDisconnected{Connection, Session, text(say<Phrase::ClientHasSeenMore>(At))});
         for (const std::int32_t opcode : {1, 4, 999})
             for (const char* path : {"", "/a"}) {

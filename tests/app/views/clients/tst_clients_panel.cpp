@@ -122,7 +122,7 @@ private slots:
     }
 
     /// Only its program can close the session; the menu says so.
-    void the_connection_of_an_outside_program_can_be_broken() {
+    void breaksConnectionOfExternalClient() {
         Bench b;
         const SessionId session{0x77};
         b.ensemble.apply(tree::CreateSessionTxn{4000}, session);

@@ -107,7 +107,7 @@ private slots:
     void clients_are_listed_with_node_and_session() {
         Bench b;
         QVERIFY(b.none->isVisible());
-        const QList<OutsideClient> clients{{ConnectionId{7}, NodeId{2}, u"127.0.0.1:51034"_s}};
+        const QList<ExternalClient> clients{{ConnectionId{7}, NodeId{2}, u"127.0.0.1:51034"_s}};
         b.panel.setClients(clients);
         QVERIFY(!b.none->isVisible());
         QTreeWidgetItem* row = b.clients->topLevelItem(0);

@@ -366,7 +366,7 @@ private slots:
             for (const command::Command& each : std::vector<command::Command>{
                      command::ConnectionOpen{connection, NodeId{1}}, command::NameClient{connection, "python3"},
                      command::ConnectionSend{connection, codec::encodeConnectRequest(request)}})
-                QVERIFY(b.simulator.execute(each, trace::CommandSource::OutsideClient));
+                QVERIFY(b.simulator.execute(each, trace::CommandSource::ExternalClient));
             b.pass(500);
         };
         connect(ConnectionId{51});

@@ -35,7 +35,7 @@ struct Bench : SimulatorFixture {
     NodeInbox panel{index, view, *this, live};
     QTreeView* tree = panel.findChild<QTreeView*>(u"inbox"_s);
     QCheckBox* byHand = panel.findChild<QCheckBox*>(u"inboxByHand"_s);
-    QCheckBox* outside = panel.findChild<QCheckBox*>(u"inboxOutside"_s);
+    QCheckBox* allowOutOfModel = panel.findChild<QCheckBox*>(u"inboxOutside"_s);
 
     Bench() {
         panel.resize(900, 400);
@@ -238,7 +238,7 @@ private slots:
         QVERIFY(b.choose(InboxItem::State::Held));
         QVERIFY(!b.button(u"inboxDrop"_s)->isEnabled());
         QVERIFY(b.button(u"inboxDuplicate"_s)->toolTip().startsWith(u"Outside the fault model"_s));
-        b.click(b.outside);
+        b.click(b.allowOutOfModel);
         QVERIFY(b.button(u"inboxDrop"_s)->text().contains(u"(outside model)"_s));
         QVERIFY(b.button(u"inboxDrop"_s)->toolTip().startsWith(u"drop PING "_s));
         const std::size_t before = b.waiting();
@@ -247,7 +247,7 @@ private slots:
         b.tree->setFocus();
         QTest::keyClick(b.tree, Qt::Key_Delete);
         QCOMPARE(b.waiting(), before);  // only one message was dropped
-        b.click(b.outside);
+        b.click(b.allowOutOfModel);
         b.order("release all");
         b.order("hold NOTIFICATION all->all");
         b.order("kill leader");

@@ -369,11 +369,11 @@ private slots:
 
     void one_click_gives_a_waiting_program_real_time() {
         Bench b;
-        b.live.setOutsideWaits(true);
+        b.live.setExternalClientWaiting(true);
         QCOMPARE(b.pace->text(), u"use real time"_s);  // what a click does, not what is
         b.click(b.pace);
         QCOMPARE(b.time.pace(), (app::Pace{false, false, 1.0}));
-        b.live.setOutsideWaits(false);
+        b.live.setExternalClientWaiting(false);
         QVERIFY(b.pace->menu());
     }
 

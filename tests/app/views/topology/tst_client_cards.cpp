@@ -118,7 +118,7 @@ private slots:
         amy.last->known = false;
         QCOMPARE(cardsOf({amy}).size(), std::size_t{1});  // nothing that happens by itself makes it known
         PlacedClient program = client("python3", VirtualTime::ofMs(2000));
-        program.outside = true;
+        program.external = true;
         program.last->error = tree::ErrorCode::NoNode;
         QVERIFY(cardsOf({program}).empty());
     }

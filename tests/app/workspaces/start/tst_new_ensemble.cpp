@@ -204,7 +204,7 @@ private slots:
         QCOMPARE(problem(), QString());
     }
 
-    void withoutOutsideClientsThereIsNoPort() {
+    void disablingExternalClientsDisablesPort() {
         QTest::keyClick(field<QCheckBox>(u"newExternal"_s), Qt::Key_Space);
         QVERIFY(!field<QSpinBox>(u"newPort"_s)->isEnabled());
         QCOMPARE(m_dialog->chosen().clientPort, quint16(0));

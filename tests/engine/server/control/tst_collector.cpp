@@ -607,11 +607,11 @@ private slots:
         collector.ownClient("ada", Two, 4000);
         collector.ownClient("bob", One, 4002);
         collector.ownClient("bob", One, 4001);
-        std::vector<bool> outside;
+        std::vector<bool> external;
         const trace::Batch batch = collector.take(at(50));
         for (const trace::Record* each : all<trace::ClientConnected>(batch))
-            outside.push_back(trace::as<trace::ClientConnected>(*each)->outside);
-        QCOMPARE(outside, (std::vector{true, false, true}));
+            external.push_back(trace::as<trace::ClientConnected>(*each)->external);
+        QCOMPARE(external, (std::vector{true, false, true}));
     }
 
     /// The cause of an own client's request is the newest command given to it before; other clients have no such cause.

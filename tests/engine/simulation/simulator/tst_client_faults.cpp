@@ -24,17 +24,17 @@ struct Bench {
     void connect(ConnectionId id, const std::string& name) {
         codec::ConnectRequest request;
         request.timeoutMs = 10'000;
-        outside(command::ConnectionOpen{id, NodeId{1}});
-        outside(command::NameClient{id, name});
-        outside(command::ConnectionSend{id, codec::encodeConnectRequest(request)});
+        executeExternal(command::ConnectionOpen{id, NodeId{1}});
+        executeExternal(command::NameClient{id, name});
+        executeExternal(command::ConnectionSend{id, codec::encodeConnectRequest(request)});
         pass(200);
         simulator.takeClientOutput();
     }
-    void outside(const command::Command& command) {
-        QVERIFY(simulator.execute(command, trace::CommandSource::OutsideClient));
+    void executeExternal(const command::Command& command) {
+        QVERIFY(simulator.execute(command, trace::CommandSource::ExternalClient));
     }
     void send(std::int32_t xid, const codec::Request& request) {
-        outside(command::ConnectionSend{connection, codec::encodeRequest(xid, request)});
+        executeExternal(command::ConnectionSend{connection, codec::encodeRequest(xid, request)});
     }
     QString execute(const std::string& text) {
         const auto said = simulator.execute(command::parse(text).value(), trace::CommandSource::User);

@@ -222,7 +222,7 @@ private slots:
         }
     }
 
-    void aClosedOutsideConnectionIsForgotten() {
+    void forgetsClosedExternalConnection() {
         Simulator simulator = used(7);
         run(simulator, "conn 7 open 1");
         QVERIFY(!attempt(simulator, "conn 7 open 1").ok());

@@ -50,15 +50,15 @@ class TestSimulator : public QObject {
     Q_OBJECT
 private slots:
     /// A name belongs to the session: the client has it on its next connection, too.
-    void outsideClientsHaveNames() {
+    void externalClientKeepsNameAcrossConnections() {
         Simulator simulator = settled();
         codec::ConnectRequest request;
         request.timeoutMs = 4000;
         const auto connect = [&](ConnectionId connection) {
-            QVERIFY(
-                simulator.execute(command::ConnectionOpen{connection, NodeId{1}}, trace::CommandSource::OutsideClient));
+            QVERIFY(simulator.execute(command::ConnectionOpen{connection, NodeId{1}},
+                                      trace::CommandSource::ExternalClient));
             const command::ConnectionSend hello{connection, codec::encodeConnectRequest(request)};
-            QVERIFY(simulator.execute(hello, trace::CommandSource::OutsideClient));
+            QVERIFY(simulator.execute(hello, trace::CommandSource::ExternalClient));
             pass(simulator, 500);
         };
         connect(ConnectionId{51});
@@ -77,14 +77,14 @@ private slots:
 
     /// A client that is cut off is so on its next connection, too, even once its session has expired. What it has sent
     /// arrives when it is healed.
-    void anOutsideClientIsCutOffWhereverItGoes() {
+    void externalClientStaysCutOffAcrossConnections() {
         Simulator simulator = settled();
         codec::ConnectRequest request;
         request.timeoutMs = 4000;
         const auto connect = [&](ConnectionId connection, NodeId node) {
-            QVERIFY(simulator.execute(command::ConnectionOpen{connection, node}, trace::CommandSource::OutsideClient));
+            QVERIFY(simulator.execute(command::ConnectionOpen{connection, node}, trace::CommandSource::ExternalClient));
             const command::ConnectionSend hello{connection, codec::encodeConnectRequest(request)};
-            QVERIFY(simulator.execute(hello, trace::CommandSource::OutsideClient));
+            QVERIFY(simulator.execute(hello, trace::CommandSource::ExternalClient));
             pass(simulator, 500);
         };
         connect(ConnectionId{51}, NodeId{1});

@@ -19,14 +19,14 @@ namespace qs::app {
 /// Milliseconds of a monotonic wall clock.
 using WallMs = std::int64_t;
 
-/// A command of an outside client for the Lab. `keepAlive`: the command sends a ping that OutsideConnection made, not
+/// A command of an outside client for the Lab. `keepAlive`: the command sends a ping that ExternalConnection made, not
 /// the client. A saved run contains these pings, because its repetition needs them, and marks them for its reader.
-struct OutsideCommand {
+struct ExternalCommand {
     command::Command command;
     bool keepAlive = false;
 };
 
-class OutsideConnection {
+class ExternalConnection {
 public:
     /// Greatest length of the first frame, a connect request. Most have 44 or 45 bytes; a longer password needs more.
     static constexpr std::size_t MaxConnectRequest = 1024;
@@ -43,7 +43,7 @@ public:
     /// Assumed length of a reply before the first one has come.
     static constexpr std::size_t InitialResponseEstimate = ResponseBudget / 16;
 
-    OutsideConnection(ConnectionId id, NodeId node, WallMs now)
+    ExternalConnection(ConnectionId id, NodeId node, WallMs now)
         : m_id(id), m_node(node), m_opened(now), m_lastHeard(now) {}
 
     NodeId node() const { return m_node; }
@@ -74,7 +74,7 @@ public:
     void setOutputFull(bool full);
 
     // --- outputs
-    std::vector<OutsideCommand> takeCommands();
+    std::vector<ExternalCommand> takeCommands();
     bool hasCommands() const { return !m_commands.empty(); }
     std::string takeToClient();
     /// True: the socket is to be closed, after the bytes to the client were written, or at once if `abortive()`.
@@ -115,7 +115,7 @@ private:
     codec::FrameReader m_input;                    ///< bytes from the client that are not handled yet
     codec::FrameReader m_output{codec::MaxReply};  ///< bytes from the replica that are not a whole frame yet
     std::string m_toClient;                        ///< bytes for the socket
-    std::vector<OutsideCommand> m_commands;
+    std::vector<ExternalCommand> m_commands;
     std::size_t m_commandBytes = 0;  ///< number of bytes that m_commands sends
     bool m_openTaken = false;        ///< the Lab knows of this connection
     bool m_replicaClosed = false;    ///< the Lab has closed this connection, or needs no command to close it

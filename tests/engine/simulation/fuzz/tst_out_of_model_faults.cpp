@@ -1,14 +1,14 @@
-// Tests that OutsideFaults draws a fault outside the fault model (verification.md 3) only while the ensemble can
+// Tests that OutOfModelFaults draws a fault outside the fault model (verification.md 3) only while the ensemble can
 // survive it, and that hostile bytes are drawn in great variety.
 #include <QTest>
 
 #include <set>
 
 #include "engine/simulation/fuzz/hostile_bytes.h"
-#include "engine/simulation/fuzz/outside_faults.h"
+#include "engine/simulation/fuzz/out_of_model_faults.h"
 #include "tests/engine/invariants/history.h"
 
-namespace tst_outside_faults {
+namespace tst_out_of_model_faults {
 
 using namespace qs;
 using namespace qs::campaign;
@@ -38,11 +38,11 @@ History ensemble(int onThree, std::uint32_t epochOfThree = 1) {
     return h;
 }
 
-/// All commands that OutsideFaults draws after the trace `h`, with the seeds from 0 to `draws` - 1.
+/// All commands that OutOfModelFaults draws after the trace `h`, with the seeds from 0 to `draws` - 1.
 std::vector<std::string> drawn(const History& h, int draws) {
     std::vector<std::string> out;
     for (int seed = 0; seed < draws; ++seed) {
-        OutsideFaults faults(Membership::ofSize(3, 0));
+        OutOfModelFaults faults(Membership::ofSize(3, 0));
         for (const trace::Record& r : h.records())
             faults.observe(r, h.tables());
         Rng rng(static_cast<std::uint64_t>(seed));
@@ -52,40 +52,40 @@ std::vector<std::string> drawn(const History& h, int draws) {
     return out;
 }
 
-bool isOutside(const std::string& command) {
+bool isOutOfModel(const std::string& command) {
     const bool refusable = command.find(" rot zxid=") != std::string::npos;
     return command.starts_with("disk ") && !refusable;
 }
 
 }  // namespace
 
-class TestOutsideFaults : public QObject {
+class TestOutOfModelFaults : public QObject {
     Q_OBJECT
 private slots:
     void everyReplicaMayLoseWhatAllOthersHold() {
         std::set<std::string> hit;
         for (const std::string& command : drawn(ensemble(4), Draws))
-            if (isOutside(command)) hit.insert(command.substr(0, 6));
+            if (isOutOfModel(command)) hit.insert(command.substr(0, 6));
         QCOMPARE(hit.size(), std::size_t{3});
     }
 
     /// If node 3 lacks the last transaction, only node 3 may lose its disk: the others hold everything that it holds.
     void nobodyLosesWhatOneOtherLacks() {
         for (const std::string& command : drawn(ensemble(3), Draws))
-            QVERIFY2(!isOutside(command) || command.starts_with("disk 3"), command.c_str());
+            QVERIFY2(!isOutOfModel(command) || command.starts_with("disk 3"), command.c_str());
         for (const std::string& command : drawn(ensemble(2), Draws))
-            QVERIFY2(!isOutside(command) || command.starts_with("disk 3"), command.c_str());
+            QVERIFY2(!isOutOfModel(command) || command.starts_with("disk 3"), command.c_str());
     }
 
     void epochsCountLikeTransactions() {
         for (const std::string& command : drawn(ensemble(4, 2), Draws))
-            QVERIFY2(!isOutside(command) || !command.starts_with("disk 3"), command.c_str());
+            QVERIFY2(!isOutOfModel(command) || !command.starts_with("disk 3"), command.c_str());
     }
 
-    void onlyOneReplicaOfARunIsTouchedFromOutside() {
+    void targetsAtMostOneReplicaPerRun() {
         const History h = ensemble(4);
         for (std::uint64_t seed = 0; seed < 200; ++seed) {
-            OutsideFaults faults(Membership::ofSize(3, 0));
+            OutOfModelFaults faults(Membership::ofSize(3, 0));
             for (const trace::Record& r : h.records())
                 faults.observe(r, h.tables());
             Rng rng(seed);
@@ -93,13 +93,13 @@ private slots:
             int refusedToStart = 0;
             for (int i = 0; i < 200; ++i) {
                 for (const std::string& command : faults.draw(h.tables(), rng)) {
-                    if (isOutside(command)) nodes.insert(command[5]);
+                    if (isOutOfModel(command)) nodes.insert(command[5]);
                     if (command.find(" rot zxid=") != std::string::npos) ++refusedToStart;
                 }
             }
             QVERIFY(nodes.size() <= 1);
             QVERIFY(refusedToStart <= 1);  // two of the three nodes must keep whole disks
-            QVERIFY(faults.outside() <= 1);
+            QVERIFY(faults.outOfModelCount() <= 1);
         }
     }
 
@@ -123,8 +123,8 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TestOutsideFaults)
+QTEST_APPLESS_MAIN(TestOutOfModelFaults)
 
-}  // namespace tst_outside_faults
+}  // namespace tst_out_of_model_faults
 
-#include "tst_outside_faults.moc"
+#include "tst_out_of_model_faults.moc"

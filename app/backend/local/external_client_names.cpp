@@ -1,14 +1,14 @@
-#include "app/backend/local/outside_names.h"
+#include "app/backend/local/external_client_names.h"
 
 #include <algorithm>
 
 namespace qs::app {
 
-std::vector<ConnectionId> OutsideNames::follow(const trace::Batch& batch, const trace::Tables& tables) {
+std::vector<ConnectionId> ExternalClientNames::follow(const trace::Batch& batch, const trace::Tables& tables) {
     std::vector<ConnectionId> nameless;
     for (const trace::Record& r : batch.records) {
         if (const auto* connected = trace::as<trace::ClientConnected>(r)) {
-            if (connected->outside) m_connections[connected->connection] = {r.node, {}};
+            if (connected->external) m_connections[connected->connection] = {r.node, {}};
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
             m_connections.erase(gone->connection);
         } else if (trace::as<trace::NodeKilled>(r)) {
@@ -35,12 +35,12 @@ std::vector<ConnectionId> OutsideNames::follow(const trace::Batch& batch, const 
 }
 
 /// Takes the name from the session, if it has one.
-void OutsideNames::forget(SessionId session) {
+void ExternalClientNames::forget(SessionId session) {
     if (const auto named = m_names.extract(session)) m_byName.erase(named.mapped());
 }
 
-std::string OutsideNames::nameFor(ConnectionId connection, const PeerProgram& program,
-                                  const ProgramNames::UseOf& useOf) {
+std::string ExternalClientNames::nameFor(ConnectionId connection, const PeerProgram& program,
+                                         const ProgramNames::UseOf& useOf) {
     const SessionId session = m_connections.at(connection).session;
     if (const auto known = m_names.find(session); known != m_names.end()) return known->second;
     // The trace is late. A session that was opened before a cut began takes no name from the client that is cut off.
@@ -55,7 +55,7 @@ std::string OutsideNames::nameFor(ConnectionId connection, const PeerProgram& pr
     return name;
 }
 
-std::string OutsideNames::rename(ConnectionId connection, const std::string& name) {
+std::string ExternalClientNames::rename(ConnectionId connection, const std::string& name) {
     const SessionId session = m_connections.at(connection).session;
     std::string before = std::exchange(m_names.at(session), name);
     m_byName.erase(before);
@@ -64,17 +64,17 @@ std::string OutsideNames::rename(ConnectionId connection, const std::string& nam
     return before;
 }
 
-bool OutsideNames::isConnected(ConnectionId connection) const {
+bool ExternalClientNames::isConnected(ConnectionId connection) const {
     const auto it = m_connections.find(connection);
     return it != m_connections.end() && m_names.contains(it->second.session);
 }
 
-SessionId OutsideNames::sessionOf(const std::string& name) const {
+SessionId ExternalClientNames::sessionOf(const std::string& name) const {
     const auto it = m_byName.find(name);
     return it == m_byName.end() ? SessionId{} : it->second;
 }
 
-NodeId OutsideNames::nodeOf(const std::string& name) const {
+NodeId ExternalClientNames::nodeOf(const std::string& name) const {
     const SessionId session = sessionOf(name);
     const auto isIts = [&](const auto& each) { return each.second.session == session; };
     const auto it = std::ranges::find_if(m_connections, isIts);

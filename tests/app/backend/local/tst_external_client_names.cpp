@@ -1,9 +1,9 @@
 // Tests the names of outside programs: two programs have two names, and a program keeps its name beyond its session.
 #include <QTest>
 
-#include "app/backend/local/outside_names.h"
+#include "app/backend/local/external_client_names.h"
 
-namespace tst_outside_names {
+namespace tst_external_client_names {
 
 using namespace qs;
 using namespace qs::app;
@@ -13,7 +13,7 @@ namespace {
 struct Bench {
     std::set<qint64> ended;  ///< processes that do not run any more
     std::map<std::string, command::ClientFault> faults;
-    OutsideNames names{ProgramNames([this](qint64 process) { return !ended.contains(process); })};
+    ExternalClientNames names{ProgramNames([this](qint64 process) { return !ended.contains(process); })};
     const ProgramNames::UseOf useOf = [this](const std::string& name) {
         return command::NameUse{false, names.has(name), faults[name]};
     };
@@ -60,7 +60,7 @@ struct Bench {
 
 }  // namespace
 
-class TstOutsideNames : public QObject {
+class TstExternalClientNames : public QObject {
     Q_OBJECT
 private slots:
     void twoProgramsHaveTwoNames() {
@@ -156,8 +156,8 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstOutsideNames)
+QTEST_APPLESS_MAIN(TstExternalClientNames)
 
-}  // namespace tst_outside_names
+}  // namespace tst_external_client_names
 
-#include "tst_outside_names.moc"
+#include "tst_external_client_names.moc"

@@ -1,4 +1,4 @@
-#include "engine/simulation/fuzz/outside_faults.h"
+#include "engine/simulation/fuzz/out_of_model_faults.h"
 
 namespace qs::campaign {
 
@@ -12,7 +12,7 @@ NodeSet only(NodeId node) {
 
 }  // namespace
 
-void OutsideFaults::observe(const trace::Record& record, const trace::Tables& tables) {
+void OutOfModelFaults::observe(const trace::Record& record, const trace::Tables& tables) {
     if (m_disks.observe(record, tables)) return;
     trace::TxnRef end;
     if (const auto* committed = trace::as<trace::Committed>(record)) end = committed->txn;
@@ -23,7 +23,7 @@ void OutsideFaults::observe(const trace::Record& record, const trace::Tables& ta
 /// Whether all other nodes durably hold the last committed transaction and the last transaction of `node`, and have the
 /// same epochs, none below those of `node`. The committed transactions alone are not enough: messages under way may
 /// rely on later transactions that `node` has acknowledged, or on the epoch that it has accepted.
-bool OutsideFaults::othersHoldAllOf(NodeId node, const trace::Tables& tables) const {
+bool OutOfModelFaults::othersHoldAllOf(NodeId node, const trace::Tables& tables) const {
     const check::DurableLogs::Log& own = m_disks.of(node);
     const trace::TxnRef tail = own.txns.empty() ? trace::TxnRef{} : own.txns.back();
     const check::DurableLogs::Log* first = nullptr;
@@ -40,16 +40,16 @@ bool OutsideFaults::othersHoldAllOf(NodeId node, const trace::Tables& tables) co
     return first != nullptr;
 }
 
-bool OutsideFaults::quorumWithout(NodeSet nodes) const {
+bool OutOfModelFaults::quorumWithout(NodeSet nodes) const {
     return m_membership.isQuorum(m_membership.voters.without(nodes));
 }
 
-std::vector<std::string> OutsideFaults::draw(const trace::Tables& tables, Rng& rng) {
+std::vector<std::string> OutOfModelFaults::draw(const trace::Tables& tables, Rng& rng) {
     if (m_liar) {
         if (!othersHoldAllOf(m_liar, tables)) return {};
         const std::string liar = toString(m_liar);
         m_liar = {};
-        ++m_outside;
+        ++m_outOfModelCount;
         return {"poweroff " + liar, "disk " + liar + " ok"};
     }
     const auto nodes = m_membership.all().nodes();
@@ -61,7 +61,7 @@ std::vector<std::string> OutsideFaults::draw(const trace::Tables& tables, Rng& r
     return loseDisk(node, rng);
 }
 
-std::vector<std::string> OutsideFaults::loseDisk(NodeId node, Rng& rng) {
+std::vector<std::string> OutOfModelFaults::loseDisk(NodeId node, Rng& rng) {
     const std::string name = toString(node);
     m_harmed.insert(node);
     const std::uint64_t what = rng.below(7);
@@ -69,14 +69,14 @@ std::vector<std::string> OutsideFaults::loseDisk(NodeId node, Rng& rng) {
         m_liar = node;
         return {"disk " + name + " ok", "disk " + name + " lying"};
     }
-    ++m_outside;
+    ++m_outOfModelCount;
     static constexpr const char* Losses[] = {" wipe", " tail", " rot", " garbage", " misdirected"};
     return {"kill " + name, "disk " + name + Losses[what - 2]};
 }
 
 /// Damages a record in the middle of a log, where the next start detects the damage. Another voter must hold an
 /// undamaged copy of the record.
-std::vector<std::string> OutsideFaults::rot(NodeId node, const trace::Tables& tables, Rng& rng) {
+std::vector<std::string> OutOfModelFaults::rot(NodeId node, const trace::Tables& tables, Rng& rng) {
     NodeSet harmed = m_harmed;
     harmed.insert(node);
     if (m_harmed.contains(node) || !quorumWithout(harmed)) return {};

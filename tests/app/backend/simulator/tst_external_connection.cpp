@@ -1,11 +1,11 @@
-// Tests OutsideConnection, the state machine of one outside connection: framing, the pings of a session in wall time
+// Tests ExternalConnection, the state machine of one outside connection: framing, the pings of a session in wall time
 // and in virtual time, and each way in which a connection ends.
 #include <QTest>
 
-#include "app/backend/simulator/outside_connection.h"
+#include "app/backend/simulator/external_connection.h"
 #include "engine/zookeeper/tree/acl.h"
 
-namespace tst_outside_connection {
+namespace tst_external_connection {
 
 using namespace qs;
 using namespace qs::app;
@@ -51,9 +51,9 @@ std::string reply(std::int32_t xid, std::int64_t zxid) {
 
 /// Takes the waiting commands of the connection as text: "<open>", "<close>", "<ping>" for a keep-alive ping, and the
 /// bytes of any other send.
-std::string passed(OutsideConnection& connection) {
+std::string passed(ExternalConnection& connection) {
     std::string out;
-    for (const OutsideCommand& each : connection.takeCommands()) {
+    for (const ExternalCommand& each : connection.takeCommands()) {
         if (std::holds_alternative<command::ConnectionOpen>(each.command)) out += "<open>";
         if (std::holds_alternative<command::ConnectionClose>(each.command)) out += "<close>";
         if (const auto* send = std::get_if<command::ConnectionSend>(&each.command)) {
@@ -63,8 +63,8 @@ std::string passed(OutsideConnection& connection) {
     return out;
 }
 
-OutsideConnection established() {
-    OutsideConnection c(Id, Node, Start);
+ExternalConnection established() {
+    ExternalConnection c(Id, Node, Start);
     c.fromClient(ConnectRequest, Start);
     c.takeCommands();
     c.fromReplica(connectResponse(TimeoutMs, 0x1234), false, Start, {});
@@ -74,11 +74,11 @@ OutsideConnection established() {
 
 }  // namespace
 
-class OutsideConnectionTest : public QObject {
+class ExternalConnectionTest : public QObject {
     Q_OBJECT
 private slots:
     void opensWithTheFirstWholeFrame() {
-        OutsideConnection c(Id, Node, Start);
+        ExternalConnection c(Id, Node, Start);
         for (const char byte : ConnectRequest) {
             QVERIFY(!c.hasCommands());
             c.fromClient({&byte, 1}, Start);
@@ -91,7 +91,7 @@ private slots:
     }
 
     void fourLetterWordPassesAsFourBytes() {
-        OutsideConnection c(Id, Node, Start);
+        ExternalConnection c(Id, Node, Start);
         c.fromClient("ruok\n", Start);
         QVERIFY(passed(c) == "<open>ruok");
         c.fromReplica("imok", false, Start, {});
@@ -108,7 +108,7 @@ private slots:
             const auto text = [](const std::string& t) { return int32(static_cast<std::int32_t>(t.size())) + t; };
             return frame(int32(-4) + int32(100) + int32(0) + text(scheme) + text(who));
         };
-        OutsideConnection c = established();
+        ExternalConnection c = established();
         c.fromClient(auth("digest", "ada:secret") + request(1), Start);
         QVERIFY(passed(c) == auth("hashed", tree::digestIdentity("ada:secret")) + request(1));
         c.fromClient(auth("ip", "10.0.0.1"), Start);
@@ -124,7 +124,7 @@ private slots:
     }
 
     void requestsBeforeTheSessionWait() {
-        OutsideConnection c(Id, Node, Start);
+        ExternalConnection c(Id, Node, Start);
         c.fromClient(ConnectRequest + request(1) + request(2), Start);
         QVERIFY(passed(c) == "<open>" + ConnectRequest);
         c.fromReplica(connectResponse(TimeoutMs, 5), false, Start, {});
@@ -134,7 +134,7 @@ private slots:
     }
 
     void refusedSessionIsHandedOn() {
-        OutsideConnection c(Id, Node, Start);
+        ExternalConnection c(Id, Node, Start);
         c.fromClient(ConnectRequest, Start);
         c.takeCommands();
         c.fromReplica(connectResponse(0, 0), true, Start, {});
@@ -144,7 +144,7 @@ private slots:
     }
 
     void repliesToPingLocallyWithLastZxid() {
-        OutsideConnection c = established();
+        ExternalConnection c = established();
         c.fromClient(request(1), Start);
         c.fromReplica(reply(1, 0x100000007), false, Start, {});
         c.takeToClient();
@@ -155,7 +155,7 @@ private slots:
     }
 
     void notificationZxidIsNotRemembered() {
-        OutsideConnection c = established();
+        ExternalConnection c = established();
         c.fromReplica(reply(-1, -1), false, Start, {});
         QVERIFY(c.takeToClient() == reply(-1, -1));
         c.fromClient(Ping, Start);
@@ -163,7 +163,7 @@ private slots:
     }
 
     void frozenReplicaOwesThePings() {
-        OutsideConnection c = established();
+        ExternalConnection c = established();
         c.setFrozen(true);
         c.fromClient(Ping + Ping, Start);
         QVERIFY(c.takeToClient().empty());
@@ -172,7 +172,7 @@ private slots:
     }
 
     void pingsInVirtualTimeEveryThirdOfTheTimeout() {
-        OutsideConnection c = established();
+        ExternalConnection c = established();
         QCOMPARE(c.nextPing().ms(), std::int64_t{0});  // at once: the reply to this ping tells the server's last zxid
         c.tick(Start, {});
         QVERIFY(passed(c) == "<ping>");
@@ -185,7 +185,7 @@ private slots:
     }
 
     void requestsReplaceTheNextPing() {
-        OutsideConnection c = established();
+        ExternalConnection c = established();
         c.fromClient(request(1), Start);
         c.takeCommands();
         c.tick(Start, VirtualTime::ofMs(2000));
@@ -195,13 +195,13 @@ private slots:
     }
 
     void discardsRepliesToInjectedPings() {
-        OutsideConnection c = established();
+        ExternalConnection c = established();
         c.fromReplica(pingReply(9) + reply(3, 9), false, Start, {});
         QVERIFY(c.takeToClient() == reply(3, 9));
     }
 
     void repliesArriveInPieces() {
-        OutsideConnection c = established();
+        ExternalConnection c = established();
         const std::string bytes = reply(1, 2);
         c.fromReplica(bytes.substr(0, 3), false, Start, {});
         QVERIFY(c.takeToClient().empty());
@@ -210,7 +210,7 @@ private slots:
     }
 
     void silenceOfTheTimeoutIsTheEnd() {
-        OutsideConnection c = established();
+        ExternalConnection c = established();
         c.tick(Start + TimeoutMs, {});
         QVERIFY(!c.finished());
         c.takeCommands();
@@ -222,7 +222,7 @@ private slots:
     }
 
     void clientPingsKeepItAlive() {
-        OutsideConnection c = established();
+        ExternalConnection c = established();
         for (WallMs now = Start; now < Start + 5 * TimeoutMs; now += 2000) {
             c.fromClient(Ping, now);
             c.tick(now, {});
@@ -231,7 +231,7 @@ private slots:
     }
 
     void waitingForASessionIsNoSilence() {
-        OutsideConnection c(Id, Node, Start);
+        ExternalConnection c(Id, Node, Start);
         c.fromClient(ConnectRequest, Start);
         c.takeCommands();
         const WallMs later = Start + 100 * TimeoutMs;
@@ -242,28 +242,28 @@ private slots:
     }
 
     void ownStallIsForgiven() {
-        OutsideConnection c = established();
+        ExternalConnection c = established();
         c.forgive(10 * TimeoutMs);
         c.tick(Start + 10 * TimeoutMs, {});
         QVERIFY(!c.finished());
     }
 
     void leavingBecomesAClose() {
-        OutsideConnection c = established();
+        ExternalConnection c = established();
         c.tcpClosed();
         QVERIFY(passed(c) == "<close>");
         QVERIFY(c.complaint().empty());
     }
 
     void disconnectBeforeOpenSendsNoCommands() {
-        OutsideConnection c(Id, Node, Start);
+        ExternalConnection c(Id, Node, Start);
         c.fromClient(ConnectRequest, Start);  // the Lab is paused, so it takes no commands
         c.tcpClosed();
         QVERIFY(!c.hasCommands());
     }
 
     void leavingInsideAFrameIsNamed() {
-        OutsideConnection c = established();
+        ExternalConnection c = established();
         c.fromClient(request(1).substr(0, 9), Start);
         c.tcpClosed();
         QVERIFY(c.complaint().english.find("middle of a frame") != std::string::npos);
@@ -280,7 +280,7 @@ private slots:
     }
     void rejectsInvalidFirstBytes() {
         QFETCH(QByteArray, bytes);
-        OutsideConnection c(Id, Node, Start);
+        ExternalConnection c(Id, Node, Start);
         c.fromClient({bytes.constData(), static_cast<std::size_t>(bytes.size())}, Start);
         QVERIFY(c.finished());
         QVERIFY(c.abortive());
@@ -296,14 +296,14 @@ private slots:
     }
     void impossibleLengthInASession() {
         QFETCH(int, length);
-        OutsideConnection c = established();
+        ExternalConnection c = established();
         c.fromClient(request(1) + int32(length) + std::string(7, 'x'), Start);
         QVERIFY(c.finished());
         QVERIFY(passed(c) == request(1) + "<close>");
     }
 
     void acceptsMaxSizeFrame() {
-        OutsideConnection c = established();
+        ExternalConnection c = established();
         const std::string longest = frame(int32(1) + int32(1) + std::string(codec::MaxFrame - 8, 'x'));
         c.fromClient(longest, Start);
         QVERIFY(!c.finished());
@@ -311,23 +311,23 @@ private slots:
     }
 
     void greetingHasALimit() {
-        OutsideConnection c(Id, Node, Start);
+        ExternalConnection c(Id, Node, Start);
         c.fromClient(ConnectRequest.substr(0, 20), Start + 9000);
-        c.tick(Start + OutsideConnection::GreetingMs, {});
+        c.tick(Start + ExternalConnection::GreetingMs, {});
         QVERIFY(!c.finished());
-        c.tick(Start + OutsideConnection::GreetingMs + 1, {});
+        c.tick(Start + ExternalConnection::GreetingMs + 1, {});
         QVERIFY(c.finished());
         QVERIFY(!c.hasCommands());
     }
 
     void unansweredRequestsHoldBackTheNext() {
-        OutsideConnection c = established();
+        ExternalConnection c = established();
         for (int i = 1; i <= 100; ++i) {  // with short replies, only MaxUnanswered limits the requests in flight
             c.fromClient(request(i), Start);
             passed(c);
             c.fromReplica(reply(i, 1), false, Start, {});
         }
-        constexpr int Limit = OutsideConnection::MaxUnanswered;
+        constexpr int Limit = ExternalConnection::MaxUnanswered;
         std::string sent;
         std::string expected;
         for (int i = 0; i < Limit + 2; ++i) {
@@ -343,7 +343,7 @@ private slots:
     }
 
     void throttlesRequestsAfterLargeReplies() {
-        OutsideConnection c = established();
+        ExternalConnection c = established();
         std::string sent;
         for (int i = 1; i <= 20; ++i)
             sent += request(i);
@@ -353,7 +353,7 @@ private slots:
             first += request(i);
         QVERIFY(passed(c) == first);  // each reply is assumed to take 1/16 of ResponseBudget until the first one comes
         const std::string longReply =
-            frame(int32(1) + int64(1) + int32(0) + std::string(OutsideConnection::ResponseBudget - 100, 'x'));
+            frame(int32(1) + int64(1) + int32(0) + std::string(ExternalConnection::ResponseBudget - 100, 'x'));
         for (int i = 1; i < 16; ++i) {
             c.fromReplica(longReply, false, Start, {});
             QVERIFY(!c.hasCommands());
@@ -365,7 +365,7 @@ private slots:
     }
 
     void clientThatDoesNotReadIsNotServedFurther() {
-        OutsideConnection c = established();
+        ExternalConnection c = established();
         c.setOutputFull(true);
         c.fromClient(request(1), Start);
         QVERIFY(!c.hasCommands());
@@ -374,7 +374,7 @@ private slots:
     }
 
     void readingStopsAtTheByteLimit() {
-        OutsideConnection c = established();
+        ExternalConnection c = established();
         const std::string large = frame(int32(1) + int32(1) + std::string(1000000, 'x'));
         for (int i = 0; i < 3; ++i)
             c.fromClient(large, Start);
@@ -384,7 +384,7 @@ private slots:
     }
 
     void deadReplicaTakesTheConnectionWithIt() {
-        OutsideConnection c = established();
+        ExternalConnection c = established();
         c.fromClient(request(1), Start);
         c.cutOff({});
         QVERIFY(c.finished());
@@ -394,8 +394,8 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(OutsideConnectionTest)
+QTEST_APPLESS_MAIN(ExternalConnectionTest)
 
-}  // namespace tst_outside_connection
+}  // namespace tst_external_connection
 
-#include "tst_outside_connection.moc"
+#include "tst_external_connection.moc"

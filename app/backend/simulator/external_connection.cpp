@@ -1,4 +1,4 @@
-#include "app/backend/simulator/outside_connection.h"
+#include "app/backend/simulator/external_connection.h"
 
 #include <QtEndian>
 #include <algorithm>
@@ -57,7 +57,7 @@ std::string withoutPassword(const std::string& payload) {
 
 }  // namespace
 
-void OutsideConnection::fromClient(std::string_view bytes, WallMs now) {
+void ExternalConnection::fromClient(std::string_view bytes, WallMs now) {
     if (m_finished || m_phase == Phase::Word) return;  // a four-letter word takes no further input
     m_lastHeard = now;
     if (!waits()) m_waitsSince = now;
@@ -65,7 +65,7 @@ void OutsideConnection::fromClient(std::string_view bytes, WallMs now) {
     readFrames();
 }
 
-void OutsideConnection::fromReplica(std::string_view bytes, bool closed, WallMs now, VirtualTime virtualNow) {
+void ExternalConnection::fromReplica(std::string_view bytes, bool closed, WallMs now, VirtualTime virtualNow) {
     if (m_finished) return;
     if (m_phase == Phase::Word) {
         m_toClient += bytes;
@@ -83,13 +83,13 @@ void OutsideConnection::fromReplica(std::string_view bytes, bool closed, WallMs 
     }
 }
 
-void OutsideConnection::tcpClosed() {
+void ExternalConnection::tcpClosed() {
     if (m_finished) return;
     const bool half = m_phase != Phase::Word && m_phase != Phase::Connecting && !m_input.buffered().empty();
     end(half ? say<Phrase::LeftInFrame>() : Text(), true);
 }
 
-void OutsideConnection::tick(WallMs now, VirtualTime virtualNow) {
+void ExternalConnection::tick(WallMs now, VirtualTime virtualNow) {
     if (m_finished) return;
     if (m_phase == Phase::Greeting && now - m_opened > GreetingMs) {
         end(say<Phrase::NoConnectRequest>(GreetingMs / 1000), true);
@@ -106,43 +106,43 @@ void OutsideConnection::tick(WallMs now, VirtualTime virtualNow) {
     m_nextPing = virtualNow + VirtualTime::ofMs(m_timeoutMs / 3);
 }
 
-void OutsideConnection::cutOff(const Text& why) {
+void ExternalConnection::cutOff(const Text& why) {
     m_replicaClosed = true;
     end(why, true);
 }
 
-void OutsideConnection::forgive(WallMs span) {
+void ExternalConnection::forgive(WallMs span) {
     m_lastHeard += span;
 }
 
-void OutsideConnection::setFrozen(bool frozen) {
+void ExternalConnection::setFrozen(bool frozen) {
     m_frozen = frozen;
     respondToPings();
 }
 
-void OutsideConnection::setOutputFull(bool full) {
+void ExternalConnection::setOutputFull(bool full) {
     if (m_outputFull == full) return;
     m_outputFull = full;
     readFrames();
 }
 
-std::vector<OutsideCommand> OutsideConnection::takeCommands() {
+std::vector<ExternalCommand> ExternalConnection::takeCommands() {
     if (!m_commands.empty()) m_openTaken = true;  // the first command of a connection is its ConnectionOpen
     m_commandBytes = 0;
     return std::exchange(m_commands, {});
 }
 
-std::string OutsideConnection::takeToClient() {
+std::string ExternalConnection::takeToClient() {
     return std::exchange(m_toClient, {});
 }
 
-bool OutsideConnection::mayPassOn() const {
+bool ExternalConnection::mayPassOn() const {
     if (m_outputFull) return false;
     const auto withIt = static_cast<std::size_t>(m_unanswered) + 1;
     return m_unanswered == 0 || (m_unanswered < MaxUnanswered && withIt * m_responseBytes <= ResponseBudget);
 }
 
-void OutsideConnection::readFrames() {
+void ExternalConnection::readFrames() {
     if (m_phase == Phase::Greeting) judgeGreeting();
     while (!m_finished && mayPassOn() && (m_phase == Phase::Greeting || m_phase == Phase::Established)) {
         const auto payload = m_input.next();
@@ -157,7 +157,7 @@ void OutsideConnection::readFrames() {
     if (!m_finished && m_input.broken()) end(say<Phrase::ImpossibleLength>(), true);
 }
 
-void OutsideConnection::judgeGreeting() {
+void ExternalConnection::judgeGreeting() {
     const std::string& bytes = m_input.buffered();
     if (bytes.size() < codec::LengthSize) return;
     if (codec::isFourLetterWord(std::string_view(bytes).substr(0, codec::LengthSize))) {
@@ -174,14 +174,14 @@ void OutsideConnection::judgeGreeting() {
     }
 }
 
-void OutsideConnection::passOn(std::string bytes, bool keepAlive) {
+void ExternalConnection::passOn(std::string bytes, bool keepAlive) {
     // The Lab learns of a connection with its four-letter word or connect request, and never of one that ends before.
     if (!m_openTaken && m_commands.empty()) m_commands.push_back({command::ConnectionOpen{m_id, m_node}});
     m_commandBytes += bytes.size();
     m_commands.push_back({command::ConnectionSend{m_id, std::move(bytes)}, keepAlive});
 }
 
-void OutsideConnection::handleRequest(const std::string& payload) {
+void ExternalConnection::handleRequest(const std::string& payload) {
     if (payload.size() < RequestHeaderBytes) {
         end(say<Phrase::FrameTooShort>(payload.size()), true);
         return;
@@ -197,7 +197,7 @@ void OutsideConnection::handleRequest(const std::string& payload) {
     passOn(std::move(frame), false);
 }
 
-void OutsideConnection::handleReply(const std::string& payload, WallMs now, VirtualTime virtualNow) {
+void ExternalConnection::handleReply(const std::string& payload, WallMs now, VirtualTime virtualNow) {
     m_waitsSince = now;
     if (m_phase == Phase::Connecting) {
         establish(payload, now, virtualNow);
@@ -216,7 +216,7 @@ void OutsideConnection::handleReply(const std::string& payload, WallMs now, Virt
     m_toClient += frameOf(payload);
 }
 
-void OutsideConnection::establish(const std::string& payload, WallMs now, VirtualTime virtualNow) {
+void ExternalConnection::establish(const std::string& payload, WallMs now, VirtualTime virtualNow) {
     const auto response = codec::decodeConnectResponse(payload);
     QS_CHECK(response.ok());
     if (response->timeoutMs <= 0) return;  // the session is refused: the replica closes after this
@@ -227,13 +227,13 @@ void OutsideConnection::establish(const std::string& payload, WallMs now, Virtua
     m_phase = Phase::Established;
 }
 
-void OutsideConnection::respondToPings() {
+void ExternalConnection::respondToPings() {
     if (m_frozen || m_phase != Phase::Established || m_finished) return;
     for (; m_pingsOwed > 0; --m_pingsOwed)
         m_toClient += pingReply(m_lastZxid);
 }
 
-void OutsideConnection::end(const Text& complaint, bool abortive) {
+void ExternalConnection::end(const Text& complaint, bool abortive) {
     if (m_finished) return;
     m_finished = true;
     m_abortive = abortive;

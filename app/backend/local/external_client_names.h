@@ -12,9 +12,9 @@
 
 namespace qs::app {
 
-class OutsideNames {
+class ExternalClientNames {
 public:
-    explicit OutsideNames(ProgramNames programs = ProgramNames()) : m_programs(std::move(programs)) {}
+    explicit ExternalClientNames(ProgramNames programs = ProgramNames()) : m_programs(std::move(programs)) {}
 
     /// Takes the next records of the trace. Returns the connections of sessions that have no name yet.
     std::vector<ConnectionId> follow(const trace::Batch& batch, const trace::Tables& tables);

@@ -13,9 +13,9 @@
 
 namespace qs::campaign {
 
-class OutsideFaults {
+class OutOfModelFaults {
 public:
-    explicit OutsideFaults(Membership membership) : m_membership(std::move(membership)) {}
+    explicit OutOfModelFaults(Membership membership) : m_membership(std::move(membership)) {}
 
     void observe(const trace::Record& record, const trace::Tables& tables);
     /// Commands of a randomly drawn disk fault, to execute at this very moment; empty: it is not possible now. A disk
@@ -25,7 +25,7 @@ public:
     /// Whether a disk skips syncs. Then only commands from draw() may switch a computer off.
     bool lying() const { return static_cast<bool>(m_liar); }
     /// Number of faults outside the fault model so far.
-    std::uint64_t outside() const { return m_outside; }
+    std::uint64_t outOfModelCount() const { return m_outOfModelCount; }
 
 private:
     bool othersHoldAllOf(NodeId node, const trace::Tables& tables) const;
@@ -38,7 +38,7 @@ private:
     trace::TxnRef m_committed;  ///< the last committed transaction
     NodeSet m_harmed;           ///< nodes whose disks were damaged
     NodeId m_liar;
-    std::uint64_t m_outside = 0;
+    std::uint64_t m_outOfModelCount = 0;
 };
 
 }  // namespace qs::campaign
