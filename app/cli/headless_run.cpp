@@ -28,8 +28,8 @@ constexpr const char* Help =
     "or a comma-separated list of these. LINK is SET->SET or SET<->SET";
 
 // Time in which the ensemble should have a leader, before commands are carried out without one.
-constexpr int StartPatienceMs = 30'000;
-constexpr int TakenUpPatienceMs = 5'000;  ///< for servers that were running before
+constexpr int StartTimeoutMs = 30'000;
+constexpr int ReattachTimeoutMs = 5'000;  ///< for servers that were running before
 
 /// Writes to standard output. Returns 0 on success, or the errno value. EINTR means that SIGINT or SIGTERM arrived
 /// while standard output was full.
@@ -132,11 +132,10 @@ void HeadlessRun::connectEnsemble() {
 void HeadlessRun::start() {
     if (!m_warning.isEmpty()) printDiagnostic(m_warning);
     m_ensemble.start();
-    const int patienceMs = m_takesUp ? TakenUpPatienceMs : StartPatienceMs;
-    QTimer::singleShot(patienceMs, this, [this, patienceMs] {
+    const int timeoutMs = m_takesUp ? ReattachTimeoutMs : StartTimeoutMs;
+    QTimer::singleShot(timeoutMs, this, [this, timeoutMs] {
         if (m_serving || m_finished) return;
-        printDiagnostic(
-            QStringLiteral("no leader elected within %1 s; running commands anyway").arg(patienceMs / 1000));
+        printDiagnostic(QStringLiteral("no leader elected within %1 s; running commands anyway").arg(timeoutMs / 1000));
         m_goesOn = true;
         if (m_serverPlay) m_serverPlay->begin();
         proceed();

@@ -200,7 +200,7 @@ ServerPlay::Progress ServerPlay::attempt(const scenario::Action& action) {
     const auto done = m_judge.isDone(action, Servers(*this), m_checks);
     if (!done) {
         fail(done.error().text.english);
-    } else if (!*done && isOver(patienceOf(action))) {
+    } else if (!*done && isOver(timeoutOf(action))) {
         fail(m_judge.missing(action, Servers(*this)));
     }
     return done && *done ? Progress::Done : Progress::Waiting;

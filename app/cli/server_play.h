@@ -40,7 +40,7 @@ private:
     Progress attempt(const scenario::Action& action);
     Progress execute(const scenario::Do& step);
     void noteDone(const trace::Record& record);
-    bool isOver(VirtualTime patience) const { return m_now >= m_stepStart + patience; }
+    bool isOver(VirtualTime timeout) const { return m_now >= m_stepStart + timeout; }
     const scenario::On* nextOn() const;
     void fail(const std::string& why);
     void finish();

@@ -109,11 +109,11 @@ public:
           m_membership(setting.membership) {
         // Every acceptor may reject a ballot once; each ballot may first have to repeat a lost message.
         const std::int64_t ballots = setting.membership.voters.size() + 2;
-        m_patience.us = ballots * (4 * setting.limits.tick.us + 3 * setting.limits.connectTimeout.us);
+        m_timeout.us = ballots * (4 * setting.limits.tick.us + 3 * setting.limits.connectTimeout.us);
     }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
-        if (m_waiting.size() == 1 && !m_judged && r.at > m_since + m_patience) judge(r);
+        if (m_waiting.size() == 1 && !m_judged && r.at > m_since + m_timeout) judge(r);
         const bool disturbed = m_faults.observe(r, tables);
         const NodeSet before = m_waiting;
         fold(r);
@@ -151,7 +151,7 @@ private:
     PaxosRules m_rules;
     HealthyCore m_faults;
     Membership m_membership;
-    VirtualTime m_patience;
+    VirtualTime m_timeout;
     NodeSet m_waiting;      ///< proposers that have a value and do not know what is chosen
     NodeSet m_knows;        ///< nodes that know what is chosen
     NodeSet m_faulty;       ///< acceptors that cannot read what they have accepted

@@ -126,7 +126,7 @@ public:
         : Check("A-07", "Availability",
                 "A running server responds promptly to every request, even if it cannot reach any other server."),
           m_faults(setting.membership),
-          m_patience{10 * setting.limits.connectTimeout.us} {}
+          m_timeout{10 * setting.limits.connectTimeout.us} {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_faults.observe(r, tables);
@@ -150,7 +150,7 @@ private:
         if (!m_faults.isHealthy(r.node)) m_healthySince[r.node] = r.at;
         for (auto it = open->second.begin(); it != open->second.end();) {
             const VirtualTime since = std::max(it->second, m_healthySince[r.node]);
-            if (r.at - since <= m_patience) {
+            if (r.at - since <= m_timeout) {
                 ++it;
                 continue;
             }
@@ -160,7 +160,7 @@ private:
     }
 
     HealthyCore m_faults;
-    VirtualTime m_patience;
+    VirtualTime m_timeout;
     std::map<NodeId, std::map<std::pair<ConnectionId, std::int32_t>, VirtualTime>> m_open;  ///< requests, by their time
     std::map<NodeId, VirtualTime> m_healthySince;
 };

@@ -94,7 +94,7 @@ public:
           m_faults(setting.membership) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
-        if (!m_judged && r.at > m_since + patience()) judge(r);
+        if (!m_judged && r.at > m_since + timeout()) judge(r);
         m_ghost.observe(r, tables);
         const bool disturbed = m_faults.observe(r, tables);
         const auto* kept = trace::as<trace::VersionKept>(r);
@@ -107,7 +107,7 @@ public:
 private:
     /// Servers compare themselves when their digests differ twice in a row, and then bring some tens of znodes to the
     /// same version at a time.
-    VirtualTime patience() const {
+    VirtualTime timeout() const {
         constexpr std::int64_t ZnodesATick = 32;
         std::size_t maxZnodes = 0;
         for (const NodeId node : m_all.nodes())

@@ -25,13 +25,13 @@ private slots:
             loadTls({true, folder + u"/ca.pem"_s, folder + u"/client.pem"_s, folder + u"/client.key"_s}, {});
         QCOMPARE(loaded.problem, QString());
         open(Connection{qEnvironmentVariable("QS_SERVERS")}, loaded.tls);
-        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"many"_s), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"many"_s), WaitTimeoutMs);
     }
     void cleanup() { delete m_window; }
 
     void eachServerTellsItsRoleAndFigures() {
-        QTRY_COMPARE_WITH_TIMEOUT(columnOf("attachServers", ServerTable::Role).count(u"follower"_s), 2, PatienceMs);
-        QTRY_COMPARE_WITH_TIMEOUT(columnOf("attachServers", ServerTable::Role).count(u"leader"_s), 1, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(columnOf("attachServers", ServerTable::Role).count(u"follower"_s), 2, WaitTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(columnOf("attachServers", ServerTable::Role).count(u"leader"_s), 1, WaitTimeoutMs);
         for (const QString& znodes : columnOf("attachServers", ServerTable::Znodes))
             QVERIFY2(QLocale().toInt(znodes) > Many, qPrintable(znodes));
         for (const auto column : {ServerTable::Zxid, ServerTable::Latency, ServerTable::Connections})
@@ -48,13 +48,13 @@ private slots:
                         out += line->count() > 1 && line->at(1).y() > Many;
             return out;
         };
-        QTRY_COMPARE_WITH_TIMEOUT(curves(), 3, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(curves(), 3, WaitTimeoutMs);
     }
 
     /// Their names are more than 1 MB, which the Java client refuses.
     void aHundredThousandChildrenAreListed() {
         type(u"/many/service-099999"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/many/service-099999"), PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/many/service-099999"), WaitTimeoutMs);
         QCOMPARE(below("/many").size(), Many);
         QCOMPARE(text()->toPlainText(), u"99999"_s);
     }
@@ -68,28 +68,28 @@ private slots:
         QTest::keyClicks(text(), u"blue"_s);
         editor().save();
         choose("/echo");
-        QTRY_COMPARE_WITH_TIMEOUT(text()->toPlainText(), u"blue"_s, PatienceMs);
-        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"blue"_s), PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(text()->toPlainText(), u"blue"_s, WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"blue"_s), WaitTimeoutMs);
         QVERIFY(editor().unsavedNow().empty());
     }
 
     void anAclOpensToItsUserWhoChangesIt() {
         m_tree->setCurrentIndex(rowOf("/secret"));
-        QTRY_VERIFY_WITH_TIMEOUT(part<QLabel>("attachUnread")->text().startsWith(u"/secret"_s), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(part<QLabel>("attachUnread")->text().startsWith(u"/secret"_s), WaitTimeoutMs);
         signIn(u"bob"_s, u"secret"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(text()->toPlainText(), u"hidden"_s, PatienceMs);
-        QTRY_VERIFY_WITH_TIMEOUT(part<QLabel>("attachAcl")->text().startsWith(u"digest:bob:"_s), PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(text()->toPlainText(), u"hidden"_s, WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(part<QLabel>("attachAcl")->text().startsWith(u"digest:bob:"_s), WaitTimeoutMs);
         allow();
         part<QAction>("attachChangeAcl")->trigger();
         for (QPushButton* preset : m_window->findChild<AclDialog*>()->findChildren<QPushButton*>())
             if (preset->toolTip() == u"world:anyone:r"_s) preset->click();
         part<QPushButton>("aclSave")->click();
-        QTRY_COMPARE_WITH_TIMEOUT(part<QLabel>("attachAcl")->text(), u"world:anyone:r"_s, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(part<QLabel>("attachAcl")->text(), u"world:anyone:r"_s, WaitTimeoutMs);
     }
 
     void sessionsShowWhatTheyOwnAndASilentServerItsLine() {
         showSessions();
-        QTRY_VERIFY_WITH_TIMEOUT(columnOf("attachSessions", SessionTable::Owns).contains(u"1"_s), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(columnOf("attachSessions", SessionTable::Owns).contains(u"1"_s), WaitTimeoutMs);
         const QString hint = part<QLabel>("sessionSilent")->text();
         QVERIFY2(hint.contains(u"4lw.commands.whitelist="_s), qPrintable(hint));
         QVERIFY2(hint.contains(qEnvironmentVariable("QS_SERVERS").section(u',', 2)), qPrintable(hint));

@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int PatienceMs = 60'000;
+constexpr int TimeoutMs = 60'000;
 
 MainWindow& mainWindow() {
     for (QWidget* each : QApplication::topLevelWidgets())
@@ -33,7 +33,7 @@ QAbstractButton* offered(const QString& label) {
 
 void press(const QString& label) {
     mainWindow().frame().open(u"debug"_s);
-    if (!QTest::qWaitFor([&] { return offered(label) != nullptr; }, PatienceMs))
+    if (!QTest::qWaitFor([&] { return offered(label) != nullptr; }, TimeoutMs))
         qFatal("no enabled button is labeled: %s", qPrintable(label));
     QTest::mouseClick(offered(label), Qt::LeftButton);
 }

@@ -26,7 +26,7 @@ inline QStringList textsOf(const QAbstractItemModel& model, const QModelIndex& p
 /// A base of test classes. The test opens and deletes m_window.
 class AttachDriver {
 protected:
-    static constexpr int PatienceMs = 30'000;
+    static constexpr int WaitTimeoutMs = 30'000;
 
     void open(const app::Connection& connection, const std::optional<app::Tls>& tls = {}) {
         m_window = new app::AttachWindow(connection, tls);
@@ -51,7 +51,7 @@ protected:
     void choose(const std::string& path) {
         if (!rowOf(path).isValid()) return;
         m_tree->setCurrentIndex(rowOf(path));
-        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), path, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), path, WaitTimeoutMs);
     }
     void showSessions() { part<QTabWidget>("attachPages")->setCurrentIndex(2); }
 

@@ -19,7 +19,7 @@ namespace {
 
 constexpr int FrameMs = 16;
 constexpr int AllCloseMs = 1'000;  ///< time for all clients together to end their sessions
-constexpr std::chrono::seconds ObeyPatience{3};
+constexpr std::chrono::seconds ControlAckTimeout{3};
 /// Records of this age are assumed to have arrived, because servers report without delay.
 constexpr VirtualTime Hearing = VirtualTime::ofMs(20);
 /// The session timeout of built-in clients, in ticks. The simulator uses the same value.
@@ -60,7 +60,7 @@ trace::Setting settingOf(const LocalEnsembleOptions& options) {
 
 LocalEnsemble::LocalEnsemble(const LocalEnsembleOptions& options)
     : m_options(options),
-      m_responses(ObeyPatience),
+      m_responses(ControlAckTimeout),
       m_trace(settingOf(options), std::bind_front(&LocalEnsemble::onBatch, this), this),
       m_servers(settingOf(options).membership, m_trace, m_responses, this) {
     connect(&m_trace, &TraceSource::logged, this, &LocalEnsemble::logged);

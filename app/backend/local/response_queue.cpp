@@ -5,7 +5,7 @@
 namespace qs::app {
 
 void ResponseQueue::say(std::function<void()> say, std::function<void(NodeId)> sayLate) {
-    m_waiting.push_back({std::exchange(m_ordered, {}), QDeadlineTimer(m_patience), std::move(say), std::move(sayLate)});
+    m_waiting.push_back({std::exchange(m_ordered, {}), QDeadlineTimer(m_timeout), std::move(say), std::move(sayLate)});
     sayWhatIsDone();
 }
 

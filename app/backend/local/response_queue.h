@@ -16,7 +16,7 @@ namespace qs::app {
 class ResponseQueue {
 public:
     /// `patience`: the longest time that an answer waits for processes.
-    explicit ResponseQueue(std::chrono::milliseconds patience) : m_patience(patience) {}
+    explicit ResponseQueue(std::chrono::milliseconds timeout) : m_timeout(timeout) {}
 
     /// Makes the next answer wait until `process` has carried out its orders up to number `order`.
     void ordered(NodeId process, std::uint64_t order) { m_ordered[process] = order; }
@@ -41,7 +41,7 @@ private:
         std::function<void(NodeId)> sayLate;
     };
 
-    const std::chrono::milliseconds m_patience;
+    const std::chrono::milliseconds m_timeout;
     Orders m_ordered;
     std::deque<Waiting> m_waiting;
 };

@@ -25,7 +25,7 @@ client::ClientConfig configFor(const client::ConnectString& ensemble) {
     out.chroot = ensemble.chroot;
     out.timeoutMs = 10'000;
     out.backoff = VirtualTime::ofMs(1000);
-    out.patience = VirtualTime::ofMs(10'000);
+    out.sendTimeout = VirtualTime::ofMs(10'000);
     out.readOnly = true;
     return out;
 }

@@ -7,7 +7,7 @@ namespace qs::app {
 
 namespace {
 
-constexpr int PatienceMs = 4000;
+constexpr int TimeoutMs = 4000;
 
 }  // namespace
 
@@ -19,11 +19,11 @@ void askWord(const ServerPlace& place, const std::optional<Tls>& tls, const QByt
              QObject* context, const std::function<void(const QByteArray& response, const QString& problem)>& done) {
     QTcpSocket* socket = makeSocket(tls, context);
     socket->setReadBufferSize(maxBytes + 1);
-    auto* patience = new QTimer(socket);
+    auto* timeout = new QTimer(socket);
     // The server closes the connection after its answer.
-    const auto end = [socket, patience, maxBytes, done](const QString& problem) {
+    const auto end = [socket, timeout, maxBytes, done](const QString& problem) {
         socket->disconnect();
-        patience->stop();
+        timeout->stop();
         socket->deleteLater();
         if (socket->bytesAvailable() > maxBytes) return done({}, responseTooLarge(maxBytes));
         const QByteArray response = socket->readAll();
@@ -35,10 +35,10 @@ void askWord(const ServerPlace& place, const std::optional<Tls>& tls, const QByt
     QObject::connect(socket, &QTcpSocket::readyRead, context, [end, socket, maxBytes] {
         if (socket->bytesAvailable() > maxBytes) end({});
     });
-    QObject::connect(patience, &QTimer::timeout, context, [end] {
-        end(QCoreApplication::translate("ServerWord", "no response within %1 s").arg(PatienceMs / 1000));
+    QObject::connect(timeout, &QTimer::timeout, context, [end] {
+        end(QCoreApplication::translate("ServerWord", "no response within %1 s").arg(TimeoutMs / 1000));
     });
-    patience->start(PatienceMs);
+    timeout->start(TimeoutMs);
     connectSocket(*socket, place, [socket, word] { socket->write(word); });
 }
 

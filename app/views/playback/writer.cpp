@@ -149,7 +149,7 @@ std::string Writer::newClientAt(NodeId node) const {
 command::ClientStart Writer::startAt(NodeId node, const std::string& client) const {
     command::ClientStart out{client, command::only(node)};
     out.readOnly = true;
-    out.patience = VirtualTime{2 * m_context.run.index.setting().limits.tick.us};
+    out.sendTimeout = VirtualTime{2 * m_context.run.index.setting().limits.tick.us};
     return out;
 }
 

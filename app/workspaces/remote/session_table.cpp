@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int AdminPatienceMs = 4000;
+constexpr int AdminTimeoutMs = 4000;
 
 }  // namespace
 
@@ -101,7 +101,7 @@ void SessionTable::askAdmin(std::size_t server, const QString& command,
     url.setPort(AdminPort);
     url.setPath(u"/commands/"_s + command);
     QNetworkRequest request(url);
-    request.setTransferTimeout(AdminPatienceMs);
+    request.setTransferTimeout(AdminTimeoutMs);
     request.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
     request.setRawHeader("Accept-Encoding", "identity");  // Turns off automatic decompression.
     QNetworkReply* reply = m_network.get(request);

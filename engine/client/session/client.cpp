@@ -222,8 +222,8 @@ VirtualTime Client::connectionDue() const {
 
 /// The time at which the oldest request that waits is withdrawn.
 VirtualTime Client::withdrawalDue() const {
-    const bool none = m_queued.empty() || m_config.patience.isNever();
-    return none ? VirtualTime::never() : m_queued.front().since + m_config.patience;
+    const bool none = m_queued.empty() || m_config.sendTimeout.isNever();
+    return none ? VirtualTime::never() : m_queued.front().since + m_config.sendTimeout;
 }
 
 /// Arms the timer for the next due time, unless it is already armed for that time.
@@ -288,7 +288,7 @@ void Client::onHandshake(const std::string& payload, Effects& out) {
 void Client::expire(Effects& out) {
     const bool hadSession = static_cast<bool>(m_session);
     out.push_back(SessionExpired{});
-    if (m_config.patience.isNever()) {
+    if (m_config.sendTimeout.isNever()) {
         for (const Pending& p : std::exchange(m_queued, {}))
             out.push_back(withoutReply(p.number, tree::ErrorCode::SessionExpired, m_config.servers[m_server]));
     }
@@ -298,7 +298,7 @@ void Client::expire(Effects& out) {
     m_timeoutMs = m_config.timeoutMs;
     m_watches.clear();
     drop(out);
-    if (hadSession && !m_config.patience.isNever()) m_attempted = m_now - m_config.backoff;
+    if (hadSession && !m_config.sendTimeout.isNever()) m_attempted = m_now - m_config.backoff;
     if (!m_config.renewExpired) m_stage = Stage::Closed;
 }
 

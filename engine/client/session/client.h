@@ -46,7 +46,7 @@ struct ClientConfig {
     bool renewExpired = true;  ///< opens a new session after one has expired
     /// Longest time that a request waits to be sent; then it is withdrawn. A request that waits when the session
     /// expires goes out on the next session. never(): requests are not withdrawn, and an expiry ends those that wait.
-    VirtualTime patience = VirtualTime::never();
+    VirtualTime sendTimeout = VirtualTime::never();
     /// Behaves as badly as clients of other origin may: counts the xids from 1 on every connection, and dials the
     /// server that it has lost once more before the next one.
     bool rude = false;

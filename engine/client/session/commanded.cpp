@@ -58,10 +58,10 @@ ClientConfig configOf(const command::ClientStart& start, std::vector<NodeId> ser
     out.readOnly = start.readOnly;
     out.rude = start.rude;
     out.timeoutMs = timeoutMs;
-    if (start.patience.us == 0) return out;
-    out.patience = start.patience;
+    if (start.sendTimeout.us == 0) return out;
+    out.sendTimeout = start.sendTimeout;
     // Dials twice while a request waits, or more often if it waits for long.
-    out.backoff = std::min(VirtualTime{start.patience.us / 2}, VirtualTime::ofMs(500));
+    out.backoff = std::min(VirtualTime{start.sendTimeout.us / 2}, VirtualTime::ofMs(500));
     return out;
 }
 

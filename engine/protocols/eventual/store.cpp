@@ -612,12 +612,12 @@ void Store::onKept(NodeId from, const std::string& path, const Stamp& version, E
 /// Returns whether a request waits for other servers. One that has waited for too long ends with its connection: of a
 /// write nobody can say then whether it will last.
 bool Store::repeatQuestions(Effects& out) {
-    constexpr std::int64_t Patience = 4;  // ticks, as long as a server of ZooKeeper misses its leader
+    constexpr std::int64_t TimeoutTicks = 4;  // ticks, as long as a server of ZooKeeper misses its leader
     std::vector<ConnectionId> late;
     bool waits = false;
     for (const auto& [id, connection] : m_connections) {
         if (connection.waitsSince.isNever()) continue;
-        const bool isLate = m_now - connection.waitsSince >= VirtualTime{Patience * m_config.tick.us};
+        const bool isLate = m_now - connection.waitsSince >= VirtualTime{TimeoutTicks * m_config.tick.us};
         if (isLate) late.push_back(id);
         waits = waits || !isLate;
     }

@@ -17,9 +17,9 @@ using trace::Record;
 namespace {
 
 /// Most take() calls for which a received message waits for its sender's report.
-constexpr int Patience = 100;
+constexpr int MaxSenderWaits = 100;
 /// Most take() calls that wait for a process to report that it runs, or for disk contents before the trace begins.
-constexpr int PatienceAtStart = 600;
+constexpr int MaxStartupWaits = 600;
 /// Transit time assumed for a message whose arrival has not been reported yet.
 constexpr VirtualTime UsualFlight = VirtualTime::ofMs(1);
 constexpr std::size_t AtOnce = 4096;
@@ -132,7 +132,7 @@ void Collector::ended(VirtualTime at, NodeId server, std::uint64_t cause) {
 // --- Order of the records ------------------------------------------------------------------------------------------
 
 bool Collector::hasBegun() {
-    if (!m_begun) m_begun = m_expected.empty() || ++m_waited >= PatienceAtStart;
+    if (!m_begun) m_begun = m_expected.empty() || ++m_waited >= MaxStartupWaits;
     return m_begun;
 }
 
@@ -141,7 +141,7 @@ bool Collector::hasBegun() {
 VirtualTime Collector::heardUpTo() {
     VirtualTime out = VirtualTime::never();
     for (auto& [server, starting] : m_starting)
-        if (++starting.awaited < PatienceAtStart) out = std::min(out, starting.since);
+        if (++starting.awaited < MaxStartupWaits) out = std::min(out, starting.since);
     return out;
 }
 
@@ -196,7 +196,7 @@ Collector::Obstacle Collector::obstacleOf(const Run& run, const Record& record) 
     const auto sender = m_current.find(e->from);
     if (sender == m_current.end()) return {};
     const Run& from = m_runs.at(sender->second);
-    if (!from.waiting.empty() || from.awaited >= Patience) return {};
+    if (!from.waiting.empty() || from.awaited >= MaxSenderWaits) return {};
     return {Wait::Process, sender->second};
 }
 

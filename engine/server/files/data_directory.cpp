@@ -223,7 +223,7 @@ DataDirectory& DataDirectory::operator=(DataDirectory&&) noexcept = default;
 DataDirectory::~DataDirectory() = default;
 
 Result<DataDirectory> DataDirectory::open(const std::string& dataDir, const std::string& dataLogDir, bool forceSync,
-                                          std::uint64_t setAside, std::chrono::milliseconds patience,
+                                          std::uint64_t setAside, std::chrono::milliseconds timeout,
                                           FileSystem& fileSystem) {
     auto out = std::make_unique<Open>();
     out->data = versionDirectory(dataDir);
@@ -237,7 +237,7 @@ Result<DataDirectory> DataDirectory::open(const std::string& dataDir, const std:
         if (error) return Error{each.string(), "cannot create directory: " + error.message()};
     }
     if (fs::equivalent(out->data, out->logs, error)) out->logs = out->data;  // two names of one directory
-    const auto until = std::chrono::steady_clock::now() + patience;
+    const auto until = std::chrono::steady_clock::now() + timeout;
     const auto take = [until](const fs::path& path, Descriptor& place) -> std::optional<Error> {
         place = Descriptor(::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
         if (!place.ok()) return systemError(path.string(), "cannot open directory");

@@ -29,7 +29,7 @@ public:
     /// directory. Errors name the path: it cannot be made or read, another server still uses it, or the logs are
     /// missing. `fileSystem` syncs the parents of the directories.
     static Result<DataDirectory> open(const std::string& dataDir, const std::string& dataLogDir, bool forceSync,
-                                      std::uint64_t setAside = 0, std::chrono::milliseconds patience = {},
+                                      std::uint64_t setAside = 0, std::chrono::milliseconds timeout = {},
                                       FileSystem& fileSystem = posixFileSystem());
     DataDirectory(DataDirectory&&) noexcept;
     DataDirectory& operator=(DataDirectory&&) noexcept;

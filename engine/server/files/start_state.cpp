@@ -52,7 +52,7 @@ node::ReplicaConfig replicaConfig(const config::ZooConfig& config, NodeId self, 
     return out;
 }
 
-Result<DataDirectory> openDirectory(const config::ZooConfig& config, std::chrono::milliseconds patience,
+Result<DataDirectory> openDirectory(const config::ZooConfig& config, std::chrono::milliseconds timeout,
                                     FileSystem& fileSystem) {
     for (const std::string& directory : {config.dataDir, config.dataLogDir}) {
         if (directory.empty()) continue;
@@ -63,7 +63,7 @@ Result<DataDirectory> openDirectory(const config::ZooConfig& config, std::chrono
     }
     const std::string problem = BeforeAlone(config.dataDir, config.dataLogDir).finish();
     if (!problem.empty()) return Error{{}, problem};
-    return DataDirectory::open(config.dataDir, config.dataLogDir, config.forceSync, config.preAllocBytes, patience,
+    return DataDirectory::open(config.dataDir, config.dataLogDir, config.forceSync, config.preAllocBytes, timeout,
                                fileSystem);
 }
 

@@ -16,7 +16,7 @@ node::ReplicaConfig replicaConfig(const config::ZooConfig& config, NodeId self, 
 
 /// Opens the data directories. Completes a BeforeAlone::takeBack() that a crash has interrupted. See
 /// DataDirectory::open() for `patience` and `fileSystem`. Errors name the path.
-Result<DataDirectory> openDirectory(const config::ZooConfig& config, std::chrono::milliseconds patience,
+Result<DataDirectory> openDirectory(const config::ZooConfig& config, std::chrono::milliseconds timeout,
                                     FileSystem& fileSystem = posixFileSystem());
 
 /// Reads the disk and changes nothing there. For a member of an ensemble, DurableState::beforeAlone is filled in.

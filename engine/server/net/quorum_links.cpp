@@ -10,7 +10,7 @@ namespace qs::host {
 
 namespace {
 
-constexpr std::chrono::milliseconds LeaderPatience{80};  ///< time that an elected leader gets to begin listening
+constexpr std::chrono::milliseconds LeaderListenGrace{80};  ///< time that an elected leader gets to begin listening
 constexpr std::size_t MaxLinks = 256;
 /// Limit for the bytes by which a learner falls behind once it is up to date. Beyond it, it synchronizes anew.
 constexpr std::size_t MaxLagBytes = std::size_t{256} << 20U;
@@ -59,8 +59,8 @@ void QuorumLinks::dial(NodeId peer) {
     }
     const config::HostPort& at = line->quorum;
     m_dialers[peer] = std::make_unique<Dialer>(
-        m_loop, at.host, at.port, DialPatience, [this, peer](const StreamPtr& stream) { onDialed(peer, stream); },
-        LeaderPatience);
+        m_loop, at.host, at.port, DialTimeout, [this, peer](const StreamPtr& stream) { onDialed(peer, stream); },
+        LeaderListenGrace);
 }
 
 void QuorumLinks::abandon(NodeId peer) {

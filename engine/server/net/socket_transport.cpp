@@ -18,7 +18,7 @@ Result<std::string> SocketTransport::listen(const config::HostPort& at, bool any
 }
 
 Transport::Pending SocketTransport::dial(const config::HostPort& to, OnConnection onDone) {
-    return std::make_shared<Dialer>(m_loop, to.host, to.port, DialPatience, std::move(onDone));
+    return std::make_shared<Dialer>(m_loop, to.host, to.port, DialTimeout, std::move(onDone));
 }
 
 Transport::Pending SocketTransport::after(std::chrono::milliseconds pause, std::function<void()> then) {

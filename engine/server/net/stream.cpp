@@ -51,7 +51,7 @@ void empty(std::string& buffer) {
 Stream::Stream(tcp::socket socket)
     : m_socket(std::move(socket)),
       m_readiness(Readiness::of(m_socket.get_executor())),
-      m_patience(m_socket.get_executor()) {
+      m_closeTimer(m_socket.get_executor()) {
     asio::error_code ignored;
     m_socket.set_option(tcp::no_delay(true), ignored);
     const auto remote = m_socket.remote_endpoint(ignored);
@@ -252,7 +252,7 @@ void Stream::close() {
     const StreamPtr self = shared_from_this();  // the functions dropped below may own this stream
     stopReading();
     asio::error_code ignored;
-    m_patience.cancel();
+    m_closeTimer.cancel();
     if (m_delay) m_delay->timer.cancel();
     if (m_leaving) m_leaving->timer.cancel();
     m_socket.close(ignored);
@@ -296,8 +296,8 @@ std::size_t Stream::unaccepted() {
 
 /// Closes the connection unless the other end accepts some of the last bytes within LastBytes.
 void Stream::awaitEnd() {
-    m_patience.expires_after(LastBytes);
-    m_patience.async_wait([self = shared_from_this(), before = unaccepted()](const asio::error_code& error) {
+    m_closeTimer.expires_after(LastBytes);
+    m_closeTimer.async_wait([self = shared_from_this(), before = unaccepted()](const asio::error_code& error) {
         if (error) return;
         if (self->unaccepted() >= before && !self->m_cut) return self->close();
         self->awaitEnd();
@@ -407,13 +407,13 @@ std::string Listener::open(asio::io_context& loop, const tcp::endpoint& where, c
 
 struct Dialer::State : std::enable_shared_from_this<Dialer::State> {
     State(asio::io_context& loop, OnDone f)
-        : resolver(loop), socket(loop), patience(loop), pause(loop), onDone(std::move(f)) {}
+        : resolver(loop), socket(loop), timeoutTimer(loop), pause(loop), onDone(std::move(f)) {}
 
     void start(const std::string& host, std::uint16_t port, std::chrono::milliseconds maxWait,
                std::chrono::milliseconds again) {
         tryUntil = std::chrono::steady_clock::now() + again;
-        patience.expires_after(maxWait);
-        patience.async_wait([self = shared_from_this()](const asio::error_code& error) {
+        timeoutTimer.expires_after(maxWait);
+        timeoutTimer.async_wait([self = shared_from_this()](const asio::error_code& error) {
             if (!error) self->done(false);
         });
         resolver.async_resolve(
@@ -449,7 +449,7 @@ struct Dialer::State : std::enable_shared_from_this<Dialer::State> {
     }
     /// Cancels all that is in progress. A connected socket stays open.
     void giveUp() {
-        patience.cancel();
+        timeoutTimer.cancel();
         pause.cancel();
         resolver.cancel();
         onDone = nullptr;
@@ -457,16 +457,16 @@ struct Dialer::State : std::enable_shared_from_this<Dialer::State> {
 
     tcp::resolver resolver;
     tcp::socket socket;
-    asio::steady_timer patience;
+    asio::steady_timer timeoutTimer;
     asio::steady_timer pause;  ///< pause between two attempts
     std::chrono::steady_clock::time_point tryUntil;
     OnDone onDone;
 };
 
-Dialer::Dialer(asio::io_context& loop, const std::string& host, std::uint16_t port, std::chrono::milliseconds patience,
-               OnDone onDone, std::chrono::milliseconds again)
+Dialer::Dialer(asio::io_context& loop, const std::string& host, std::uint16_t port,
+               std::chrono::milliseconds closeTimer, OnDone onDone, std::chrono::milliseconds again)
     : m_state(std::make_shared<State>(loop, std::move(onDone))) {
-    m_state->start(host, port, patience, again);
+    m_state->start(host, port, closeTimer, again);
 }
 
 // NOLINTNEXTLINE(bugprone-exception-escape): Canceling a timer cannot fail.

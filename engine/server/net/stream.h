@@ -84,7 +84,7 @@ private:
 
     asio::ip::tcp::socket m_socket;
     Readiness& m_readiness;
-    asio::steady_timer m_patience;
+    asio::steady_timer m_closeTimer;
     std::string m_address;
     std::uint16_t m_port = 0;
     std::uint16_t m_ownPort = 0;
@@ -153,7 +153,7 @@ private:
 };
 
 /// Longest time to wait for a connection to another server.
-inline constexpr std::chrono::milliseconds DialPatience{5000};
+inline constexpr std::chrono::milliseconds DialTimeout{5000};
 
 /// Resolves a host name and connects, within `patience`. On failure `onDone` gets null. A refused connection is tried
 /// again for the duration `again`, because the other server may be about to listen. Destroying the Dialer cancels the
@@ -161,7 +161,7 @@ inline constexpr std::chrono::milliseconds DialPatience{5000};
 class Dialer {
 public:
     using OnDone = std::function<void(StreamPtr)>;
-    Dialer(asio::io_context& loop, const std::string& host, std::uint16_t port, std::chrono::milliseconds patience,
+    Dialer(asio::io_context& loop, const std::string& host, std::uint16_t port, std::chrono::milliseconds closeTimer,
            OnDone onDone, std::chrono::milliseconds again = {});
     ~Dialer();  // NOLINT(bugprone-exception-escape)
 

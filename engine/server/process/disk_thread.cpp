@@ -142,7 +142,7 @@ bool DiskThread::waitForWork(std::vector<Work>& work) {
     const auto isEnough = [this] { return m_ends || m_urgent || m_waiting.size() >= m_enough; };
     if (m_directory.syncsLogs() && m_gathering.enough() > 1) {
         m_enough = m_gathering.enough();
-        m_wake.wait_until(lock, m_written + m_gathering.patience(), isEnough);
+        m_wake.wait_until(lock, m_written + m_gathering.maxWait(), isEnough);
     }
     m_enough = 1;
     m_wake.wait(lock, isEnough);

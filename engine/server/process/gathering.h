@@ -30,7 +30,7 @@ public:
     /// writer does not delay the others.
     std::size_t enough() const { return m_inFlight < MinWriters ? 1 : std::min(m_inFlight * 3 / 4, MaxBatchSize); }
     /// Time after the last sync at which the next one begins even with fewer transactions.
-    Duration patience() const { return std::min(8 * m_took, MaxDelay); }
+    Duration maxWait() const { return std::min(8 * m_took, MaxDelay); }
 
 private:
     std::size_t m_inFlight = 0;

@@ -20,7 +20,7 @@ namespace {
 
 /// Time to wait for the lock on the data directory. A killed server releases it a moment after its process seems to
 /// be gone.
-constexpr std::chrono::seconds EndPatience{2};
+constexpr std::chrono::seconds LockTimeout{2};
 
 std::int64_t wallMs() {
     const auto since = std::chrono::system_clock::now().time_since_epoch();
@@ -65,7 +65,7 @@ Result<std::unique_ptr<Server>> Server::start(asio::io_context& loop, config::Zo
     // The sessions of server 255 begin like the owners of TTL znodes.
     if (config.isEnsemble() && config.extendedTypes && self.value == NodeId::Max)
         return Error{config.file, "the server ID must be at most 254 when extendedTypesEnabled is set"};
-    auto directory = openDirectory(config, EndPatience);
+    auto directory = openDirectory(config, LockTimeout);
     if (!directory) return directory.error();
     DataDirectory files = std::move(directory).value();
     node::ReplicaConfig replica = replicaConfig(config, self, wallMs());

@@ -62,10 +62,10 @@ std::vector<Order> ordersOf(const Workload& load, int servers, std::uint64_t see
     for (int key = 0; key < load.keys; ++key)
         out.push_back(
             {ClientsBegin, fmt::format("client first: create {} 0", pathOf(static_cast<std::uint32_t>(key)))});
-    const std::string patience = formatDuration(load.deadline);
+    const std::string sendTimeout = formatDuration(load.deadline);
     for (int n = 1; n <= servers; ++n) {
-        out.push_back({ClientsBegin, fmt::format("client reader{0} at {0} readonly send-timeout {1}", n, patience)});
-        out.push_back({ClientsBegin, fmt::format("client writer{0} at {0} send-timeout {1}", n, patience)});
+        out.push_back({ClientsBegin, fmt::format("client reader{0} at {0} readonly send-timeout {1}", n, sendTimeout)});
+        out.push_back({ClientsBegin, fmt::format("client writer{0} at {0} send-timeout {1}", n, sendTimeout)});
     }
     Rng rng(seed ^ 0x10adULL);
     const std::int64_t pause = SecondUs / load.rate;

@@ -78,7 +78,7 @@ private:
     // --- Calm ------------------------------------------------------------------------------------------------------
 
     /// Longer than the limit of P-13, so that P-13 reports first.
-    VirtualTime patience() const {
+    VirtualTime recoveryTimeout() const {
         const TimeLimits limits = m_simulator.timeLimits();
         return VirtualTime{20 * (limits.tick.us * 4 + limits.connectTimeout.us * 3)};
     }
@@ -107,7 +107,7 @@ private:
         m_last = able[m_rng.below(able.size())];
         execute("propose " + toString(m_last) + " water");
         ++m_result.totals.operations;
-        const VirtualTime deadline = m_simulator.now() + patience();
+        const VirtualTime deadline = m_simulator.now() + recoveryTimeout();
         while (!over() && !allKnow() && m_simulator.now() < deadline)
             advance(Slice);
         if (!allKnow()) {
@@ -117,7 +117,8 @@ private:
         if (allKnow()) {
             ++m_result.totals.acknowledged;
         } else {
-            violation("liveness", "the proposer or a learner had not learned the chosen value " + toString(patience()) +
+            violation("liveness", "the proposer or a learner had not learned the chosen value " +
+                                      toString(recoveryTimeout()) +
                                       " after the faults were cleared: " + m_simulator.status());
         }
     }

@@ -266,7 +266,7 @@ private:
 
     template <typename Condition>
     void loadUntil(Condition condition) {
-        const VirtualTime deadline = m_simulator.now() + patience();
+        const VirtualTime deadline = m_simulator.now() + recoveryTimeout();
         while (!over() && !condition() && m_simulator.now() < deadline) {
             load();
             advance(Slice);
@@ -338,18 +338,19 @@ private:
 
     /// Time in which the core must converge. It is longer than both time limits of Z-23, so that Z-23 reports first,
     /// and long enough for clients to find a server.
-    VirtualTime patience() const {
+    VirtualTime recoveryTimeout() const {
         const TimeLimits limits = m_simulator.timeLimits();
         return limits.electionBound() + limits.syncTimeout() + limits.initTimeout();
     }
 
     void awaitConvergence() {
-        const VirtualTime deadline = m_simulator.now() + patience();
+        const VirtualTime deadline = m_simulator.now() + recoveryTimeout();
         while (!over() && !converged() && m_simulator.now() < deadline)
             advance(VirtualTime::ofMs(200));
         if (converged()) return;
-        violation("liveness", fmt::format("no convergence {} after the core was healed: {}; pending requests: {}",
-                                          patience(), m_simulator.status(), m_simulator.pendingClientRequests()));
+        violation("liveness",
+                  fmt::format("no convergence {} after the core was healed: {}; pending requests: {}",
+                              recoveryTimeout(), m_simulator.status(), m_simulator.pendingClientRequests()));
     }
 
     bool allWrote() const {
@@ -377,7 +378,7 @@ private:
         }
         awaitConvergence();
         // A client's last write may fail once, if its session has expired; then the next one must succeed.
-        const VirtualTime deadline = m_simulator.now() + patience();
+        const VirtualTime deadline = m_simulator.now() + recoveryTimeout();
         while (!over() && !allWrote() && m_simulator.now() < deadline) {
             for (ClientProgram& client : m_clients) {
                 if (!client.lastOk()) ask(client, client.last());
@@ -410,7 +411,7 @@ private:
 
     void addLastSteps(scenario::Steps& steps) const override {
         if (m_core == m_simulator.membership().all() && (!over() || m_lossStep))
-            steps.add(scenario::ExpectConverged{patience()});
+            steps.add(scenario::ExpectConverged{recoveryTimeout()});
         else
             JudgedRun::addLastSteps(steps);
         if (m_lossStep) steps.add(*m_lossStep);

@@ -281,7 +281,7 @@ bool Judge::decides(const Action& action) {
     return std::visit([]<class S>(const S&) { return !Deed<S>; }, action);
 }
 
-VirtualTime patienceOf(const Action& action) {
+VirtualTime timeoutOf(const Action& action) {
     return std::visit(
         [](const auto& s) {
             if constexpr (requires { s.within; }) return s.within;
@@ -331,7 +331,7 @@ std::string Judge::missing(const Action& action, const Witness& witness) const {
         [](const ExpectViolation& s) { return s.check + " was not violated"; },
     };
     std::string text = std::visit(expectation, action);
-    if (!text.empty()) text += fmt::format(" after {}; ", formatDuration(patienceOf(action)));
+    if (!text.empty()) text += fmt::format(" after {}; ", formatDuration(timeoutOf(action)));
     if (isOneOf<WaitClient>(action)) {
         const std::string clients = fmt::format("{}", fmt::join(witness.clients(), ", "));
         text += fmt::format("connected clients: {}; ", clients.empty() ? "none" : clients);

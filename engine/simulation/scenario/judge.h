@@ -51,6 +51,6 @@ private:
 };
 
 /// Time limit of a step that waits: zero for one that does not, never() for one without a limit.
-VirtualTime patienceOf(const Action& action);
+VirtualTime timeoutOf(const Action& action);
 
 }  // namespace qs::scenario

@@ -15,7 +15,7 @@ namespace {
 
 using command::Token;
 
-constexpr VirtualTime DefaultPatience = VirtualTime::ofMs(10000);
+constexpr VirtualTime DefaultTimeout = VirtualTime::ofMs(10000);
 constexpr std::uint64_t MaxEvents = 1'000'000'000;
 constexpr std::uint64_t MaxRepeats = 10000;
 constexpr std::size_t MaxParameters = 100;
@@ -225,7 +225,7 @@ private:
 
     // --- Steps that wait -------------------------------------------------------------------------------------------
 
-    static VirtualTime within(LineReader& in) { return in.take("within") ? in.duration() : DefaultPatience; }
+    static VirtualTime within(LineReader& in) { return in.take("within") ? in.duration() : DefaultTimeout; }
 
     void on(LineReader& in) {
         On out;

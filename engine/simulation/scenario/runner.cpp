@@ -198,7 +198,7 @@ VirtualTime Runner::deadlineOf(const Action& action) const {
     return std::visit(overload{
                           [this](const Delay& s) { return s.absolute ? s.time : m_stepStart + s.time; },
                           [](const HandleEvents&) { return VirtualTime::never(); },
-                          [&](const auto&) { return m_stepStart + patienceOf(action); },
+                          [&](const auto&) { return m_stepStart + timeoutOf(action); },
                       },
                       action);
 }

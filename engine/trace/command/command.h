@@ -394,10 +394,10 @@ struct NameClient {
 struct ClientStart {
     std::string name;
     Selection nodes;
-    std::string chroot = {};    ///< prefix of all paths of this client; empty: none
-    bool readOnly = false;      ///< the client accepts a server that serves only reads
-    bool rude = false;          ///< see client::ClientConfig::rude
-    VirtualTime patience = {};  ///< time after which a request that was not sent is withdrawn; 0: never
+    std::string chroot = {};       ///< prefix of all paths of this client; empty: none
+    bool readOnly = false;         ///< the client accepts a server that serves only reads
+    bool rude = false;             ///< see client::ClientConfig::rude
+    VirtualTime sendTimeout = {};  ///< time after which a request that was not sent is withdrawn; 0: never
     bool operator==(const ClientStart&) const = default;
 };
 /// One operation of a multi.

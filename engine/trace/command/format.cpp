@@ -130,7 +130,7 @@ std::string startText(const ClientStart& s) {
     if (!s.chroot.empty()) out += " chroot " + quoteIfNeeded(s.chroot);
     if (s.readOnly) out += " readonly";
     if (s.rude) out += " misbehaving";
-    if (s.patience.us != 0) out += " send-timeout " + formatDuration(s.patience);
+    if (s.sendTimeout.us != 0) out += " send-timeout " + formatDuration(s.sendTimeout);
     return out;
 }
 

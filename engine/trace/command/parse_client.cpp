@@ -45,7 +45,7 @@ Command Parser::client() {
     }
     out.readOnly = take("readonly");
     out.rude = take("misbehaving");
-    if (take("send-timeout")) out.patience = duration();
+    if (take("send-timeout")) out.sendTimeout = duration();
     return out;
 }
 

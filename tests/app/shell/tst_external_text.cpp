@@ -291,16 +291,16 @@ wait 1s
         server.setNames({m_text});
         open(Connection{server.address(), QString::fromStdString(m_name)});
         m_window->resize(WindowSize);
-        QTRY_VERIFY_WITH_TIMEOUT(rowOf("/folder").isValid(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(rowOf("/folder").isValid(), WaitTimeoutMs);
         const int treeWidth = m_tree->width();
         m_tree->expand(rowOf("/folder"));
-        QTRY_COMPARE_WITH_TIMEOUT(below("/folder").size(), 1, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(below("/folder").size(), 1, WaitTimeoutMs);
         allow();
         signIn(QString::fromStdString(m_name), u"password"_s);
         choose("/folder/" + m_text);
-        QTRY_VERIFY_WITH_TIMEOUT(part<QAction>("attachChangeAcl")->isEnabled(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(part<QAction>("attachChangeAcl")->isEnabled(), WaitTimeoutMs);
         showSessions();
-        QTRY_COMPARE_WITH_TIMEOUT(columnOf("attachSessions", 0).size(), 1, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(columnOf("attachSessions", 0).size(), 1, WaitTimeoutMs);
         part<QTabWidget>("attachPages")->setCurrentIndex(0);
         for (const char* action : {"attachCreate", "attachChangeAcl", "attachWho"})
             QVERIFY2(m_inspector->inspectPopups([&] { part<QAction>(action)->trigger(); }) > 0, action);

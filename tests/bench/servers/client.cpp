@@ -16,11 +16,11 @@ namespace {
 
 constexpr std::int32_t SessionMs = 30'000;
 constexpr std::chrono::milliseconds RetryAfter{2};
-constexpr std::chrono::milliseconds AttemptPatience{300};
+constexpr std::chrono::milliseconds AttemptTimeout{300};
 
-int dial(std::uint16_t port, std::chrono::milliseconds patience) {
+int dial(std::uint16_t port, std::chrono::milliseconds timeout) {
     const int s = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    const auto ms = patience.count();
+    const auto ms = timeout.count();
     const timeval limit{static_cast<time_t>(ms / 1000), static_cast<suseconds_t>(ms % 1000 * 1000)};
     ::setsockopt(s, SOL_SOCKET, SO_RCVTIMEO, &limit, sizeof limit);
     ::setsockopt(s, SOL_SOCKET, SO_SNDTIMEO, &limit, sizeof limit);
@@ -78,10 +78,10 @@ void Client::close() {
     if (m_socket >= 0) ::close(std::exchange(m_socket, -1));
 }
 
-bool Client::connect(std::uint16_t port, std::chrono::milliseconds patience) {
+bool Client::connect(std::uint16_t port, std::chrono::milliseconds timeout) {
     close();
     m_in = codec::FrameReader();
-    m_socket = dial(port, patience);
+    m_socket = dial(port, timeout);
     if (m_socket < 0) return false;
     codec::ConnectRequest request;
     request.timeoutMs = SessionMs;
@@ -131,8 +131,8 @@ std::optional<tree::ErrorCode> Client::ask(const codec::Request& request) {
 }
 
 std::optional<FirstWrite> firstWrite(const std::vector<std::uint16_t>& ports, const std::string& path,
-                                     std::chrono::milliseconds patience) {
-    const auto deadline = Clock::now() + patience;
+                                     std::chrono::milliseconds timeout) {
+    const auto deadline = Clock::now() + timeout;
     std::mutex guard;
     std::optional<FirstWrite> first;
     std::atomic<bool> done = false;
@@ -141,7 +141,7 @@ std::optional<FirstWrite> firstWrite(const std::vector<std::uint16_t>& ports, co
         attempts.emplace_back([&, port] {
             Client client;
             while (!done && Clock::now() < deadline) {
-                if (client.connect(port, AttemptPatience)) {
+                if (client.connect(port, AttemptTimeout)) {
                     const auto result = client.ask(setRequest(path, 1));
                     if (result == tree::ErrorCode::Ok || result == tree::ErrorCode::NoNode) {
                         const std::lock_guard lock(guard);

@@ -27,7 +27,7 @@ public:
 
     /// Opens a new session. `patience` is the timeout for connecting and for each later answer. Returns false if the
     /// server does not accept the session in time.
-    bool connect(std::uint16_t port, std::chrono::milliseconds patience);
+    bool connect(std::uint16_t port, std::chrono::milliseconds timeout);
     bool connected() const { return m_socket >= 0; }
     int socket() const { return m_socket; }
     void close();
@@ -59,7 +59,7 @@ struct FirstWrite {
 /// Tries all ports at the same time, again and again, until a server answers a write to `path`; the znode need not
 /// exist. nullopt if none does within `patience`.
 std::optional<FirstWrite> firstWrite(const std::vector<std::uint16_t>& ports, const std::string& path,
-                                     std::chrono::milliseconds patience);
+                                     std::chrono::milliseconds timeout);
 
 codec::Request createRequest(const std::string& path, std::size_t bytes);
 codec::Request setRequest(const std::string& path, std::size_t bytes);

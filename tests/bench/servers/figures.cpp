@@ -10,7 +10,7 @@ namespace qs::bench {
 
 namespace {
 
-constexpr std::chrono::seconds Patience{120};
+constexpr std::chrono::seconds Timeout{120};
 constexpr std::size_t ZnodeBytes = 100;
 
 [[noreturn]] void giveUp(const std::string& why) {
@@ -23,7 +23,7 @@ double millis(Clock::duration d) {
 
 /// Milliseconds from `since` until a write succeeds.
 double untilWrite(const Ensemble& ensemble, Clock::time_point since) {
-    const auto first = firstWrite(ensemble.ports(), "/", Patience);
+    const auto first = firstWrite(ensemble.ports(), "/", Timeout);
     if (!first) giveUp("no server accepted a write");
     return millis(first->at - since);
 }
@@ -36,7 +36,7 @@ double start(Ensemble& ensemble) {
 
 /// Waits until every server accepts a session.
 void waitForAll(const Ensemble& ensemble) {
-    const auto deadline = Clock::now() + Patience;
+    const auto deadline = Clock::now() + Timeout;
     for (const std::uint16_t port : ensemble.ports()) {
         Client client;
         while (!client.connect(port, std::chrono::seconds(1))) {
@@ -67,11 +67,11 @@ double watchers(const Ensemble& ensemble, int count) {
     const std::vector<std::uint16_t> ports = ensemble.ports();
     const std::string path = "/watched";
     Client writer;
-    if (!writer.connect(ports[0], Patience)) giveUp("a server refused a session");
+    if (!writer.connect(ports[0], Timeout)) giveUp("a server refused a session");
     writer.ask(createRequest(path, ZnodeBytes));
     std::vector<Client> all(static_cast<std::size_t>(count));
     for (std::size_t i = 0; i < all.size(); ++i) {
-        if (!all[i].connect(ports[i % ports.size()], Patience)) giveUp("a server refused a watcher");
+        if (!all[i].connect(ports[i % ports.size()], Timeout)) giveUp("a server refused a watcher");
         all[i].ask(codec::Request(codec::SyncRequest{path}));
     }
     const double cpu = ensemble.cpuSeconds();

@@ -15,7 +15,7 @@ namespace qs::bench {
 
 namespace {
 
-constexpr std::chrono::seconds LoadPatience{20};
+constexpr std::chrono::seconds LoadTimeout{20};
 constexpr std::size_t ReadBytes = 256 * 1024;
 constexpr std::size_t HeaderBytes = 16;  ///< size of a reply header: xid, zxid, error code
 
@@ -119,7 +119,7 @@ public:
     /// -1 after an error.
     int wait(std::vector<epoll_event>& out) {
         return ::epoll_wait(m_fd, out.data(), static_cast<int>(out.size()),
-                            static_cast<int>(std::chrono::milliseconds(LoadPatience).count()));
+                            static_cast<int>(std::chrono::milliseconds(LoadTimeout).count()));
     }
 
 private:
@@ -135,7 +135,7 @@ LoadFigures runLoad(const std::vector<std::uint16_t>& ports, const Load& load,
     Poller poller;
     for (int i = 0; i < load.connections; ++i) {
         Client client;
-        if (!client.connect(ports[static_cast<std::size_t>(i) % ports.size()], LoadPatience)) {
+        if (!client.connect(ports[static_cast<std::size_t>(i) % ports.size()], LoadTimeout)) {
             out.problem = "a server refused a session";
             return out;
         }
@@ -188,7 +188,7 @@ std::string fill(std::uint16_t port, int count, std::size_t bytes) {
     constexpr int PerFolder = 1000;
     constexpr int UnderWay = 1000;
     Client client;
-    if (!client.connect(port, LoadPatience)) return "a server refused a session";
+    if (!client.connect(port, LoadTimeout)) return "a server refused a session";
     int waiting = 0;
     const auto create = [&](const std::string& path, std::size_t size) {
         if (!client.send(createRequest(path, size))) return false;

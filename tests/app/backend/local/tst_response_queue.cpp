@@ -18,7 +18,7 @@ struct Bench {
     ResponseQueue queue;
     Texts said;
 
-    explicit Bench(std::chrono::milliseconds patience) : queue(patience) {}
+    explicit Bench(std::chrono::milliseconds timeout) : queue(timeout) {}
     void say(const std::string& text) {
         queue.say([this, text] { said.push_back(text); },
                   [this, text](NodeId late) { said.push_back(text + ": " + std::to_string(late.value) + " is late"); });

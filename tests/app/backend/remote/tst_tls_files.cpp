@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int PatienceMs = 30'000;
+constexpr int WaitTimeoutMs = 30'000;
 
 constexpr const char* Certificate = R"(-----BEGIN CERTIFICATE-----
 MIIBbzCCARWgAwIBAgIUUdAPDkQp6nYn6vFl/hXHh20z8k8wCgYIKoZIzj0EAwIw
@@ -96,11 +96,11 @@ private slots:
             problem = why;
         };
         askWord(at, loadTls(files, {}).tls, "srvr", MaxListingBytes, this, take);
-        QTRY_VERIFY_WITH_TIMEOUT(!problem.isEmpty(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!problem.isEmpty(), WaitTimeoutMs);
         QVERIFY2(problem.contains(u"host name"_s), qPrintable(problem));
         files.checksNames = false;
         askWord(at, loadTls(files, {}).tls, "srvr", MaxListingBytes, this, take);
-        QTRY_COMPARE_WITH_TIMEOUT(response, QByteArray("received srvr"), PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(response, QByteArray("received srvr"), WaitTimeoutMs);
     }
 
 private:

@@ -19,7 +19,7 @@ using namespace qs::app;
 
 namespace {
 
-constexpr int PatienceMs = 20'000;
+constexpr int WaitTimeoutMs = 20'000;
 
 SimulatorBackendOptions quick() {
     SimulatorBackendOptions options;
@@ -142,7 +142,7 @@ class SimulatorBackendTest : public QObject {
 private slots:
     void electsALeaderAndSendsEveryRecordOnce() {
         Consumer consumer(quick());
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
         consumer.handle.stop();
         QCoreApplication::sendPostedEvents();
         std::uint64_t seq = 0;
@@ -158,7 +158,7 @@ private slots:
 
     void batchesCarryTheLamps() {
         Consumer consumer(quick());
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
         QVERIFY(std::any_of(consumer.batches.begin(), consumer.batches.end(),
                             [](const auto& batch) { return !batch->checks.empty(); }));
     }
@@ -166,7 +166,7 @@ private slots:
     void waitsForAConsumerThatIsBehind() {
         Consumer consumer(quick());
         consumer.acknowledging = false;
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.batches.size() > Backend::MaxWaiting, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.batches.size() > Backend::MaxWaiting, WaitTimeoutMs);
         consumer.catchUp();
         const std::size_t received = consumer.batches.size();
         QTest::qWait(300);
@@ -176,27 +176,27 @@ private slots:
         consumer.acknowledging = true;
         for (std::size_t i = 0; i < received; ++i)
             consumer.handle.backend().acknowledge();
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.batches.size() > received + 1, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.batches.size() > received + 1, WaitTimeoutMs);
         // The ensemble does not catch up on the 300 ms in which it waited. At 20x they would be 6 s of virtual time.
         QVERIFY(consumer.batches[received]->upTo - stood < VirtualTime::ofMs(3000));
     }
 
     void pauseStopsTime() {
         Consumer consumer(paused());
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.batches.size(), std::size_t{1}, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.batches.size(), std::size_t{1}, WaitTimeoutMs);
         QTest::qWait(200);
         QCOMPARE(consumer.batches.size(), std::size_t{1});
         QCOMPARE(consumer.upTo().us, std::int64_t{0});
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.paces, QStringList{QStringLiteral("paused")}, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.paces, QStringList{QStringLiteral("paused")}, WaitTimeoutMs);
         consumer.handle.call(&TimeControl::setPace, app::Pace{false, false, 2.0});
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.paces.last(), QStringLiteral("2x"), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.paces.last(), QStringLiteral("2x"), WaitTimeoutMs);
     }
 
     /// The window sees a crash before time brings what follows from it, and so can pause between the two.
     void timeWaitsUntilTheNewsAreRead() {
         Consumer consumer(quick());
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
         connect(&consumer.handle.backend(), &Backend::batchReady, &consumer, [&](const trace::BatchPtr& batch) {
             const bool crash = std::ranges::any_of(
                 batch->records, [](const auto& record) { return trace::as<trace::NodeKilled>(record) != nullptr; });
@@ -205,9 +205,9 @@ private slots:
         });
         consumer.handle.call(&TimeControl::setPace, app::Pace{false, false, 20.0, false, true});
         const VirtualTime before = consumer.upTo();
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() - before > VirtualTime::ofMs(2000), PatienceMs);  // time goes on
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() - before > VirtualTime::ofMs(2000), WaitTimeoutMs);  // time goes on
         consumer.user("kill leader");
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.count<trace::NodeKilled>(), 1, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.count<trace::NodeKilled>(), 1, WaitTimeoutMs);
         QTest::qWait(200);
         std::vector<trace::Record> records;
         for (const auto& batch : consumer.batches)
@@ -222,17 +222,17 @@ private slots:
         options.pace = app::Pace{};
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.paces.contains(QStringLiteral("slow motion: messages in flight")),
-                                 PatienceMs);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, 2 * PatienceMs);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.paces.last(), QStringLiteral("1x"), PatienceMs);
+                                 WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, 2 * WaitTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.paces.last(), QStringLiteral("1x"), WaitTimeoutMs);
     }
 
     void stepEventHandlesOne() {
         Consumer consumer(paused());
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.batches.size(), std::size_t{1}, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.batches.size(), std::size_t{1}, WaitTimeoutMs);
         for (std::size_t i = 2; i < 20; ++i) {
             consumer.handle.call(&TimeControl::stepEvent);
-            QTRY_VERIFY_WITH_TIMEOUT(consumer.batches.size() >= i, PatienceMs);
+            QTRY_VERIFY_WITH_TIMEOUT(consumer.batches.size() >= i, WaitTimeoutMs);
         }
         QVERIFY(consumer.upTo() > VirtualTime{});
         QVERIFY(consumer.upTo() < VirtualTime::ofMs(1000));
@@ -240,10 +240,10 @@ private slots:
 
     void stepMessageEndsWithADelivery() {
         Consumer consumer(paused());
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.batches.size(), std::size_t{1}, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.batches.size(), std::size_t{1}, WaitTimeoutMs);
         for (std::size_t i = 2; i < 12; ++i) {
             consumer.handle.call(&TimeControl::stepMessage);
-            QTRY_COMPARE_WITH_TIMEOUT(consumer.batches.size(), i, PatienceMs);
+            QTRY_COMPARE_WITH_TIMEOUT(consumer.batches.size(), i, WaitTimeoutMs);
             const auto& records = consumer.batches.back()->records;
             const auto delivered = std::count_if(records.begin(), records.end(), [](const trace::Record& record) {
                 const auto* received = trace::as<trace::MessageReceived>(record);
@@ -258,14 +258,15 @@ private slots:
         RunGoal settled;
         settled.moment = VirtualTime::ofMs(10'000);
         consumer.handle.call(&TimeControl::runUntil, settled);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
         consumer.handle.call(&TimeControl::stepMessage);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.log, QStringList{QStringLiteral("no messages are in flight")}, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.log, QStringList{QStringLiteral("no messages are in flight")},
+                                  WaitTimeoutMs);
         consumer.catchUp();
         QCOMPARE(consumer.upTo().us, settled.moment.us);
         consumer.user("kill leader");
         consumer.handle.call(&TimeControl::stepMessage);  // the next message belongs to an election
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > settled.moment, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > settled.moment, WaitTimeoutMs);
         QCOMPARE(consumer.log.size(), 1);
     }
 
@@ -288,12 +289,12 @@ private slots:
         later.moment = VirtualTime::ofMs(45'000);
         if (scenario.contains("30s")) later.moment = VirtualTime::ofMs(10'000);
         consumer.handle.call(&TimeControl::runUntil, later);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
         for (int i = 0; i < 3; ++i) {
             const VirtualTime before = consumer.upTo();
             consumer.handle.call(&TimeControl::stepMessage);
             consumer.handle.call(&Backend::reportStatus);
-            QTRY_COMPARE_WITH_TIMEOUT(consumer.statuses.size(), i + 1, PatienceMs);
+            QTRY_COMPARE_WITH_TIMEOUT(consumer.statuses.size(), i + 1, WaitTimeoutMs);
             QVERIFY2(consumer.upTo() - before <= VirtualTime::ofMs(1000),
                      qPrintable(QString::number((consumer.upTo() - before).ms())));
         }
@@ -308,18 +309,18 @@ private slots:
         RunGoal settled;
         settled.moment = VirtualTime::ofMs(10'000);
         consumer.handle.call(&TimeControl::runUntil, settled);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
         consumer.handle.call(&TimeControl::setPace, app::Pace{true, true, 1.0, true});
         consumer.user("client x at all");
         consumer.user("client x: create /x");
         int delivered = 0;
         for (; delivered < 100; ++delivered) {
             consumer.handle.call(&Backend::reportStatus);
-            QTRY_COMPARE_WITH_TIMEOUT(consumer.statuses.size(), delivered + 1, PatienceMs);
+            QTRY_COMPARE_WITH_TIMEOUT(consumer.statuses.size(), delivered + 1, WaitTimeoutMs);
             const std::string next = consumer.nextDelivery();
             if (next.empty()) break;
             consumer.user(next.c_str());
-            QTRY_COMPARE_WITH_TIMEOUT(consumer.responses.size(), delivered + 3, PatienceMs);
+            QTRY_COMPARE_WITH_TIMEOUT(consumer.responses.size(), delivered + 3, WaitTimeoutMs);
             QVERIFY2(consumer.responses.last().contains(QStringLiteral(" ok ")), qPrintable(consumer.responses.last()));
         }
         QCOMPARE(delivered, 7);  // a request, two proposals, acks and commits; the session opens by itself
@@ -327,7 +328,7 @@ private slots:
         QCOMPARE(consumer.upTo().us, settled.moment.us);
         const NodeId leader = consumer.leader;
         consumer.handle.call(&TimeControl::setPace, app::Pace{false, false, 20.0});
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > settled.moment + VirtualTime::ofMs(20'000), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > settled.moment + VirtualTime::ofMs(20'000), WaitTimeoutMs);
         QCOMPARE(consumer.leader.value, leader.value);
         QCOMPARE(consumer.count<trace::EpochEstablished>(), 1);
     }
@@ -337,7 +338,7 @@ private slots:
         SimulatorBackendOptions options = quick();
         options.clientPort = 24440;
         Consumer consumer(options);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
         consumer.handle.call(&TimeControl::setPace, app::Pace{false, false, 0.01});
         QTcpSocket socket;
         socket.connectToHost(QHostAddress(QHostAddress::LocalHost), consumer.endpoints[0].port);
@@ -350,40 +351,40 @@ private slots:
                                 "00000010"
                                 "00000000000000000000000000000000"
                                 "00"));
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.waits, QList<bool>{true}, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.waits, QList<bool>{true}, WaitTimeoutMs);
         consumer.handle.call(&TimeControl::setPace, app::Pace{false, false, 1});
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.waits, (QList<bool>{true, false}), PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.waits, (QList<bool>{true, false}), WaitTimeoutMs);
     }
 
     /// While only heartbeats are under way, a few batches a second are enough.
     void aQuietEnsembleSendsFewBatches() {
         Consumer consumer(quick());
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
         consumer.handle.call(&TimeControl::setPace, app::Pace{});
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.paces.last(), QStringLiteral("1x"), PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.paces.last(), QStringLiteral("1x"), WaitTimeoutMs);
         const VirtualTime quiet = consumer.upTo() + VirtualTime::ofMs(300);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > quiet, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > quiet, WaitTimeoutMs);
         QElapsedTimer wall;
         wall.start();
         consumer.catchUp();
         const std::size_t before = consumer.batches.size();
         const VirtualTime end = consumer.upTo() + VirtualTime::ofMs(2000);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() >= end, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() >= end, WaitTimeoutMs);
         const auto sent = static_cast<qint64>(consumer.batches.size() - before);
         QVERIFY2(sent >= 2 && sent <= 1 + 5 * wall.elapsed() / 1000, qPrintable(QString::number(sent)));
         consumer.user("client x at all");
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.count<trace::SessionOpened>() == 1, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.count<trace::SessionOpened>() == 1, WaitTimeoutMs);
     }
 
     void respondsToCommandsInOrder() {
         Consumer consumer(quick());
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
         consumer.user("kill 2");
         consumer.user("kill 2");
         consumer.handle.call(&Backend::reportStatus);
         consumer.user("restart 2");
         consumer.user("conn 5 open 1");
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.responses.size(), 4, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.responses.size(), 4, WaitTimeoutMs);
         QVERIFY(consumer.responses[0].startsWith(QStringLiteral("kill 2 ok")));
         QVERIFY(consumer.responses[1].startsWith(QStringLiteral("kill 2 error")));
         QVERIFY(consumer.responses[2].startsWith(QStringLiteral("restart 2 ok")));
@@ -396,16 +397,16 @@ private slots:
         SimulatorBackendOptions options = paused();
         options.clientPort = 24410;
         Consumer consumer(options);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.endpoints.size(), 3, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.endpoints.size(), 3, WaitTimeoutMs);
         QTcpSocket socket;
         socket.connectToHost(QHostAddress(QHostAddress::LocalHost), consumer.endpoints[0].port);
         socket.write("ruok");
-        QTRY_VERIFY_WITH_TIMEOUT(!consumer.log.isEmpty(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!consumer.log.isEmpty(), WaitTimeoutMs);
         QVERIFY(consumer.log.last().startsWith(QStringLiteral("paused: 1 external connection is waiting")));
         QTest::qWait(100);
         QCOMPARE(socket.bytesAvailable(), 0);
         consumer.handle.call(&TimeControl::setPace, app::Pace{});
-        QTRY_COMPARE_WITH_TIMEOUT(socket.bytesAvailable(), qint64{4}, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(socket.bytesAvailable(), qint64{4}, WaitTimeoutMs);
         QCOMPARE(socket.readAll(), QByteArray("imok"));
     }
 
@@ -413,17 +414,17 @@ private slots:
         SimulatorBackendOptions options = quick();
         options.clientPort = 24415;
         Consumer consumer(options);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
         QTcpSocket socket;
         socket.connectToHost(QHostAddress(QHostAddress::LocalHost), consumer.endpoints[0].port);
-        QTRY_COMPARE_WITH_TIMEOUT(socket.state(), QAbstractSocket::ConnectedState, PatienceMs);
-        QTRY_VERIFY_WITH_TIMEOUT(!consumer.clients.isEmpty(), PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(socket.state(), QAbstractSocket::ConnectedState, WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!consumer.clients.isEmpty(), WaitTimeoutMs);
         consumer.user(("conn " + std::to_string(consumer.clients.first().connection.value) + " close").c_str());
-        QTRY_COMPARE_WITH_TIMEOUT(socket.state(), QAbstractSocket::UnconnectedState, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(socket.state(), QAbstractSocket::UnconnectedState, WaitTimeoutMs);
         QCOMPARE(socket.error(), QAbstractSocket::RemoteHostClosedError);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.clients.isEmpty(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.clients.isEmpty(), WaitTimeoutMs);
         consumer.user("conn 999 close");
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.responses.size(), 2, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.responses.size(), 2, WaitTimeoutMs);
         QVERIFY(consumer.responses.last().contains(QStringLiteral("error that connection does not exist")));
     }
 
@@ -431,13 +432,13 @@ private slots:
         SimulatorBackendOptions options = quick();
         options.clientPort = 24420;
         Consumer consumer(options);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
         const quint16 port = consumer.endpoints[1].port;
         QVERIFY(port != 0);
         consumer.user("kill 2");
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.endpoints[1].port, quint16{0}, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.endpoints[1].port, quint16{0}, WaitTimeoutMs);
         consumer.user("restart 2");
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.endpoints[1].port, port, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.endpoints[1].port, port, WaitTimeoutMs);
     }
 
     void busyPortEndsOrMovesOn() {
@@ -446,12 +447,12 @@ private slots:
         SimulatorBackendOptions options = quick();
         options.clientPort = other.serverPort();
         Consumer window(options);
-        QTRY_VERIFY_WITH_TIMEOUT(window.leader, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(window.leader, WaitTimeoutMs);
         QVERIFY(window.endpoints[0].port > other.serverPort());
         QVERIFY(window.log.first().startsWith(QStringLiteral("port %1 is in use").arg(other.serverPort())));
         options.whenBusy = WhenBusy::Refuse;
         Consumer headless(options);
-        QTRY_COMPARE_WITH_TIMEOUT(headless.busy.size(), 1, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(headless.busy.size(), 1, WaitTimeoutMs);
         QVERIFY(headless.busy[0].contains(QStringLiteral("the next free range is")));
         QVERIFY(headless.batches.empty());
     }
@@ -462,7 +463,7 @@ private slots:
         impossible.simulator.seed = 4711;
         Consumer healthy(quick());
         Consumer consumer(impossible);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.failures.size(), 1, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.failures.size(), 1, WaitTimeoutMs);
         const auto name =
             QRegularExpression(QStringLiteral("commands were saved to (\\S+)")).match(consumer.failures[0]);
         QVERIFY2(name.hasMatch(), qPrintable(consumer.failures[0]));
@@ -471,9 +472,9 @@ private slots:
         QVERIFY(report.readAll().contains("seed=4711"));
         report.remove();
         consumer.user("kill 1");
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.responses.size(), 1, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.responses.size(), 1, WaitTimeoutMs);
         QVERIFY(consumer.responses[0].contains(QStringLiteral(" error ")));
-        QTRY_VERIFY_WITH_TIMEOUT(healthy.leader, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(healthy.leader, WaitTimeoutMs);
         QVERIFY(healthy.failures.isEmpty());
     }
 
@@ -483,7 +484,7 @@ private slots:
         goal.what = RunGoal::What::Event;
         goal.event = trace::Event(trace::EpochEstablished{}).index();
         consumer.handle.call(&TimeControl::runUntil, goal);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
         QCOMPARE(consumer.paces.last(), QStringLiteral("paused"));
         std::size_t found = 0;
         const trace::Record* met = nullptr;
@@ -500,7 +501,7 @@ private slots:
         // Records after `met` come from the same event of the simulation, so they have the same time.
         QCOMPARE(consumer.last().at.us, met->at.us);
         consumer.handle.call(&TimeControl::stepEvent);  // steps still work after the goal
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > met->at || consumer.last().seq > met->seq, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > met->at || consumer.last().seq > met->seq, WaitTimeoutMs);
     }
 
     void runsUntilAMomentARoleAndACommit() {
@@ -508,22 +509,22 @@ private slots:
         RunGoal goal;
         goal.moment = VirtualTime::ofMs(40'123);
         consumer.handle.call(&TimeControl::runUntil, goal);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
         QCOMPARE(consumer.upTo().us, std::int64_t{40'123'000});
         consumer.handle.call(&TimeControl::runUntil, goal);  // this moment has passed already
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 2, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 2, WaitTimeoutMs);
         QCOMPARE(consumer.upTo().us, std::int64_t{40'123'000});
         consumer.user("client x at all");
         consumer.user("client x: create /x");
         goal.what = RunGoal::What::Committed;
         goal.zxid = Zxid::of(Epoch{1}, 2);
         consumer.handle.call(&TimeControl::runUntil, goal);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 3, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 3, WaitTimeoutMs);
         QVERIFY(consumer.goals.last() != 0);
         consumer.user("kill leader");
         goal.what = RunGoal::What::RoleChange;
         consumer.handle.call(&TimeControl::runUntil, goal);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 4, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 4, WaitTimeoutMs);
         QVERIFY(consumer.goals.last() > consumer.goals.at(2));
     }
 
@@ -543,7 +544,7 @@ private slots:
         SimulatorBackendOptions options = quick();
         options.clientPort = 24430;
         Consumer consumer(options);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
         for (int i = 1; i <= 20; ++i) {
             RunGoal goal = next<trace::ClientConnected>();
             goal.flatOut = false;
@@ -551,18 +552,18 @@ private slots:
             QTcpSocket socket;
             socket.connectToHost(QHostAddress(QHostAddress::LocalHost), consumer.endpoints[0].port);
             socket.write("ruok");
-            QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), i, PatienceMs);
+            QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), i, WaitTimeoutMs);
             QCOMPARE(consumer.paces.last(), QStringLiteral("paused"));
         }
     }
 
     void aMomentThatIsOverPausesAtOnce() {
         Consumer consumer(quick());
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime::ofMs(10), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime::ofMs(10), WaitTimeoutMs);
         RunGoal goal;
         goal.moment = VirtualTime::ofMs(1);
         consumer.handle.call(&TimeControl::runUntil, goal);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
         QCOMPARE(consumer.paces.last(), QStringLiteral("paused"));
     }
 
@@ -572,9 +573,9 @@ private slots:
         goal.what = RunGoal::What::Finding;  // no check has a finding in this run
         goal.flatOut = false;
         consumer.handle.call(&TimeControl::runUntil, goal);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime{}, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime{}, WaitTimeoutMs);
         consumer.handle.call(&TimeControl::setPace, app::Pace{true, true, 1.0});
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.paces.last(), QStringLiteral("paused"), PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.paces.last(), QStringLiteral("paused"), WaitTimeoutMs);
         const VirtualTime stood = consumer.upTo();
         QTest::qWait(150);
         QCOMPARE(consumer.upTo().us, stood.us);
@@ -583,7 +584,7 @@ private slots:
 
     void saysHowMuchHappens() {
         Consumer consumer(quick());
-        QTRY_VERIFY_WITH_TIMEOUT(!consumer.rates.isEmpty() && consumer.rates.first() > 0, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!consumer.rates.isEmpty() && consumer.rates.first() > 0, WaitTimeoutMs);
     }
 
     /// Time stands while the lesson waits. The task is done by a command of the user.
@@ -596,18 +597,18 @@ private slots:
             "s");
         options.page = 1;
         Consumer consumer(options);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPlace{1, Stage::Asked}), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPlace{1, Stage::Asked}), WaitTimeoutMs);
         consumer.catchUp();
         const VirtualTime asked = consumer.upTo();
         QTest::qWait(50);
         QVERIFY(consumer.upTo() == asked);
         consumer.handle.call(&LessonControl::goOnInLesson);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPlace{1, Stage::Task, {"kill 3"}}), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPlace{1, Stage::Task, {"kill 3"}}), WaitTimeoutMs);
         consumer.user("kill 3");
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPlace{1, Stage::Explained}), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPlace{1, Stage::Explained}), WaitTimeoutMs);
         QVERIFY(consumer.upTo() > asked);
         consumer.handle.call(&LessonControl::goOnInLesson);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPlace{1, Stage::Over}), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPlace{1, Stage::Over}), WaitTimeoutMs);
     }
 
     void stoppingCancelsALongStep() {
@@ -635,14 +636,14 @@ private slots:
         SimulatorBackendOptions options = quick();
         options.simulator.seed = 5;
         Consumer live(options);
-        QTRY_VERIFY_WITH_TIMEOUT(live.leader, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(live.leader, WaitTimeoutMs);
         live.user("kill leader");
         live.user("client x at all");
         live.user("client x: create /x \"1\"");
         live.user("kill 9");  // refused: there is no node 9
-        QTRY_COMPARE_WITH_TIMEOUT(live.responses.size(), 4, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(live.responses.size(), 4, WaitTimeoutMs);
         const VirtualTime then = live.upTo();
-        QTRY_VERIFY_WITH_TIMEOUT(live.upTo() > then + VirtualTime::ofMs(3000), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(live.upTo() > then + VirtualTime::ofMs(3000), WaitTimeoutMs);
         live.handle.call(&TimeControl::setPace, app::Pace{true, true, 1.0});
         live.handle.call(&RunRecorder::setRecording, true);
         live.user("hold all<->all");
@@ -672,11 +673,11 @@ private slots:
         again.repeat = true;
         Consumer repeated(again);
         repeated.user("kill 1");  // refused while a saved run is repeated
-        QTRY_COMPARE_WITH_TIMEOUT(repeated.goals.size(), 1, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(repeated.goals.size(), 1, WaitTimeoutMs);
         QCOMPARE(repeated.upTo().us, live.upTo().us);
         QCOMPARE(repeated.paces.last(), QStringLiteral("paused"));
         QCOMPARE(repeated.hash(again), live.hash(options));
-        QTRY_COMPARE_WITH_TIMEOUT(repeated.responses.size(), 1, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(repeated.responses.size(), 1, WaitTimeoutMs);
     }
 
     /// Nodes of Paxos serve no clients, so they take no ports.
@@ -685,7 +686,7 @@ private slots:
         options.simulator.protocol = Protocol::Paxos;
         options.clientPort = 21'390;
         Consumer consumer(options);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime{}, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime{}, WaitTimeoutMs);
         QVERIFY(std::ranges::none_of(consumer.endpoints, [](const Endpoint& each) { return each.port != 0; }));
         QVERIFY2(consumer.log.isEmpty(), qPrintable(consumer.log.join(u'\n')));
     }
@@ -700,7 +701,7 @@ private slots:
         Consumer consumer(options);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.sayings,
                                   (QStringList{QStringLiteral("There is one."), QStringLiteral("It is dead.")}),
-                                  PatienceMs);
+                                  WaitTimeoutMs);
         QVERIFY(consumer.upTo() >= VirtualTime::ofMs(4000));
     }
 
@@ -710,11 +711,11 @@ private slots:
         options.clientPort = 0;
         options.scenario = *scenario::parse("expect leader\nwait 1s\nsay \"There is one.\"\n", "s");
         Consumer late(options);
-        QTRY_VERIFY_WITH_TIMEOUT(!late.batches.empty() && late.leader, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!late.batches.empty() && late.leader, WaitTimeoutMs);
         QVERIFY(late.batches.front()->upTo > VirtualTime::ofMs(100));
         options.scenario = *scenario::parse("say \"Three nodes start.\"\nexpect leader\n", "s");
         Consumer early(options);
-        QTRY_COMPARE_WITH_TIMEOUT(early.sayings, QStringList{QStringLiteral("Three nodes start.")}, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(early.sayings, QStringList{QStringLiteral("Three nodes start.")}, WaitTimeoutMs);
         QVERIFY(early.batches.front()->upTo == VirtualTime{});
         QVERIFY(!early.leader);
     }
@@ -724,7 +725,7 @@ private slots:
         SimulatorBackendOptions options = quick();
         options.scenario = *scenario::parse("say \"Three nodes.\"\nkill 1\nexpect role 1 leading within 1s\n", "s");
         Consumer consumer(options);
-        QTRY_VERIFY_WITH_TIMEOUT(!consumer.log.filter(QStringLiteral("s:3")).isEmpty(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!consumer.log.filter(QStringLiteral("s:3")).isEmpty(), WaitTimeoutMs);
         QCOMPARE(consumer.sayings, QStringList{QStringLiteral("Three nodes.")});
     }
 
@@ -746,7 +747,7 @@ private slots:
         int ends = 0;
         connect(&consumer.handle.backend(), &Backend::takenOver, &consumer, [&ends] { ++ends; });
         consumer.user(qPrintable(command));
-        QTRY_COMPARE_WITH_TIMEOUT(ends, 1, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(ends, 1, WaitTimeoutMs);
         QVERIFY(consumer.sayings.isEmpty());
         QVERIFY(consumer.log.filter(QStringLiteral("s:")).isEmpty());
     }
@@ -767,7 +768,7 @@ private slots:
         Consumer consumer(options);
         const auto reaches = [&](int number) {
             const auto said = [&] { return consumer.sayings.size() >= number; };
-            return QTest::qWaitFor(said, PatienceMs) && consumer.sayings.size() == number;
+            return QTest::qWaitFor(said, WaitTimeoutMs) && consumer.sayings.size() == number;
         };
         QVERIFY(reaches(1));
         QVERIFY(reaches(2));
@@ -783,21 +784,21 @@ private slots:
         QVERIFY(since.elapsed() >= readingMs);
         consumer.handle.call(&TimeControl::setPace, app::Pace{true, true, 1.0});
         consumer.handle.call(&TimeControl::stepEvent);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.sayings.size(), 7, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.sayings.size(), 7, WaitTimeoutMs);
     }
 
     void aScenarioWaitsAtItsStartWhenPaused() {
         SimulatorBackendOptions options = paused();
         options.scenario = *scenario::parse("kill 1\n", "s");
         Consumer consumer(options);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.batches.size(), std::size_t{1}, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.batches.size(), std::size_t{1}, WaitTimeoutMs);
         QCOMPARE(consumer.upTo().us, std::int64_t{0});
     }
 
     void handleJoinsItsThread() {
         for (int i = 0; i < 20; ++i) {
             Consumer consumer(quick());
-            if (i % 2 == 0) QTRY_VERIFY_WITH_TIMEOUT(!consumer.batches.empty(), PatienceMs);
+            if (i % 2 == 0) QTRY_VERIFY_WITH_TIMEOUT(!consumer.batches.empty(), WaitTimeoutMs);
         }
     }
 };

@@ -25,7 +25,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int PatienceMs = 60'000;
+constexpr int TimeoutMs = 60'000;
 
 /// Lets the narrator's refresh timer fire, however long the process is suspended.
 void waitForRefresh() {
@@ -274,7 +274,7 @@ private slots:
         Bench b;
         b.b.add(VirtualTime::ofMs(30'000), 2, trace::NodeFrozen{});
         b.run.append(b.b.take());
-        QTRY_VERIFY_WITH_TIMEOUT(b.captionText().contains(u"frozen"_s), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(b.captionText().contains(u"frozen"_s), TimeoutMs);
     }
 
     /// What follows at once is told once the event has stood long enough, or as soon as the user pauses.
@@ -282,7 +282,7 @@ private slots:
         Bench b;
         b.b.add(VirtualTime::ofMs(30'000), 2, trace::NodeFrozen{});
         b.run.append(b.b.take());
-        QTRY_VERIFY_WITH_TIMEOUT(b.captionText().contains(u"frozen"_s), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(b.captionText().contains(u"frozen"_s), TimeoutMs);
         b.b.add(VirtualTime::ofMs(31'000), 3, trace::NodeKilled{1});
         b.run.append(b.b.take());
         waitForRefresh();
@@ -368,7 +368,7 @@ private slots:
         b.narrator->refreshNow();
         QVERIFY(b.captionText().contains(u"frozen"_s));
         QVERIFY(b.narrator->notice().contains(u"Saved"_s));
-        QTRY_VERIFY_WITH_TIMEOUT(b.narrator->notice().isEmpty(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(b.narrator->notice().isEmpty(), TimeoutMs);
     }
 
     void a_notice_is_a_sentence_and_goes_with_the_next_act() {

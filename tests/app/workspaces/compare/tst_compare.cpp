@@ -32,7 +32,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int PatienceMs = 60'000;  ///< other load may slow the machine down
+constexpr int TimeoutMs = 60'000;  ///< other load may slow the machine down
 
 struct Bench {
     LiveStatus live;
@@ -55,7 +55,7 @@ struct Bench {
         button->click();
     }
     bool passes(VirtualTime moment) {
-        return QTest::qWaitFor([&] { return page.shown() && page.shown()->now >= moment; }, PatienceMs);
+        return QTest::qWaitFor([&] { return page.shown() && page.shown()->now >= moment; }, TimeoutMs);
     }
     /// Lets the clients ask until that moment.
     void runTo(int ms) {
@@ -69,7 +69,7 @@ struct Bench {
         for (int i = 0; i < 2; ++i) {
             const ComparedMomentPtr before = page.comparison().newest();
             page.comparison().show(std::nullopt);
-            QVERIFY(QTest::qWaitFor([&] { return page.comparison().newest() != before; }, PatienceMs));
+            QVERIFY(QTest::qWaitFor([&] { return page.comparison().newest() != before; }, TimeoutMs));
         }
     }
     /// Stops time, and waits until the page shows the moment at which it stands.
@@ -77,10 +77,10 @@ struct Bench {
         press("comparePause");
         catchUp();
         const VirtualTime end = page.comparison().present()->now;
-        QVERIFY(QTest::qWaitFor([&] { return page.shown()->now == end; }, PatienceMs));
+        QVERIFY(QTest::qWaitFor([&] { return page.shown()->now == end; }, TimeoutMs));
     }
     bool showsCut(bool is) {
-        return QTest::qWaitFor([&] { return page.shown() && (page.shown()->cut() != nullptr) == is; }, PatienceMs);
+        return QTest::qWaitFor([&] { return page.shown() && (page.shown()->cut() != nullptr) == is; }, TimeoutMs);
     }
 };
 
@@ -160,7 +160,7 @@ private slots:
         for (QAction* entry : entries.first(4)) {
             const std::size_t before = b.page.shown()->cuts.size();
             entry->trigger();
-            QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->cuts.size() > before; }, PatienceMs));
+            QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->cuts.size() > before; }, TimeoutMs));
             const QString sizes = sizesOf(*b.page.shown()->cut());
             QVERIFY2(entry->text().startsWith(sizes + u','), qPrintable(entry->text() + u" makes "_s + sizes));
             for (const ComparedSystem& system : b.page.shown()->systems)
@@ -171,7 +171,7 @@ private slots:
         QVERIFY(b.showsCut(false));
         QVERIFY(!b.page.findChild<QAbstractButton*>(u"compareHeal"_s)->isEnabled());
         b.press("compareStart");
-        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->cuts.empty(); }, PatienceMs));
+        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->cuts.empty(); }, TimeoutMs));
     }
 
     /// The nodes move apart in steps, and both systems tell what each step costs.
@@ -188,7 +188,7 @@ private slots:
         QVERIFY(moment->systems[1].metrics.writes.median < VirtualTime::ofMs(20));
         QVERIFY(moment->systems[0].served.size() > 15);
         b.press("compareHeal");
-        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->faults.isEmpty(); }, PatienceMs));
+        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->faults.isEmpty(); }, TimeoutMs));
     }
 
     /// They would hide the names and the numbers of the axes.
@@ -216,7 +216,7 @@ private slots:
         QVERIFY(reasons && reasons->actions().size() >= 3);
         const QString event = reasons->actions().at(1)->text();
         reasons->actions().at(1)->trigger();
-        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->isPast(); }, PatienceMs));
+        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->isPast(); }, TimeoutMs));
         QCOMPARE(b.page.findChild<SentenceBar*>()->sentence().what, asSentence(event));
         b.press("compareExplore");
         const auto& last = std::get<scenario::Delay>(b.explored->steps.back().action);
@@ -233,9 +233,9 @@ private slots:
         const VirtualTime end = b.page.shown()->now;
         why->trigger();
         b.page.findChildren<QMenu*>(u"compareReasons"_s).last()->actions().at(1)->trigger();
-        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->isPast(); }, PatienceMs));
+        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->isPast(); }, TimeoutMs));
         present->trigger();
-        QVERIFY(QTest::qWaitFor([&] { return !b.page.shown()->isPast(); }, PatienceMs));
+        QVERIFY(QTest::qWaitFor([&] { return !b.page.shown()->isPast(); }, TimeoutMs));
         QTest::qWait(200);
         QVERIFY(b.page.shown()->now == end);  // the user had stopped it
     }
@@ -296,7 +296,7 @@ private slots:
         b.widget->hide();
         next->show();
         const auto& page = static_cast<ComparePage&>(*next);
-        QVERIFY(QTest::qWaitFor([&] { return page.shown() && page.shown()->now > since; }, PatienceMs));
+        QVERIFY(QTest::qWaitFor([&] { return page.shown() && page.shown()->now > since; }, TimeoutMs));
         QVERIFY(page.shown()->cut()->since == since);
         QCOMPARE(page.findChild<QAbstractButton*>(u"compareStart"_s)->text(), u"Start over"_s);
     }
@@ -425,12 +425,12 @@ private slots:
         b.runTo(4000);
         b.page.comparison().setSpeed(4);  // so that the window sees each break
         b.page.findChild<QMenu*>(u"compareFaults"_s)->actions().at(5)->trigger();
-        QVERIFY(QTest::qWaitFor([&] { return !b.page.shown()->faults.isEmpty(); }, PatienceMs));
-        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->faults.isEmpty(); }, PatienceMs));
+        QVERIFY(QTest::qWaitFor([&] { return !b.page.shown()->faults.isEmpty(); }, TimeoutMs));
+        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->faults.isEmpty(); }, TimeoutMs));
         QCOMPARE(sentenceOf(*b.page.shown(), true).title, u"No faults for now."_s);
         QVERIFY(!b.page.shown()->story.empty() && !b.page.shown()->story.back().until.isNever());
         b.press("compareHeal");
-        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->nextCommand().isNever(); }, PatienceMs));
+        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->nextCommand().isNever(); }, TimeoutMs));
         QCOMPARE(sentenceOf(*b.page.shown(), true).title, u"No faults."_s);
     }
 
@@ -702,7 +702,7 @@ private slots:
         QVERIFY(QToolTip::isVisible());
         QVERIFY(!QToolTip::text().contains(u"Partition 3 | 2"_s));
         b.press("compareCut");
-        QVERIFY(QTest::qWaitFor([] { return QToolTip::text().contains(u"Partition 3 | 2"_s); }, PatienceMs));
+        QVERIFY(QTest::qWaitFor([] { return QToolTip::text().contains(u"Partition 3 | 2"_s); }, TimeoutMs));
         QToolTip::hideText();
     }
 
@@ -723,14 +723,14 @@ private slots:
         QVERIFY(entries.first()->isChecked() && !entries.at(3)->isEnabled());  // the other pane has the AP store
         entries.at(1)->trigger();
         QCOMPARE(name->text(), u"ZAB"_s);  // as long as the picture is its own
-        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->systems[0].plan.syncsReads; }, PatienceMs));
+        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->systems[0].plan.syncsReads; }, TimeoutMs));
         QCOMPARE(name->text(), u"ZAB with sync"_s);
         const ComparedMoment& after = *b.page.shown();
         QVERIFY(after.now == before->now && after.cut() && after.cut()->since == before->cut()->since);
         QVERIFY(after.systems[0].metrics.reads.median > before->systems[0].metrics.reads.median);
         QVERIFY(metricRowsOf(after.systems[1], after) == metricRowsOf(before->systems[1], *before));
         b.press("compareStart");
-        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->cuts.empty(); }, PatienceMs));
+        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->cuts.empty(); }, TimeoutMs));
     }
 
     void a_system_goes_on_in_explore() {

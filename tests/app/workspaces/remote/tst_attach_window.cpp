@@ -59,12 +59,12 @@ private slots:
         tell("client ada: create /app/child \"two\"");
         tell("client ada: create /secret \"three\"");
         tell("client ada: setacl /secret digest:bob:x:cdrwa");
-        QTRY_VERIFY_WITH_TIMEOUT(m_endpoints.size() == 3 && m_endpoints[0].port != 0, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(m_endpoints.size() == 3 && m_endpoints[0].port != 0, WaitTimeoutMs);
         QStringList places;
         for (const Endpoint& each : std::as_const(m_endpoints))
             places << u"127.0.0.1:%1"_s.arg(each.port);
         open(Connection{places.join(u',')});
-        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"secret"_s), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"secret"_s), WaitTimeoutMs);
     }
     void cleanup() {
         delete m_window;
@@ -74,32 +74,32 @@ private slots:
     void theNamesBelowAZnodeAreReadWhenItIsOpened() {
         QCOMPARE(below("/app"), QStringList());
         m_tree->expand(rowOf("/app"));
-        QTRY_COMPARE_WITH_TIMEOUT(below("/app"), QStringList{u"child"_s}, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(below("/app"), QStringList{u"child"_s}, WaitTimeoutMs);
         tell("client ada: create /app/second \"\"");
-        QTRY_COMPARE_WITH_TIMEOUT(below("/app"), (QStringList{u"child"_s, u"second"_s}), PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(below("/app"), (QStringList{u"child"_s, u"second"_s}), WaitTimeoutMs);
         tell("client ada: delete /app/child");
-        QTRY_COMPARE_WITH_TIMEOUT(below("/app"), QStringList{u"second"_s}, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(below("/app"), QStringList{u"second"_s}, WaitTimeoutMs);
     }
 
     void recreatedZnodeIsListedAgain() {
         m_tree->expand(rowOf("/app"));
-        QTRY_COMPARE_WITH_TIMEOUT(below("/app"), QStringList{u"child"_s}, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(below("/app"), QStringList{u"child"_s}, WaitTimeoutMs);
         tell("client ada: delete /app/child");
         tell("client ada: delete /app");
-        QTRY_VERIFY_WITH_TIMEOUT(!rowOf("/app").isValid(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!rowOf("/app").isValid(), WaitTimeoutMs);
         tell("client ada: create /app \"\"");
         tell("client ada: create /app/other \"\"");
-        QTRY_VERIFY_WITH_TIMEOUT(rowOf("/app").isValid(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(rowOf("/app").isValid(), WaitTimeoutMs);
         QCOMPARE(rowOf("/app").siblingAtColumn(1).data().toString(), QString());
         m_tree->expand(rowOf("/app"));
-        QTRY_COMPARE_WITH_TIMEOUT(below("/app"), QStringList{u"other"_s}, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(below("/app"), QStringList{u"other"_s}, WaitTimeoutMs);
     }
 
     void aTypedPathIsFound() {
         type(u"/app/child"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), WaitTimeoutMs);
         type(u"/app/none"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(said().contains(u"/app/none"_s), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(said().contains(u"/app/none"_s), WaitTimeoutMs);
         QCOMPARE(editor().path(), std::string("/app/child"));
         QCOMPARE(m_window->findChild<QLineEdit*>(u"attachPath"_s)->text(), u"/app/none"_s);
     }
@@ -112,7 +112,7 @@ private slots:
         server.setNames(names);
         delete m_window;
         open(Connection{server.address()});
-        QTRY_VERIFY_WITH_TIMEOUT(rowOf("/folder").isValid(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(rowOf("/folder").isValid(), WaitTimeoutMs);
         connect(
             m_tree->model(), &QAbstractItemModel::rowsInserted, this,
             [this] {
@@ -121,7 +121,7 @@ private slots:
             },
             Qt::SingleShotConnection);
         m_tree->expand(rowOf("/folder"));
-        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/folder/60000"), PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/folder/60000"), WaitTimeoutMs);
         QCOMPARE(m_tree->model()->rowCount(rowOf("/folder")), 50'000);
     }
 
@@ -140,7 +140,7 @@ private slots:
         const std::unique_ptr<QWidget> window(*other);
         m_window->activateWindow();  // as the second click does
         QVERIFY(QTest::qWaitForWindowActive(m_window));
-        QTRY_VERIFY_WITH_TIMEOUT(window->isActiveWindow(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(window->isActiveWindow(), WaitTimeoutMs);
     }
 
     void nothingIsChangedUntilItIsAllowed() {
@@ -155,7 +155,7 @@ private slots:
         QTest::keyClicks(text, u"new"_s);
         QVERIFY(editor().canSave());
         editor().save();
-        QTRY_VERIFY_WITH_TIMEOUT(editor().unsavedNow().empty(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(editor().unsavedNow().empty(), WaitTimeoutMs);
     }
 
     void keysSaveOrSayWhyNot() {
@@ -172,7 +172,7 @@ private slots:
         QVERIFY(part<QLabel>("attachLock")->isVisible());
         QTest::keyClick(text, Qt::Key_A);
         QTest::keyClick(text, Qt::Key_S, Qt::ControlModifier);
-        QTRY_VERIFY_WITH_TIMEOUT(editor().unsavedNow().empty(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(editor().unsavedNow().empty(), WaitTimeoutMs);
         QTest::keyClick(text, Qt::Key_F, Qt::ControlModifier);
         QVERIFY(editor().findChild<QLineEdit*>(u"znodeFind"_s)->hasFocus());
         m_tree->setFocus();
@@ -182,26 +182,26 @@ private slots:
 
     void namesAndDataAreSearchedBelowTheChosenZnode() {
         tell("client ada: create /twofold \"\"");
-        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"twofold"_s), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"twofold"_s), WaitTimeoutMs);
         auto* hits = part<QTreeView>("znodeResults");
         search(u"TWO"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(!isSearching(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!isSearching(), WaitTimeoutMs);
         QCOMPARE(test::textsOf(*hits->model()), QStringList{u"/twofold"_s});
         inSearch<QCheckBox>("znodeFindData")->click();
         inSearch<QToolButton>("znodeFindStart")->click();
-        QTRY_VERIFY_WITH_TIMEOUT(!isSearching(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!isSearching(), WaitTimeoutMs);
         QCOMPARE(test::textsOf(*hits->model()), (QStringList{u"/twofold"_s, u"/app/child"_s}));
         QVERIFY(inSearch<QLabel>("znodeFindState")->text().contains(u"1 skipped (access denied)"_s));  // /secret
         hits->setCurrentIndex(hits->model()->index(1, 0));
-        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), WaitTimeoutMs);
         QCOMPARE(part<QPlainTextEdit>("znodeData")->textCursor().selectedText(), u"two"_s);
         QVERIFY(hits->isVisible());
         QTest::keyClick(inSearch<QLineEdit>("znodeFind"), Qt::Key_Escape);
-        QTRY_VERIFY_WITH_TIMEOUT(m_tree->currentIndex().isValid(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(m_tree->currentIndex().isValid(), WaitTimeoutMs);
         QVERIFY(m_tree->isVisible() && m_tree->currentIndex() == rowOf("/app/child"));
         choose("/app");
         search(u"two"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(!isSearching(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!isSearching(), WaitTimeoutMs);
         QCOMPARE(test::textsOf(*hits->model()), QStringList{u"/app/child"_s});
     }
 
@@ -220,9 +220,9 @@ private slots:
         QTest::keyClicks(inSearch<QLineEdit>("znodeFind"), u"7"_s);
         if (isAsked) QTest::keyClick(inSearch<QLineEdit>("znodeFind"), Qt::Key_Return);
         QCOMPARE(isSearching(), isAsked);
-        if (isAsked) QTRY_VERIFY_WITH_TIMEOUT(server.childrenAsked > 0, PatienceMs);
+        if (isAsked) QTRY_VERIFY_WITH_TIMEOUT(server.childrenAsked > 0, WaitTimeoutMs);
         delete std::exchange(m_window, nullptr);
-        QTRY_COMPARE_WITH_TIMEOUT(server.closedSessions.load(), 1, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(server.closedSessions.load(), 1, WaitTimeoutMs);
         QCOMPARE(server.childrenAsked.load(), isAsked ? SubtreeWalk::MaxInFlight : 0);
     }
 
@@ -233,10 +233,10 @@ private slots:
         connect(m_window->findChild<SubtreeWalk*>(), &SubtreeWalk::visited, this, [this](const std::string& path) {
             if (path == "/folder/1099") inSearch<QToolButton>("znodeFindStop")->click();
         });
-        QTRY_VERIFY_WITH_TIMEOUT(!isSearching(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!isSearching(), WaitTimeoutMs);
         QCOMPARE(inSearch<QLabel>("znodeFindState")->text(), u"Stopped: 100 found, 101 searched."_s);
         delete std::exchange(m_window, nullptr);
-        QTRY_COMPARE_WITH_TIMEOUT(server.closedSessions.load(), 1, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(server.closedSessions.load(), 1, WaitTimeoutMs);
         QVERIFY(server.childrenAsked < 100 + SubtreeWalk::MaxInFlight);
     }
 
@@ -250,7 +250,7 @@ private slots:
                 [&result](const QByteArray& response, const QString& problem) {
                     result = QString::fromLatin1(response) + problem;
                 });
-        QTRY_VERIFY_WITH_TIMEOUT(result, PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(result, WaitTimeoutMs);
         QCOMPARE(*result, u"the response exceeds the limit of 64 KiB"_s);
     }
 
@@ -259,7 +259,7 @@ private slots:
         openFolder(server);
         server.setNames({"b", "", "a", "b", "..", "x/y"});
         m_tree->expand(rowOf("/folder"));
-        QTRY_VERIFY_WITH_TIMEOUT(!below("/folder").isEmpty(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!below("/folder").isEmpty(), WaitTimeoutMs);
         QCOMPARE(below("/folder"), (QStringList{u"a"_s, u"b"_s}));
     }
 
@@ -277,7 +277,7 @@ private slots:
         for (int round = 1; round <= 4; ++round) {
             list.watch = round == 1;
             remote.ask(list, this, [&responses](const client::Response&) { ++responses; });
-            QTRY_COMPARE_WITH_TIMEOUT(responses, round, PatienceMs);
+            QTRY_COMPARE_WITH_TIMEOUT(responses, round, WaitTimeoutMs);
             server.setNames({"a"});
         }
         QCOMPARE(events, 1);
@@ -294,7 +294,7 @@ private slots:
         SubtreeWalk walk(remote, "/" + std::string(10'000, 'x'), {});
         QString problem;
         connect(&walk, &SubtreeWalk::finished, this, [&problem](const QString& text) { problem = text; });
-        QTRY_VERIFY_WITH_TIMEOUT(!problem.isEmpty(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!problem.isEmpty(), WaitTimeoutMs);
         QCOMPARE(problem, u"The subtree is too large. Its paths exceed the limit of 256 MiB."_s);
     }
 
@@ -302,8 +302,8 @@ private slots:
         test::FolderServer server;
         openFolder(server);
         std::exchange(m_window, nullptr)->close();
-        QTRY_COMPARE_WITH_TIMEOUT(server.closedSessions.load(), 1, PatienceMs);
-        QTRY_VERIFY_WITH_TIMEOUT(qApp->findChildren<QThread*>().isEmpty(), PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(server.closedSessions.load(), 1, WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(qApp->findChildren<QThread*>().isEmpty(), WaitTimeoutMs);
     }
 
     /// The end of the program goes on only if the window closes at the first request.
@@ -325,25 +325,25 @@ private slots:
         allow();
         choose("/app");
         emit editor().saveRequested("/app/child", "mine", 0, Zxid{});
-        QTRY_VERIFY_WITH_TIMEOUT(said().contains(u"/app/child"_s), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(said().contains(u"/app/child"_s), WaitTimeoutMs);
         type(u"/app/child"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), WaitTimeoutMs);
         QCOMPARE(editor().findChild<QPlainTextEdit*>(u"znodeData"_s)->toPlainText(), u"two"_s);
     }
 
     void theTextOfADeletedZnodeIsFoundAgain() {
         allow();
         type(u"/app/child"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), WaitTimeoutMs);
         auto* text = editor().findChild<QPlainTextEdit*>(u"znodeData"_s);
         QTest::keyClicks(text, u"my "_s);
         tell("client ada: delete /app/child");
-        QTRY_COMPARE_WITH_TIMEOUT(below("/app"), QStringList(), PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(below("/app"), QStringList(), WaitTimeoutMs);
         choose("/app");
         auto* unsaved = m_window->findChild<QLabel*>(u"znodeUnsaved"_s);
         QVERIFY(unsaved->isVisible());
         emit unsaved->linkActivated(u"/app/child"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), WaitTimeoutMs);
         QCOMPARE(text->toPlainText(), u"my two"_s);
         QVERIFY(text->isVisible() && !unsaved->isVisible());
     }
@@ -354,7 +354,7 @@ private slots:
         m_window->findChild<QAction*>(u"attachDelete"_s)->trigger();
         QVERIFY(m_window->findChild<SubtreeWalk*>());
         allow();  // takes it back
-        QTRY_VERIFY_WITH_TIMEOUT(!m_window->findChild<SubtreeWalk*>(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!m_window->findChild<SubtreeWalk*>(), WaitTimeoutMs);
         QVERIFY(!m_window->findChild<DeleteDialog*>());
     }
 
@@ -379,25 +379,26 @@ private slots:
         QVERIFY(!window.close());  // the new znode still waits
         QVERIFY(asked.contains(u"/new"_s));
         const QModelIndex top = tree.index(0, 1);
-        QTRY_VERIFY_WITH_TIMEOUT(top.data().toString().contains(u"no server"_s), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(top.data().toString().contains(u"no server"_s), WaitTimeoutMs);
         BackendHandle late(std::make_unique<SimulatorBackend>(options));
         connect(&late.backend(), &Backend::batchReady, &window, [&late] { late.backend().acknowledge(); });
         late.start();
-        QTRY_VERIFY_WITH_TIMEOUT(test::textsOf(tree, tree.index(0, 0)).contains(u"zookeeper"_s), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(test::textsOf(tree, tree.index(0, 0)).contains(u"zookeeper"_s), WaitTimeoutMs);
     }
 
     void aDeletionTakesWhatIsBelowAndNamesTheNumber() {
         tell("client ada: create /app/child/leaf \"\"");
         tell("client ada: create /later \"\"");
-        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"later"_s), PatienceMs);  // so the window's server has the leaf
+        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"later"_s),
+                                 WaitTimeoutMs);  // so the window's server has the leaf
         allow();
         choose("/app");
         m_window->findChild<QAction*>(u"attachDelete"_s)->trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(m_window->findChild<DeleteDialog*>(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(m_window->findChild<DeleteDialog*>(), WaitTimeoutMs);
         const QString question = m_window->findChild<QLabel*>(u"deleteQuestion"_s)->text();
         QVERIFY2(question.contains(u"/app"_s) && question.contains(u'2'), qPrintable(question));
         m_window->findChild<QPushButton*>(u"deleteConfirm"_s)->click();
-        QTRY_VERIFY_WITH_TIMEOUT(!below("/").contains(u"app"_s), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!below("/").contains(u"app"_s), WaitTimeoutMs);
     }
 
     void aNewZnodeIsChosen() {
@@ -407,21 +408,21 @@ private slots:
         auto* name = m_window->findChild<QLineEdit*>(u"newZnodeName"_s);
         name->setText(u"new"_s);
         QTest::keyClick(name, Qt::Key_Return);
-        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/new"), PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/new"), WaitTimeoutMs);
     }
 
     void theAclIsChanged() {
         allow();
         choose("/app");
         auto* change = m_window->findChild<QAction*>(u"attachChangeAcl"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(change->isEnabled(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(change->isEnabled(), WaitTimeoutMs);
         change->trigger();
         auto* dialog = m_window->findChild<AclDialog*>();
         for (QPushButton* preset : dialog->findChildren<QPushButton*>())
             if (preset->toolTip() == u"world:anyone:r"_s) preset->click();
         dialog->findChild<QPushButton*>(u"aclSave"_s)->click();
         auto* label = m_window->findChild<QLabel*>(u"attachAcl"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(label->text(), u"world:anyone:r"_s, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(label->text(), u"world:anyone:r"_s, WaitTimeoutMs);
         QCOMPARE(part<QLabel>("stat4")->text(), u"world:anyone:r, version 1"_s);
     }
 
@@ -432,15 +433,15 @@ private slots:
         part<QAction>("attachCreate")->trigger();
         QTest::keyClicks(part<QLineEdit>("newZnodeName"), u"late\r"_s);
         QTest::keyClicks(part<QPlainTextEdit>("znodeData"), u"the quick"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(said().contains(u"/app/late"_s), PatienceMs);
-        QTRY_VERIFY_WITH_TIMEOUT(below("/app").contains(u"late"_s), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(said().contains(u"/app/late"_s), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(below("/app").contains(u"late"_s), WaitTimeoutMs);
         QCOMPARE(part<QLineEdit>("attachPath")->text(), u"/app"_s);
     }
 
     void showsUnsavedTextWhileDisconnected() {
         allow();
         type(u"/app/child"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), WaitTimeoutMs);
         QTest::keyClicks(part<QPlainTextEdit>("znodeData"), u"mine "_s);
         choose("/app");
         tell("kill all");
@@ -452,50 +453,50 @@ private slots:
     void aRefusedAclComesBack() {
         allow();
         choose("/app");
-        QTRY_VERIFY_WITH_TIMEOUT(part<QAction>("attachChangeAcl")->isEnabled(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(part<QAction>("attachChangeAcl")->isEnabled(), WaitTimeoutMs);
         part<QAction>("attachChangeAcl")->trigger();
         auto* dialog = m_window->findChild<AclDialog*>();
         part<QPushButton>("world:anyone:r")->click();
         tell("client ada: setacl /app world:anyone:cdra");
         tell("client ada: create /done \"\"");
-        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"done"_s), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"done"_s), WaitTimeoutMs);
         part<QPushButton>("aclSave")->click();
-        QTRY_VERIFY_WITH_TIMEOUT(dialog->isVisible(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(dialog->isVisible(), WaitTimeoutMs);
         QVERIFY(part<QLabel>("aclRefusal")->text().endsWith(u"world:anyone:cdra"_s));
         part<QPushButton>("aclSave")->click();
-        QTRY_COMPARE_WITH_TIMEOUT(part<QLabel>("attachAcl")->text(), u"world:anyone:r"_s, PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(part<QLabel>("attachAcl")->text(), u"world:anyone:r"_s, WaitTimeoutMs);
     }
 
     /// A znode with an ACL opens to its user, and closes once he has signed out.
     void aUserSignsInAndOut() {
         tell("client ada: create /closed \"hidden\"");
         tell("client ada: setacl /closed digest:bob:fyVmFCwVbTJYrznoSu1koqYEYF0=:cdrwa");  // bob:secret
-        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"closed"_s), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"closed"_s), WaitTimeoutMs);
         m_tree->setCurrentIndex(rowOf("/closed"));
         auto* label = m_window->findChild<QLabel*>(u"attachUnread"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(label->text().startsWith(u"/closed"_s), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(label->text().startsWith(u"/closed"_s), WaitTimeoutMs);
         auto* who = m_window->findChild<QAction*>(u"attachWho"_s);
         signIn(u"bob"_s, u"secret"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/closed"), PatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/closed"), WaitTimeoutMs);
         QVERIFY(who->text().contains(u"bob"_s));
         QTest::qWait(0);  // deletes the dialog
         who->trigger();
         m_window->findChild<QPushButton*>(u"signOut"_s)->click();
         QVERIFY(!who->text().contains(u"bob"_s));
         QTRY_VERIFY_WITH_TIMEOUT(m_window->findChild<QLabel*>(u"attachAcl"_s)->text().contains(u"denies access"_s),
-                                 PatienceMs);
+                                 WaitTimeoutMs);
     }
 
     void aSessionShowsWhatItOwns() {
         tell("client ada: create -e /app/mine \"\"");
         showSessions();
-        QTRY_VERIFY_WITH_TIMEOUT(columnOf("attachSessions", SessionTable::Owns).contains(u"1"_s), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(columnOf("attachSessions", SessionTable::Owns).contains(u"1"_s), WaitTimeoutMs);
     }
 
     void anUnreadableZnodeSaysWhy() {
         m_tree->setCurrentIndex(rowOf("/secret"));
         auto* label = m_window->findChild<QLabel*>(u"attachUnread"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(label->text().startsWith(u"/secret"_s), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(label->text().startsWith(u"/secret"_s), WaitTimeoutMs);
     }
 
 private:
@@ -508,7 +509,7 @@ private:
         server.setNames(names);
         delete m_window;
         open(Connection{server.address()});
-        QTRY_VERIFY_WITH_TIMEOUT(rowOf("/folder").isValid(), PatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(rowOf("/folder").isValid(), WaitTimeoutMs);
     }
     template <class Part>
     Part* inSearch(const char* name) const {

@@ -26,7 +26,7 @@ client::Request watching(Verb verb, const std::string& path) {
 client::ClientConfig patient() {
     client::ClientConfig out = Script::config(1, true);
     out.backoff = VirtualTime::ofMs(500);
-    out.patience = VirtualTime::ofMs(1000);
+    out.sendTimeout = VirtualTime::ofMs(1000);
     return out;
 }
 const client::Request CloseIt = request(Verb::Close, "");

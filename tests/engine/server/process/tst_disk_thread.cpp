@@ -92,9 +92,9 @@ public:
 
 private:
     bool heard(const std::function<bool()>& isSo) {
-        constexpr std::chrono::seconds Patience{20};
+        constexpr std::chrono::seconds Timeout{20};
         std::unique_lock lock(m_mutex);
-        return m_heard.wait_for(lock, Patience, isSo);
+        return m_heard.wait_for(lock, Timeout, isSo);
     }
 
     const std::thread::id m_orderer = std::this_thread::get_id();
@@ -144,12 +144,12 @@ private slots:
         gathering.synced(1, 400us, 3);
         QCOMPARE(gathering.enough(), std::size_t{3});
         gathering.synced(4, 100us, 0);
-        QVERIFY(gathering.patience() == 800us);
+        QVERIFY(gathering.maxWait() == 800us);
         gathering.synced(30, 400us, 12);
         QCOMPARE(gathering.enough(), std::size_t{31});
         gathering.synced(500, 80ms, 300);
         QCOMPARE(gathering.enough(), Gathering::MaxBatchSize);
-        QVERIFY(gathering.patience() == Gathering::MaxDelay);
+        QVERIFY(gathering.maxWait() == Gathering::MaxDelay);
         gathering.synced(60, 80ms, 0);  // the estimated number of writers falls slowly
         QCOMPARE(gathering.enough(), Gathering::MaxBatchSize);
         std::size_t rounds = 0;
