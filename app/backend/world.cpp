@@ -1,6 +1,6 @@
 #include "app/backend/world.h"
 
-#include "app/backend/daemon/kept_ensemble.h"
+#include "app/backend/daemon/daemon_backend.h"
 #include "engine/base/overload.h"
 
 namespace qs::app {
@@ -12,7 +12,7 @@ std::unique_ptr<Backend> makeBackend(const World& world) {
                               return std::make_unique<SimulatorBackend>(simulator);
                           },
                           [](const LocalEnsembleOptions& local) -> Made {
-                              if (local.keepRunning) return std::make_unique<KeptEnsemble>(local);
+                              if (local.keepRunning) return std::make_unique<DaemonBackend>(local);
                               return std::make_unique<LocalEnsemble>(local);
                           },
                       },

@@ -13,7 +13,7 @@ namespace qs::app {
 
 /// Runs an ensemble until `quit` or `end`, end of input, SIGINT or SIGTERM. `traceFile`: the file for its trace; empty:
 /// none. `keep`: the end of input does not end the run, and windows may connect to the ensemble and end it
-/// (kept_server.h); for server processes only. Returns the exit status: 0; 1 when the ensemble ended by itself,
+/// (daemon_server.h); for server processes only. Returns the exit status: 0; 1 when the ensemble ended by itself,
 /// or a command to servers that another process keeps was refused; 2 when
 /// a port is busy, the data directory cannot be used, the trace file or a standard stream fails, or windows cannot
 /// connect (one line on standard error says which). Requires: a QCoreApplication whose event loop does not run;

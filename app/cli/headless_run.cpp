@@ -64,8 +64,8 @@ HeadlessRun::HeadlessRun(const World& world, std::unique_ptr<TraceFile> trace, b
     connectEnsemble();
     if (keep) {
         const QString folder = folderOf(std::get<LocalEnsembleOptions>(world));
-        m_kept = std::make_unique<KeptServer>(folder, settingOf(world), m_ensemble, m_dispatcher);
-        connect(m_kept.get(), &KeptServer::endAsked, this, [this] { finish(0); });
+        m_daemonServer = std::make_unique<DaemonServer>(folder, settingOf(world), m_ensemble, m_dispatcher);
+        connect(m_daemonServer.get(), &DaemonServer::endAsked, this, [this] { finish(0); });
     }
     if (m_play) {
         playWith(world);
@@ -82,10 +82,10 @@ void HeadlessRun::connectInput() {
         proceed();
     });
     connect(&m_input, &LineInput::failed, this, [this](int error) {
-        if (!m_kept) failStream("read standard input", error);
+        if (!m_daemonServer) failStream("read standard input", error);
     });
     connect(&m_input, &LineInput::ended, this, [this] {
-        if (m_kept) return;
+        if (m_daemonServer) return;
         m_lines.enqueue(QByteArray());
         proceed();
     });
@@ -198,8 +198,8 @@ void HeadlessRun::onEndpoints(const QList<Endpoint>& endpoints) {
     for (const Endpoint& each : endpoints)
         if (each.port != 0) m_addresses.append(QStringLiteral("%1:%2").arg(m_host, QString::number(each.port)));
     if (m_isLeaderless && !m_addresses.isEmpty()) serve();
-    if (!m_kept || m_finished) return;
-    if (const Text problem = m_kept->listen(); !problem.empty()) finish(failWith(problem.english));
+    if (!m_daemonServer || m_finished) return;
+    if (const Text problem = m_daemonServer->listen(); !problem.empty()) finish(failWith(problem.english));
 }
 
 void HeadlessRun::serve() {
@@ -219,7 +219,7 @@ void HeadlessRun::onBatch(const trace::BatchPtr& batch) {
                             .arg(QString::fromStdString(finding.text.english)));
     }
     if (m_serverPlay) m_serverPlay->take(*batch);
-    if (m_kept) m_kept->feed(*batch);
+    if (m_daemonServer) m_daemonServer->feed(*batch);
     if (m_trace && !m_trace->write(*batch)) {
         printDiagnostic(QStringLiteral("quorumscope: ") + m_trace->problem());
         m_trace.reset();
@@ -251,7 +251,7 @@ void HeadlessRun::failStream(const char* what, int error) {
 void HeadlessRun::finish(int status) {
     if (m_finished) return;
     m_finished = true;
-    if (m_kept) m_kept->close();
+    if (m_daemonServer) m_daemonServer->close();
     QCoreApplication::exit(status == 0 && m_takesUp && m_refused ? 1 : status);
 }
 

@@ -8,7 +8,7 @@
 #include <memory>
 
 #include "app/backend/api/backend_handle.h"
-#include "app/backend/daemon/kept_server.h"
+#include "app/backend/daemon/daemon_server.h"
 #include "app/backend/world.h"
 #include "app/cli/line_input.h"
 #include "app/cli/quit_signals.h"
@@ -60,7 +60,7 @@ private:
     std::unique_ptr<TraceFile> m_trace;
     BackendHandle m_ensemble;
     CommandDispatcher m_dispatcher;
-    std::unique_ptr<KeptServer> m_kept;  ///< accepts windows; null: windows cannot connect
+    std::unique_ptr<DaemonServer> m_daemonServer;  ///< accepts windows; null: windows cannot connect
     const std::optional<scenario::Scenario> m_play;
     std::optional<scenario::Report> m_report;
     std::unique_ptr<ServerPlay> m_serverPlay;  ///< plays the scenario with server processes; null: a Lab plays it

@@ -8,7 +8,7 @@
 #include <cstdio>
 #include <cstring>
 
-#include "app/backend/daemon/kept_socket.h"
+#include "app/backend/daemon/daemon_socket.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "app/cli/backend_options.h"
 #include "app/cli/diagnostic.h"
@@ -86,11 +86,12 @@ int headless(int argc, char** argv, const Options& options, JunitFile& junit) {
     World world = simulatorOptions(options, port);
     if (*local) {
         LocalEnsembleOptions servers = **local;
-        const bool alreadyKept = isKept(folderOf(servers));
-        if (alreadyKept && options.keepRunning)
+        const bool isAlreadyRunning = isDaemonRunning(folderOf(servers));
+        if (isAlreadyRunning && options.keepRunning)
             return failWith("the cluster in " + folderOf(servers).toStdString() +
                             " is already running in the background");
-        servers.keepRunning = alreadyKept;  // true: take over the running servers; false: run them from this process
+        servers.keepRunning =
+            isAlreadyRunning;  // true: take over the running servers; false: run them from this process
         world = servers;
     }
     return runHeadless(world, options.traceFile, options.keepRunning);

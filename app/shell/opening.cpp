@@ -1,6 +1,6 @@
 #include "app/shell/opening.h"
 
-#include "app/backend/daemon/kept_socket.h"
+#include "app/backend/daemon/daemon_socket.h"
 
 namespace qs::app {
 
@@ -54,7 +54,7 @@ World chosenWorld(const Opening& what, SimulatorBackendOptions before) {
 }  // namespace
 
 LocalEnsembleOptions takenUp(LocalEnsembleOptions servers) {
-    servers.keepRunning = servers.keepRunning || isKept(folderOf(servers));
+    servers.keepRunning = servers.keepRunning || isDaemonRunning(folderOf(servers));
     return servers;
 }
 

@@ -22,8 +22,8 @@ Preferences::Preferences(QObject* parent) : QObject(parent) {
     m_reducedMotion = settings.value(MotionKey, false).toBool();
     m_askBeforeEnding = settings.value(AskKey, true).toBool();
     const quint16 usual = NewEnsemble{}.clientPort;
-    const uint kept = settings.value(PortKey, usual).toUInt();
-    m_clientPort = kept >= 1 && kept <= LastPort ? static_cast<quint16>(kept) : usual;
+    const uint stored = settings.value(PortKey, usual).toUInt();
+    m_clientPort = stored >= 1 && stored <= LastPort ? static_cast<quint16>(stored) : usual;
 }
 
 void Preferences::keep(const QString& key, const QVariant& value) {

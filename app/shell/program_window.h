@@ -6,7 +6,7 @@
 #include <QPointer>
 #include <QWidget>
 
-#include "app/workspaces/compare/kept_comparison.h"
+#include "app/workspaces/compare/shared_comparison.h"
 
 class QVBoxLayout;
 
@@ -21,7 +21,7 @@ public:
     /// of the last start. Requires: the caller deletes `inside` before this window.
     void hold(QWidget& inside);
     void savePlace() const;
-    const std::shared_ptr<KeptComparison>& comparison() const { return m_comparison; }
+    const std::shared_ptr<SharedComparison>& comparison() const { return m_comparison; }
     /// Whether the main window was in presenter mode when it left. The next one goes on with it.
     bool wasPresenting() const { return m_wasPresenting; }
     void setWasPresenting(bool was) { m_wasPresenting = was; }
@@ -35,7 +35,7 @@ private:
     QVBoxLayout* m_column;
     QPointer<QWidget> m_inside;
     bool m_wasPresenting = false;
-    const std::shared_ptr<KeptComparison> m_comparison = std::make_shared<KeptComparison>();
+    const std::shared_ptr<SharedComparison> m_comparison = std::make_shared<SharedComparison>();
 };
 
 }  // namespace qs::app

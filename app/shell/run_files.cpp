@@ -12,7 +12,7 @@
 #include <QUrl>
 #include <utility>
 
-#include "app/backend/daemon/kept_socket.h"
+#include "app/backend/daemon/daemon_socket.h"
 #include "app/backend/net/port_block.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/plain_text.h"
@@ -187,7 +187,8 @@ void RunFiles::openProfile(const QString& name) {
     QString problem;
     if (!ensemble) {
         problem = QString::fromStdString(ensemble.error().message());
-    } else if (const auto* local = std::get_if<LocalEnsembleOptions>(&*ensemble); local && !isKept(folderOf(*local))) {
+    } else if (const auto* local = std::get_if<LocalEnsembleOptions>(&*ensemble);
+               local && !isDaemonRunning(folderOf(*local))) {
         problem = LocalEnsembleDialog::portProblem(*local, closingRun().ports);
     }
     if (!problem.isEmpty()) {

@@ -7,7 +7,7 @@
 
 #include "app/backend/world.h"
 #include "app/common/lesson_state.h"
-#include "app/workspaces/compare/kept_comparison.h"
+#include "app/workspaces/compare/shared_comparison.h"
 
 namespace qs::app {
 
@@ -22,7 +22,7 @@ struct WindowInfo {
     std::shared_ptr<LessonState> lesson = {};      ///< the lesson that the run plays; null: it plays none
     QHostAddress listen{QHostAddress::LocalHost};  ///< address of this computer at which programs outside connect
     /// The comparison, which outlives this ensemble.
-    std::shared_ptr<KeptComparison> comparison = std::make_shared<KeptComparison>();
+    std::shared_ptr<SharedComparison> comparison = std::make_shared<SharedComparison>();
     /// Kind of the ensemble with its seed or folder, like "Lab - seed 1", in the language of the window.
     QString badge() const;
 };

@@ -32,12 +32,13 @@ public:
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
             if (opcode::writes(response->opcode) && !m_readOnly.contains(r.node)) onResponse(r, *response);
         } else if (const auto* e = trace::as<trace::EpochEstablished>(r)) {
-            // An older epoch may be established late, by acks that were in flight for long; it need not contain m_kept.
-            // That of m_kept itself was established before: after the loss of a disk its number can come again.
-            const bool later = m_kept && e->epoch >= m_keptZxid.epoch();
+            // An older epoch may be established late, by acks that were in flight for long; it need not contain
+            // m_lastAcked. That of m_lastAcked itself was established before: after the loss of a disk its number can
+            // come again.
+            const bool later = m_lastAcked && e->epoch >= m_lastAckedZxid.epoch();
             evaluated(later);
-            if (later && !isPrefix(m_kept, e->txn, tables)) {
-                violated(r, say<Phrase::EpochMissingAckedWrite>(e->epoch, tables.zxid(m_kept)));
+            if (later && !isPrefix(m_lastAcked, e->txn, tables)) {
+                violated(r, say<Phrase::EpochMissingAckedWrite>(e->epoch, tables.zxid(m_lastAcked)));
             }
         }
     }
@@ -84,8 +85,8 @@ private:
         } else if (!request.txn) {
             violated(r, say<Phrase::AckedWriteNotCommitted>(key.second, key.first));
         } else {
-            if (response.zxid > m_keptZxid) m_kept = request.txn;
-            m_keptZxid = std::max(m_keptZxid, response.zxid);
+            if (response.zxid > m_lastAckedZxid) m_lastAcked = request.txn;
+            m_lastAckedZxid = std::max(m_lastAckedZxid, response.zxid);
             m_requests.erase(it);
         }
     }
@@ -95,8 +96,8 @@ private:
     }
 
     std::map<Key, Request> m_requests;
-    trace::TxnRef m_kept;  ///< transaction with the highest zxid among those answered ok
-    Zxid m_keptZxid;
+    trace::TxnRef m_lastAcked;  ///< transaction with the highest zxid among those answered ok
+    Zxid m_lastAckedZxid;
     ReadOnlyServers m_readOnly;
 };
 

@@ -33,7 +33,7 @@ void StoreGhost::insert(Server& server, const std::string& path, const Version& 
 
 void StoreGhost::observe(const trace::Record& r, const trace::Tables& tables) {
     if (trace::as<trace::DiskLost>(r)) m_servers.erase(r.node);
-    const auto* kept = trace::as<trace::VersionKept>(r);
+    const auto* kept = trace::as<trace::VersionStored>(r);
     const auto* forgets = trace::as<trace::DeletionForgotten>(r);
     if (!kept && !forgets) return;
     const trace::TxnRef txn = kept ? kept->txn : forgets->txn;

@@ -39,7 +39,7 @@ public:
 
     static Version versionOf(trace::TxnRef txn, const trace::Tables& tables);
     static trace::Kinds kinds() {
-        return trace::Kinds::of<trace::VersionKept, trace::DeletionForgotten, trace::DiskLost>();
+        return trace::Kinds::of<trace::VersionStored, trace::DeletionForgotten, trace::DiskLost>();
     }
     void observe(const trace::Record& r, const trace::Tables& tables);
 

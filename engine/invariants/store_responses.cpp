@@ -28,7 +28,7 @@ public:
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_ghost.observe(r, tables);
-        if (const auto* kept = trace::as<trace::VersionKept>(r)) {
+        if (const auto* kept = trace::as<trace::VersionStored>(r)) {
             const tree::Txn& txn = *tables.txn(kept->txn);
             if (txn.zxid.epoch().value == r.node.value) m_written.insert({r.node, txn.session, txn.cxid});
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
@@ -178,7 +178,7 @@ public:
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_ghost.observe(r, tables);
-        if (const auto* kept = trace::as<trace::VersionKept>(r)) {
+        if (const auto* kept = trace::as<trace::VersionStored>(r)) {
             const tree::Txn& txn = *tables.txn(kept->txn);
             if (m_rules.writes > 1 && txn.zxid.epoch().value == r.node.value)
                 m_written[{r.node, txn.session, txn.cxid}] = {std::string(tree::pathOf(txn.body)),
@@ -278,7 +278,7 @@ public:
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (!m_keepsSiblings) return;  // the newest wins
-        const auto* kept = trace::as<trace::VersionKept>(r);
+        const auto* kept = trace::as<trace::VersionStored>(r);
         if (kept) noteWrite(r, *tables.txn(kept->txn));
         const bool replaces = kept && replacesData(r.node, *kept, tables);
         m_ghost.observe(r, tables);
@@ -299,7 +299,7 @@ public:
 
 private:
     /// Whether data goes. A deletion beside other versions may be forgotten at any time.
-    bool replacesData(NodeId server, const trace::VersionKept& kept, const trace::Tables& tables) const {
+    bool replacesData(NodeId server, const trace::VersionStored& kept, const trace::Tables& tables) const {
         const StoreGhost::Versions& own = m_ghost.versions(server, tree::pathOf(tables.txn(kept.txn)->body));
         const auto gone = std::ranges::find(own, kept.replaced, &StoreGhost::Version::zxid);
         return gone != own.end() && !gone->isDeletion;

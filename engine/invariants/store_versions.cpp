@@ -27,14 +27,14 @@ public:
                 m_reached[{r.node, tables.zxid(write.mapped())}] = write.mapped();
         } else if (const auto* dropped = trace::as<trace::MessageDropped>(r)) {
             m_writes.erase(dropped->sent);
-        } else if (const auto* kept = trace::as<trace::VersionKept>(r)) {
+        } else if (const auto* kept = trace::as<trace::VersionStored>(r)) {
             judge(r, *kept, tables);
         }
         m_ghost.observe(r, tables);
     }
 
 private:
-    void judge(const trace::Record& r, const trace::VersionKept& kept, const trace::Tables& tables) {
+    void judge(const trace::Record& r, const trace::VersionStored& kept, const trace::Tables& tables) {
         const std::string path(tree::pathOf(tables.txn(kept.txn)->body));
         const StoreGhost::Versions& own = m_ghost.versions(r.node, path);
         const auto before = std::ranges::find(own, kept.replaced, &StoreGhost::Version::zxid);
@@ -69,7 +69,7 @@ public:
                 StoreGhost::kinds()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
-        if (const auto* kept = trace::as<trace::VersionKept>(r)) {
+        if (const auto* kept = trace::as<trace::VersionStored>(r)) {
             const std::string path(tree::pathOf(tables.txn(kept->txn)->body));
             const StoreGhost::Version* deletion = m_ghost.forgotten(r.node, path);
             const auto version = StoreGhost::versionOf(kept->txn, tables);
@@ -97,7 +97,7 @@ public:
         if (!m_judged && r.at > m_since + timeout()) judge(r);
         m_ghost.observe(r, tables);
         const bool disturbed = m_faults.observe(r, tables);
-        const auto* kept = trace::as<trace::VersionKept>(r);
+        const auto* kept = trace::as<trace::VersionStored>(r);
         const bool isNew = kept && tables.zxid(kept->txn).epoch().value == r.node.value;
         if (!disturbed && !isNew) return;
         m_since = std::max(r.at, m_faults.quietSince());

@@ -75,7 +75,7 @@ private slots:
                 established = established || trace::as<trace::EpochEstablished>(r) ||
                               trace::as<trace::BallotBegun>(r) || trace::as<trace::VersionsRead>(r);
                 committed = committed || trace::as<trace::Committed>(r) || trace::as<trace::ValueAccepted>(r) ||
-                            trace::as<trace::VersionKept>(r);
+                            trace::as<trace::VersionStored>(r);
                 QVERIFY2(r.cause < r.seq, qPrintable(QString::number(r.seq)));
                 QVERIFY2(r.cause != 0 || needsNoCause(r), qPrintable(QString::number(r.seq)));
             }

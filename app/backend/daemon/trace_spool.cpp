@@ -16,7 +16,7 @@ bool TraceSpool::append(const trace::Batch& batch) {
     if (!m_file.isOpen()) {
         if (!m_file.open()) {
             m_problem =
-                say<Phrase::TraceNotKept>((m_file.fileTemplate() + u": "_s + m_file.errorString()).toStdString());
+                say<Phrase::TraceNotStored>((m_file.fileTemplate() + u": "_s + m_file.errorString()).toStdString());
             return false;
         }
         QFile::remove(m_file.fileName());
@@ -28,7 +28,7 @@ bool TraceSpool::append(const trace::Batch& batch) {
     if (m_size + message.size() > m_maxBytes) {
         m_problem = say<Phrase::TraceTooLong>(m_maxBytes >> 20);
     } else if (!m_file.seek(m_size) || m_file.write(message) != message.size() || !m_file.flush()) {
-        m_problem = say<Phrase::TraceNotKept>(m_file.errorString().toStdString());
+        m_problem = say<Phrase::TraceNotStored>(m_file.errorString().toStdString());
     } else {
         m_size += message.size();
         return true;

@@ -1,11 +1,11 @@
 // Stores the trace of an ensemble since its start, for windows that connect later: as Trace messages
-// (app/backend/daemon/kept_wire.h) in a file without a name, which disappears with this process.
+// (app/backend/daemon/daemon_protocol.h) in a file without a name, which disappears with this process.
 #pragma once
 
 #include <QTemporaryFile>
 #include <string>
 
-#include "app/backend/daemon/kept_wire.h"
+#include "app/backend/daemon/daemon_protocol.h"
 #include "engine/trace/stream/stream_writer.h"
 
 namespace qs::app {

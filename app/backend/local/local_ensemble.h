@@ -32,7 +32,7 @@ struct LocalEnsembleOptions {
     /// ServerSet: servers that exist already; their configurations are used unchanged.
     std::variant<OwnServers, ServerSet> servers;
     QString program = replicaProgram();  ///< path of quorumscope-replica
-    bool keepRunning = false;            ///< a background process runs the servers, see kept_ensemble.h
+    bool keepRunning = false;            ///< a background process runs the servers, see daemon_backend.h
     /// Address of this computer at which clients connect. A ServerSet has its own.
     QHostAddress listen{QHostAddress::LocalHost};
 };

@@ -70,19 +70,19 @@ QList<Connection> savedConnections() {
 }
 
 void saveConnection(const Connection& connection) {
-    QList<Connection> kept{connection};
+    QList<Connection> connections{connection};
     int nameless = isNamed(connection) ? 0 : 1;
     for (const Connection& each : savedConnections()) {
         if (each.address == connection.address) continue;
-        if (isNamed(each) || ++nameless <= MaxUnnamed) kept.append(each);
+        if (isNamed(each) || ++nameless <= MaxUnnamed) connections.append(each);
     }
-    store(kept);
+    store(connections);
 }
 
 void forgetConnection(const QString& address) {
-    QList<Connection> kept = savedConnections();
-    kept.removeIf([&address](const Connection& each) { return each.address == address; });
-    store(kept);
+    QList<Connection> connections = savedConnections();
+    connections.removeIf([&address](const Connection& each) { return each.address == address; });
+    store(connections);
 }
 
 Connection connectionTo(const QString& address) {

@@ -54,7 +54,7 @@ NodeId firstOf(const command::Selection& nodes) {
 }
 
 /// Whether the history of an outside client keeps such a request.
-bool isKept(ClientVerb verb) {
+bool isTracked(ClientVerb verb) {
     using enum ClientVerb;
     return verb != Close && verb != Auth && verb != AddWatch && verb != RemoveWatches;
 }
@@ -335,7 +335,7 @@ void RequestTracker::onExternalCall(const trace::Record& record, const trace::Cl
     const auto verb = verbOf(call.opcode);
     if (verb == ClientVerb::Close)
         std::erase_if(m_named, [&call](const auto& named) { return named.second == call.session; });
-    if (!verb || !isKept(*verb)) return;
+    if (!verb || !isTracked(*verb)) return;
     auto name = m_externalNames.find(call.session);
     if (name == m_externalNames.end()) {
         const std::size_t count = m_externalNames.size();
@@ -370,9 +370,9 @@ void RequestTracker::onReturn(const trace::Record& record, const trace::ClientRe
     const bool ok = asked.request.error == tree::ErrorCode::Ok;
     if (verb == ClientVerb::Get && ok && !asked.external) {
         const std::string& path = tables.text(asked.path);
-        const check::StoreGhost::Versions& kept = m_disks.versions(record.node, path);
-        asked.request.read = kept.empty() ? readResult(path, m_index->applied(record.node), m_committed, tables)
-                                          : readResult(kept, tables);
+        const check::StoreGhost::Versions& versions = m_disks.versions(record.node, path);
+        asked.request.read = versions.empty() ? readResult(path, m_index->applied(record.node), m_committed, tables)
+                                              : readResult(versions, tables);
     }
     if (verb == ClientVerb::Close && ok) m_clients[asked.request.client].to = record.at;
     finish(std::move(asked), record.at);

@@ -11,8 +11,8 @@ HistoryPlace HistoryPlaces::of(trace::TxnRef txn, const HistoryPlace& near, cons
             count = near.count;
             break;
         }
-        const auto it = m_kept.find(known.index);
-        if (it == m_kept.end()) continue;
+        const auto it = m_cache.find(known.index);
+        if (it == m_cache.end()) continue;
         count = it->second;
         break;
     }
@@ -23,10 +23,10 @@ HistoryPlace HistoryPlaces::of(trace::TxnRef txn, const HistoryPlace& near, cons
 
 void HistoryPlaces::keep(const HistoryPlace& place) {
     if (!place.txn || place.txn.index % m_every != 0) return;
-    m_kept.emplace(place.txn.index, place.count);
-    if (m_kept.size() <= MaxKept) return;
+    m_cache.emplace(place.txn.index, place.count);
+    if (m_cache.size() <= MaxCacheSize) return;
     m_every *= 2;
-    std::erase_if(m_kept, [this](const auto& each) { return each.first % m_every != 0; });
+    std::erase_if(m_cache, [this](const auto& each) { return each.first % m_every != 0; });
 }
 
 }  // namespace qs::app

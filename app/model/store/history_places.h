@@ -18,15 +18,15 @@ public:
     /// The place of `txn`. `near`: a known place, which saves steps if it lies shortly before `txn` in its history.
     HistoryPlace of(trace::TxnRef txn, const HistoryPlace& near, const trace::Tables& tables);
 
-    std::size_t kept() const { return m_kept.size(); }
+    std::size_t cacheSize() const { return m_cache.size(); }
 
-    static constexpr std::size_t MaxKept = 4096;
+    static constexpr std::size_t MaxCacheSize = 4096;
 
 private:
     void keep(const HistoryPlace& place);
 
-    std::map<std::uint32_t, std::int64_t> m_kept;  ///< kept counts, by TxnRef::index
-    std::uint32_t m_every = 1;                     ///< counts are kept only where TxnRef::index is a multiple of this
+    std::map<std::uint32_t, std::int64_t> m_cache;  ///< kept counts, by TxnRef::index
+    std::uint32_t m_every = 1;                      ///< counts are kept only where TxnRef::index is a multiple of this
 };
 
 }  // namespace qs::app

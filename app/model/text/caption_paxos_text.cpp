@@ -296,8 +296,8 @@ private:
         const auto last = std::find_if(ballots.rbegin(), ballots.rend(), [this](const auto& each) {
             return each.second.promised.contains(m_c.node) || each.second.accepted.contains(m_c.node);
         });
-        const bool isKept = last == ballots.rend() || last->second.accepted.contains(m_c.node);
-        return isKept ? Ballot{} : last->first;
+        const bool isPersisted = last == ballots.rend() || last->second.accepted.contains(m_c.node);
+        return isPersisted ? Ballot{} : last->first;
     }
 
     int linkCount() const { return countLinks(m_c.links); }

@@ -6,10 +6,10 @@
 
 namespace qs::app {
 
-Workspace compareWorkspace(LiveStatus& live, std::shared_ptr<KeptComparison> kept,
+Workspace compareWorkspace(LiveStatus& live, std::shared_ptr<SharedComparison> comparison,
                            std::function<void(const scenario::Scenario&)> explore) {
-    const auto make = [&live, kept = std::move(kept), explore = std::move(explore)] {
-        auto* page = new ComparePage(kept->run(), live);
+    const auto make = [&live, comparison = std::move(comparison), explore = std::move(explore)] {
+        auto* page = new ComparePage(comparison->run(), live);
         QObject::connect(page, &ComparePage::exploreAsked, page, explore);
         return page;
     };

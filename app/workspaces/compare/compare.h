@@ -4,13 +4,13 @@
 
 #include "app/model/run/live_status.h"
 #include "app/ui/frame/workspace.h"
-#include "app/workspaces/compare/kept_comparison.h"
+#include "app/workspaces/compare/shared_comparison.h"
 
 namespace qs::app {
 
 /// `live`: has the looks of the window, and takes its notices. `explore`: goes on with the run of one system in the
 /// workspace Explore. Requires: `live` outlives the workspace.
-Workspace compareWorkspace(LiveStatus& live, std::shared_ptr<KeptComparison> kept,
+Workspace compareWorkspace(LiveStatus& live, std::shared_ptr<SharedComparison> comparison,
                            std::function<void(const scenario::Scenario&)> explore);
 
 }  // namespace qs::app

@@ -8,7 +8,7 @@
 
 #include "app/model/run/live_status.h"
 #include "app/workspaces/compare/compare_row.h"
-#include "app/workspaces/compare/kept_comparison.h"
+#include "app/workspaces/compare/shared_comparison.h"
 
 class QAction;
 class QLabel;

@@ -79,8 +79,8 @@ RemoteZnodes::RemoteZnodes(RemoteClient& client, const std::string& chroot, QWid
     connect(m_unsaved, &UnsavedLine::chosen, this, [this](const std::string& path) {
         if (!m_dialogs.reopen(path)) goTo(path);
     });
-    connect(&m_dialogs, &KeptDialogs::asked, this, &RemoteZnodes::change);
-    connect(&m_dialogs, &KeptDialogs::changed, this, &RemoteZnodes::showUnsaved);
+    connect(&m_dialogs, &PendingDialogs::asked, this, &RemoteZnodes::change);
+    connect(&m_dialogs, &PendingDialogs::changed, this, &RemoteZnodes::showUnsaved);
     connect(m_editor, &ZnodeEditor::stateChanged, this, &RemoteZnodes::showUnsaved);
     connect(&m_client, &RemoteClient::stateChanged, m_editor, [this] { m_editor->setWait(whyNotSent()); });
     connect(&m_client, &RemoteClient::renewed, this, &RemoteZnodes::readShown);

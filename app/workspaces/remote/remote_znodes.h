@@ -5,7 +5,7 @@
 #include <QWidget>
 #include <optional>
 
-#include "app/views/znodes/actions/kept_dialogs.h"
+#include "app/views/znodes/actions/pending_dialogs.h"
 #include "app/views/znodes/actions/subtree.h"
 #include "app/views/znodes/actions/write_run.h"
 #include "app/views/znodes/editor/latest_aside.h"
@@ -95,7 +95,7 @@ private:
     ZnodeBrowser* m_browser;
     UnsavedLine* m_unsaved;  ///< names what is not saved and not in sight
     LatestAside<std::pair<std::string, WritePlan>> m_deletion{[this] { showDeletion(); }};  ///< a path, and its plan
-    KeptDialogs m_dialogs{*this};
+    PendingDialogs m_dialogs{*this};
     InputWatch m_input{*this};  ///< since m_wanted was set, or the request for a new znode was made
     QStackedWidget* m_data;     ///< the editor, or the reason that there is nothing to edit
     QLabel* m_unread;

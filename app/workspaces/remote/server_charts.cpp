@@ -56,7 +56,7 @@ void ServerCharts::add(int server, const std::optional<ServerReport>& report, do
     Sample now{second, report, {}};
     if (report && !its.empty() && its.back().report) now.latencyMs = latencyBetween(*its.back().report, *report);
     its.push_back(now);
-    std::erase_if(its, [second](const Sample& sample) { return sample.second < second - KeptSeconds; });
+    std::erase_if(its, [second](const Sample& sample) { return sample.second < second - RetentionSeconds; });
     m_now = second;
     if (isVisible()) draw();
 }
@@ -117,7 +117,7 @@ void ServerCharts::connectPlot(TimeChart& chart) {
 
 void ServerCharts::draw() {
     TimeSpan span = m_window.span(instant(m_now));
-    span.from = std::max(span.from, instant(m_now - KeptSeconds));
+    span.from = std::max(span.from, instant(m_now - RetentionSeconds));
     for (int i = 0; i < MeasureCount; ++i)
         m_charts[static_cast<std::size_t>(i)]->setContent(contentOf(static_cast<Measure>(i)), {}, span);
     for (std::size_t i = 0; i < m_charts.size(); i += 2) {

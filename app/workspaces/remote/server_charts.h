@@ -20,7 +20,7 @@ class ServerCharts : public QWidget {
     Q_OBJECT
 public:
     /// Samples older than this are forgotten.
-    static constexpr double KeptSeconds = 3600;
+    static constexpr double RetentionSeconds = 3600;
 
     /// `names`: one for each server.
     explicit ServerCharts(const QStringList& names, QWidget* parent = nullptr);

@@ -6,7 +6,7 @@
 #include <functional>
 #include <memory>
 
-#include "app/backend/daemon/kept_socket.h"
+#include "app/backend/daemon/daemon_socket.h"
 #include "app/common/handoff.h"
 
 namespace qs::app {
@@ -19,8 +19,8 @@ FolderInfo scanFolder(const QString& folder) {
         out.problem = FolderLook::tr("Choose a folder for the servers' data.");
         return out;
     }
-    out.kept = isKept(folder);
-    out.inUse = !out.kept && ServerFiles::inUse(folder).has_value();
+    out.hasDaemon = isDaemonRunning(folder);
+    out.inUse = !out.hasDaemon && ServerFiles::inUse(folder).has_value();
     const auto held = ServerFiles::heldIn(folder);
     if (!held) {
         out.problem = QString::fromStdString(held.error().message());

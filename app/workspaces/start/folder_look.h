@@ -18,7 +18,7 @@ struct FolderInfo {
     QString problem;                        ///< reason why no ensemble can start in the folder; empty: none was found
     std::optional<ServerFiles::Held> held;  ///< an ensemble that this program has configured
     std::optional<ServerSet> set;           ///< servers whose zoo.cfg files were written by others
-    bool kept = false;                      ///< a keeper (kept_socket.h) runs the servers already
+    bool hasDaemon = false;                 ///< a keeper (daemon_socket.h) runs the servers already
     bool inUse = false;                     ///< another window runs the servers, or this one does
 };
 

@@ -140,7 +140,7 @@ void LocalEnsembleDialog::onLooked(const FolderInfo& info) {
     m_slow.stop();
     const bool accepts = std::exchange(m_accepts, false);
     m_info = info;
-    const auto& [problem, held, set, kept, inUse] = m_info;
+    const auto& [problem, held, set, hasDaemon, inUse] = m_info;
     const int offered = m_voters->value();
     if (held || set) {
         const Membership& members = set ? set->membership : held->membership;
@@ -152,12 +152,12 @@ void LocalEnsembleDialog::onLooked(const FolderInfo& info) {
     for (QSpinBox* box : {m_voters, m_observers})
         box->setEnabled(!held && !set);
     for (QWidget* field : std::initializer_list<QWidget*>{m_port, m_lines, m_production})
-        field->setEnabled(!set && !kept);
+        field->setEnabled(!set && !hasDaemon);
     if (m_keep->isEnabled()) m_wantsToKeep = m_keep->isChecked();
-    m_keep->setChecked(kept || m_wantsToKeep);
-    m_keep->setEnabled(!kept);
-    m_start->setText(kept ? tr("Rea&ttach") : tr("&Start"));
-    const int portOfHeld = held && kept ? held->clientPort : m_ownPort;
+    m_keep->setChecked(hasDaemon || m_wantsToKeep);
+    m_keep->setEnabled(!hasDaemon);
+    m_start->setText(hasDaemon ? tr("Rea&ttach") : tr("&Start"));
+    const int portOfHeld = held && hasDaemon ? held->clientPort : m_ownPort;
     m_port->setValue(set ? set->servers.begin()->second.ports.client : portOfHeld);
     refresh();
     if (accepts && m_start->isEnabled() && (isVisible() || m_voters->value() == offered)) return finish();
@@ -178,7 +178,7 @@ void LocalEnsembleDialog::accept() {
 
 /// Makes the folder before the dialog closes, because the present run ends then.
 void LocalEnsembleDialog::finish() {
-    const auto error = m_info.set || m_info.kept ? std::nullopt : ServerFiles::claimFolder(typedPath(*m_folder));
+    const auto error = m_info.set || m_info.hasDaemon ? std::nullopt : ServerFiles::claimFolder(typedPath(*m_folder));
     if (!error) return QDialog::accept();
     m_info.problem = QString::fromStdString(error->message());
     refresh();
@@ -210,7 +210,7 @@ QString LocalEnsembleDialog::portProblem(const LocalEnsembleOptions& servers, co
 }
 
 QString LocalEnsembleDialog::problem() const {
-    if (!m_info.problem.isEmpty() || m_info.kept) return m_info.problem;
+    if (!m_info.problem.isEmpty() || m_info.hasDaemon) return m_info.problem;
     const bool ends = !m_closing.folder.isEmpty() && QDir(m_closing.folder) == QDir(typedPath(*m_folder));
     if (m_info.inUse && !ends) return tr("Another window is running the servers in this folder.");
     QString ports = portProblem(chosen(), m_closing.ports);
@@ -220,7 +220,8 @@ QString LocalEnsembleDialog::problem() const {
 }
 
 QString LocalEnsembleDialog::whatBegins() const {
-    if (m_info.kept) return tr("This cluster is already running in the background. Quorumscope will reattach to it.");
+    if (m_info.hasDaemon)
+        return tr("This cluster is already running in the background. Quorumscope will reattach to it.");
     if (m_info.set) {
         QStringList ports;
         for (const auto& [server, entry] : m_info.set->servers)
@@ -254,7 +255,7 @@ void LocalEnsembleDialog::refresh() {
 
 LocalEnsembleOptions LocalEnsembleDialog::chosen() const {
     LocalEnsembleOptions out;
-    out.keepRunning = m_keep->isChecked() || m_info.kept;
+    out.keepRunning = m_keep->isChecked() || m_info.hasDaemon;
     if (m_info.set) {
         out.servers = *m_info.set;
         return out;

@@ -3,9 +3,9 @@
 namespace qs::eventual {
 
 std::vector<tree::TxnPtr> apply(const DurableOp& op, Durable& state) {
-    if (const auto* kept = std::get_if<KeepVersion>(&op)) {
-        state.versions.keep(kept->known);
-        for (const tree::TxnPtr& version : kept->known.versions) {
+    if (const auto* saved = std::get_if<KeepVersion>(&op)) {
+        state.versions.keep(saved->known);
+        for (const tree::TxnPtr& version : saved->known.versions) {
             state.newest = std::max(state.newest, stampOf(*version));
             state.counter = std::max(state.counter, version->zxid.counter());
         }

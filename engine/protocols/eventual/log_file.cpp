@@ -126,8 +126,8 @@ bool applyRecords(std::string_view records, Durable& state) {
 }  // namespace
 
 std::string encodeRecord(const DurableOp& op) {
-    if (const auto* kept = std::get_if<KeepVersion>(&op)) {
-        const Known& known = kept->known;
+    if (const auto* saved = std::get_if<KeepVersion>(&op)) {
+        const Known& known = saved->known;
         if (known.seen.empty()) return record('V' + codec::encodeTxn(*known.newest()));
         std::string content = "B";
         appendLittleEndian(content, static_cast<std::uint16_t>(known.seen.size()));

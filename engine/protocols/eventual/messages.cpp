@@ -20,7 +20,7 @@ trace::Emitted describe(const Message& message) {
     return std::visit(
         overload{
             [](const Write& m) { return sent(MessageKind::Write, m.known.newest()->zxid, {}, m.known.newest()); },
-            [](const Kept& m) { return sent(MessageKind::Kept, zxidOf(m.known.newest), m.path); },
+            [](const WriteAck& m) { return sent(MessageKind::Kept, zxidOf(m.known.newest), m.path); },
             [](const Read& m) { return sent(MessageKind::Read, zxidOf(m.known.newest), m.path); },
             [](const Digest&) { return sent(MessageKind::Digest, {}); },
             [](const List& m) { return sent(MessageKind::List, zxidOf(m.known.newest), m.path); },

@@ -18,7 +18,7 @@ struct Write {
     std::uint64_t inReplyTo = 0;  ///< the question (Read::asks) of the receiver that this answers; 0: none
 };
 /// The sender has on disk what has this mark, or more.
-struct Kept {
+struct WriteAck {
     std::string path;
     Mark known;
     std::uint64_t inReplyTo = 0;
@@ -44,7 +44,7 @@ struct List {
     Mark known;
     std::vector<Versions::Part> parts;
 };
-using Message = std::variant<Write, Kept, Read, Digest, List>;
+using Message = std::variant<Write, WriteAck, Read, Digest, List>;
 
 /// The MessageSent event of `message`, without receiver and time, which the driver adds. Its transaction is the newest
 /// version in a Write, its text the path in the others.

@@ -177,11 +177,11 @@ void Store::receive(NodeId from, const Message& message, Effects& out) {
                        onWrite(from, m, out);
                        onReadResponse(from, m.inReplyTo, out);
                    },
-                   [&](const Kept& m) {
+                   [&](const WriteAck& m) {
                        peer.hasAcked = true;
                        const auto owed = peer.owed.find(m.path);
                        if (owed != peer.owed.end() && markOf(owed->second) == m.known) peer.owed.erase(owed);
-                       onKept(from, m.path, m.known.newest, out);
+                       onWriteAck(from, m.path, m.known.newest, out);
                        onReadResponse(from, m.inReplyTo, out);
                    },
                    [&](const Read& m) {
@@ -212,7 +212,7 @@ void Store::onWrite(NodeId from, const Write& m, Effects& out) {
         m_clock.hear(stampOf(*version));
     const Known news = withoutSettled(m.known);
     if (!news.versions.empty() && m_taken.keep(news)) save(KeepVersion{news}, out);
-    send(from, Kept{path, theirs}, out, QS_MUTANT(ConfirmsEarly) ? 0 : m_lastPersist);
+    send(from, WriteAck{path, theirs}, out, QS_MUTANT(ConfirmsEarly) ? 0 : m_lastPersist);
     if (m_config.rules.keepsSiblings && m_taken.markAt(path) > theirs)
         send(from, Write{*m_taken.find(path)}, out, m_lastPersist);
 }
@@ -223,7 +223,7 @@ void Store::onWrite(NodeId from, const Write& m, Effects& out) {
 void Store::settle(NodeId with, const std::string& path, const Mark& theirs, std::uint64_t question, Effects& out) {
     const Mark own = m_disk.versions.markAt(path);
     if (own == theirs || isObsolete(path, theirs.newest)) {
-        if (question != 0) send(with, Kept{path, theirs, question}, out);
+        if (question != 0) send(with, WriteAck{path, theirs, question}, out);
     } else if (own > theirs || (m_config.rules.keepsSiblings && own != Mark{})) {
         send(with, Write{*m_disk.versions.find(path), question}, out);
     } else {
@@ -597,7 +597,7 @@ void Store::onReadResponse(NodeId from, std::uint64_t question, Effects& out) {
 }
 
 /// The other server has this version of the znode, and with it all earlier ones.
-void Store::onKept(NodeId from, const std::string& path, const Stamp& version, Effects& out) {
+void Store::onWriteAck(NodeId from, const std::string& path, const Stamp& version, Effects& out) {
     const Stamp last = QS_MUTANT(AnyConfirmationCounts) ? Stamp::last() : version;
     std::set<ConnectionId> connections;
     for (auto it = m_spreading.lower_bound({path, Stamp()}); it != m_spreading.end(); ++it) {

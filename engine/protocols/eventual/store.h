@@ -139,7 +139,7 @@ private:
     bool isBackedByOthers(ConnectionId id, Waiting& request, Effects& out);
     void ask(std::uint64_t number, Effects& out);
     void onReadResponse(NodeId from, std::uint64_t question, Effects& out);
-    void onKept(NodeId from, const std::string& path, const Stamp& version, Effects& out);
+    void onWriteAck(NodeId from, const std::string& path, const Stamp& version, Effects& out);
     bool repeatQuestions(Effects& out);
     void close(ConnectionId id, Text why, Effects& out);
     void forget(ConnectionId id, Text why, Effects& out);

@@ -52,17 +52,17 @@ std::string saveInForce(const fs::path& file, NodeId self, const zab::Ensemble& 
     if (std::string problem = replaceFile(inForce, linesOf(ensemble.list)); !problem.empty()) return problem;
     const std::string before = textOf(file);
     if (before.empty()) return file.string() + ": cannot read file";
-    const fs::path kept = file.string() + ".bak";
+    const fs::path backup = file.string() + ".bak";
     std::error_code error;
-    if (!fs::exists(kept, error)) {
-        if (std::string problem = replaceFile(kept, before, file); !problem.empty()) return problem;
+    if (!fs::exists(backup, error)) {
+        if (std::string problem = replaceFile(backup, before, file); !problem.empty()) return problem;
     }
     const auto& servers = ensemble.list.servers;
     const bool portInList = servers.contains(self) && servers.at(self).client;
     return replaceFile(file, naming(before, inForce, portInList));
 }
 
-fs::path keptFile(const config::ZooConfig& config) {
+fs::path fallbackFile(const config::ZooConfig& config) {
     return versionDirectory(config.dataDir) / (fs::path(config.file).filename().string() + ".kept");
 }
 
@@ -92,11 +92,11 @@ std::string keepEnsemble(const config::ZooConfig& config, const zab::Ensemble& i
     if (QS_MUTANT(ConfigurationForgotten)) return {};
     const auto read = [](const std::string& path) -> Result<std::string> { return textOf(path); };
     const auto now = config::parseZooConfig(textOf(config.file), config.file, read);
-    return now ? replaceFile(keptFile(config), replaced(*now) + inForce.text) : now.error().message();
+    return now ? replaceFile(fallbackFile(config), replaced(*now) + inForce.text) : now.error().message();
 }
 
-zab::EnsemblePtr keptEnsemble(const config::ZooConfig& config) {
-    const std::string text = textOf(keptFile(config));
+zab::EnsemblePtr loadEnsembleFallback(const config::ZooConfig& config) {
+    const std::string text = textOf(fallbackFile(config));
     const std::string begin = replaced(config);
     return text.starts_with(begin) ? zab::readEnsemble(std::string_view(text).substr(begin.size())) : nullptr;
 }

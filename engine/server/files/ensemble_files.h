@@ -27,6 +27,6 @@ std::string saveEnsemble(const config::ZooConfig& config, NodeId self, const zab
 std::string keepEnsemble(const config::ZooConfig& config, const zab::Ensemble& inForce);
 /// The configuration that keepEnsemble() has written. Null: there is none, or somebody has changed the servers in
 /// zoo.cfg since.
-zab::EnsemblePtr keptEnsemble(const config::ZooConfig& config);
+zab::EnsemblePtr loadEnsembleFallback(const config::ZooConfig& config);
 
 }  // namespace qs::host

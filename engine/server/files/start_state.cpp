@@ -29,8 +29,8 @@ node::ReplicaConfig replicaConfig(const config::ZooConfig& config, NodeId self, 
             const VirtualTime behindWait{2 * config.finalizeWait->us};
             out.zab.minNotificationInterval = std::max(out.zab.minNotificationInterval, behindWait);
         }
-        const zab::EnsemblePtr kept = keptEnsemble(config);
-        out.zab.ensemble = kept ? kept : std::make_shared<const zab::Ensemble>(config.ensemble);
+        const zab::EnsemblePtr fallback = loadEnsembleFallback(config);
+        out.zab.ensemble = fallback ? fallback : std::make_shared<const zab::Ensemble>(config.ensemble);
         out.zab.membership = out.zab.ensemble->membership;
         out.zab.ensembleTextMs = out.clockOriginMs;
     }

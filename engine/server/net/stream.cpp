@@ -21,7 +21,7 @@ using asio::ip::tcp;
 
 namespace {
 
-constexpr std::size_t KeptBytes = std::size_t{64} << 10U;
+constexpr std::size_t MaxRetainedBytes = std::size_t{64} << 10U;
 constexpr std::chrono::seconds LastBytes{5};     ///< after finish(), time for the other end to accept more bytes
 constexpr std::chrono::milliseconds Breath{50};  ///< pause after a failed accept, for example for lack of descriptors
 constexpr std::size_t ReadBytes = std::size_t{64} * 1024;
@@ -43,7 +43,7 @@ std::string textOf(const asio::ip::address& address) {
 /// Empties a buffer. The memory of a large one is given back: there may be thousands of connections.
 void empty(std::string& buffer) {
     buffer.clear();
-    if (buffer.capacity() > KeptBytes) buffer.shrink_to_fit();
+    if (buffer.capacity() > MaxRetainedBytes) buffer.shrink_to_fit();
 }
 
 }  // namespace
@@ -171,7 +171,8 @@ void Stream::cut(bool on) {
 void Stream::flush() {
     // A large buffer is given back after each flush. It would grow anew in steps, each of which copies it. The
     // guess is modest, because one event may be written to thousands of connections at once.
-    m_expected = m_gathered.size() > KeptBytes / 2 ? std::min(m_gathered.size() * 5 / 4, 2 * KeptBytes) : 0;
+    m_expected =
+        m_gathered.size() > MaxRetainedBytes / 2 ? std::min(m_gathered.size() * 5 / 4, 2 * MaxRetainedBytes) : 0;
     if (m_leaving && m_leaving->isActive()) {
         m_leaving->size += m_gathered.size();
         m_leaving->late.push_back(

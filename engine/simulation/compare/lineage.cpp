@@ -56,7 +56,7 @@ void Lineage::take(const trace::Batch& batch, const trace::Tables& tables) {
             followHistory(committed->txn, false, r.at, tables);
         } else if (const auto* established = trace::as<trace::EpochEstablished>(r)) {
             followHistory(established->txn, m_hasLostDisk, r.at, tables);
-        } else if (const auto* kept = trace::as<trace::VersionKept>(r)) {
+        } else if (const auto* kept = trace::as<trace::VersionStored>(r)) {
             noteStored(*kept, r, tables);
         } else if (trace::as<trace::DiskLost>(r)) {
             m_hasLostDisk = true;
@@ -96,7 +96,7 @@ void Lineage::followHistory(trace::TxnRef end, bool canRollBack, VirtualTime at,
     }
 }
 
-void Lineage::noteStored(const trace::VersionKept& kept, const trace::Record& r, const trace::Tables& tables) {
+void Lineage::noteStored(const trace::VersionStored& kept, const trace::Record& r, const trace::Tables& tables) {
     const tree::Txn& txn = *tables.txn(kept.txn);
     const std::string path(tree::pathOf(txn.body));
     const std::optional<Id> replaced = idOf(path, kept.replaced);

@@ -64,7 +64,7 @@ public:
 private:
     Id add(trace::TxnRef txn, NodeId node, const trace::Tables& tables);
     void followHistory(trace::TxnRef end, bool canRollBack, VirtualTime at, const trace::Tables& tables);
-    void noteStored(const trace::VersionKept& kept, const trace::Record& r, const trace::Tables& tables);
+    void noteStored(const trace::VersionStored& kept, const trace::Record& r, const trace::Tables& tables);
     std::optional<Id> idOf(const std::string& path, Zxid zxid) const;
     void putOnTop(Id upper, std::optional<Id> lower);
     bool isOnTopOf(Id upper, Id lower) const;

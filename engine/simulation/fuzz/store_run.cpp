@@ -42,7 +42,7 @@ public:
 
 private:
     void note(const trace::Record& r) override {
-        const auto* kept = trace::as<trace::VersionKept>(r);
+        const auto* kept = trace::as<trace::VersionStored>(r);
         if (kept && m_simulator.tables().zxid(kept->txn).epoch().value == r.node.value) ++m_result.totals.committed;
     }
 

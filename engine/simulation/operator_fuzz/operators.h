@@ -24,7 +24,7 @@ enum class Act : std::uint8_t {
     Backup,
     Reconfigured,
     ThereAndBack,
-    ListKeptInside,
+    ConfigSavedInDataDir,
     ListLost,
     LogRemoved,
     LongTxn,

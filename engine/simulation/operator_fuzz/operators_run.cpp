@@ -37,7 +37,7 @@ private:
     }
     void onConfiguration(const zab::Ensemble& ensemble) override { m_actions.onConfiguration(ensemble.membership); }
     void onConfigSavedInDataDir(const FileServer& s) override {
-        m_cluster.record(Act::ListKeptInside,
+        m_cluster.record(Act::ConfigSavedInDataDir,
                          fmt::format("server {} saved its configuration in the data directory", s.id()));
     }
     void onUnsyncedDataLost(const FileServer& s) override {

@@ -81,7 +81,7 @@ void ServedHistory::observe(const FileServer& s, const trace::Emitted& emitted) 
         ++m_committed;
         owe(*emitted.txn);
     } else if (std::holds_alternative<trace::EpochEstablished>(event)) {
-        if (holdsAll(s, Promise::Kept)) oweAllOf(s.peer().core().tree());
+        if (holdsAll(s, Promise::LeaderCompleteness)) oweAllOf(s.peer().core().tree());
     }
 }
 

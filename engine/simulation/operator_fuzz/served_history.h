@@ -10,7 +10,7 @@
 namespace qs::campaign {
 
 /// The promises that the campaign judges. Promises has their words, in the same order.
-enum class Promise : std::uint8_t { Kept, Agreed, Whole, Serves, Starts, Noticed };
+enum class Promise : std::uint8_t { LeaderCompleteness, Agreed, Whole, Serves, Starts, Noticed };
 struct InvariantInfo {
     const char* id;
     const char* description;

@@ -32,7 +32,7 @@ public:
     void delay(std::chrono::microseconds) override {}
     void close() override {
         if (std::exchange(m_closed, true)) return;
-        const auto kept = shared_from_this();  // the functions dropped below may own this end
+        const auto keepAlive = shared_from_this();  // the functions dropped below may own this end
         send({});
         m_onBytes = nullptr;
         m_onEnd = nullptr;

@@ -258,10 +258,10 @@ void StoreStorage::tell(NodeId node, const eventual::DurableOp& op, Journal& jou
     std::vector<tree::TxnPtr> gone = without(before, after);
     for (const tree::TxnPtr& version : fresh) {
         const bool replaces = version == fresh.back() && !gone.empty();
-        journal.write(node, trace::Emitted{trace::VersionKept{{}, replaces ? gone.front()->zxid : Zxid{}}, version});
+        journal.write(node, trace::Emitted{trace::VersionStored{{}, replaces ? gone.front()->zxid : Zxid{}}, version});
     }
     for (std::size_t i = 1; i < gone.size() && !fresh.empty(); ++i)
-        journal.write(node, trace::Emitted{trace::VersionKept{{}, gone[i]->zxid}, fresh.back()});
+        journal.write(node, trace::Emitted{trace::VersionStored{{}, gone[i]->zxid}, fresh.back()});
 }
 
 std::uint64_t StoreStorage::finish(NodeId node, std::uint64_t step, Journal& journal) {

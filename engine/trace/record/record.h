@@ -601,7 +601,7 @@ using ZabEvents = Family<RoleChanged, VoteChanged, EpochProposed, EpochEstablish
 using PaxosEvents = Family<ValueOffered, BallotBegun, ValueProposed, BallotAbandoned, BallotPromised, ValueAccepted,
                            ValueChosen, ValueLearned, VotesRead>;
 using RecipeEvents = Family<SessionNamed, RecipeChanged, LockBelieved, ClientLearned, FileWritten, ClientChanged>;
-using StoreEvents = Family<VersionKept, DeletionForgotten, VersionsRead, HandoffChanged, RequestDeclined>;
+using StoreEvents = Family<VersionStored, DeletionForgotten, VersionsRead, HandoffChanged, RequestDeclined>;
 /// Faults between clients and nodes. They stand last, so that files with earlier events can still be read.
 using ClientFaultEvents = Family<ClientLinkChanged>;
 

@@ -18,11 +18,11 @@ struct SentVersion {
 };
 QS_FIELDS(SentVersion, zxid, txn, path);
 /// The server has the version on disk, and shows it from here on.
-struct VersionKept {
+struct VersionStored {
     TxnRef txn;
     Zxid replaced;  ///< version of the znode that the server had before; 0: none
 };
-QS_FIELDS(VersionKept, txn, replaced);
+QS_FIELDS(VersionStored, txn, replaced);
 /// The server has forgotten that a znode was deleted, because every server has the deletion, or because its time of
 /// grace is over.
 struct DeletionForgotten {
@@ -39,9 +39,9 @@ QS_FIELDS(VersionsRead, count, digest);
 struct HandoffChanged {
     NodeId peer;
     bool away;
-    std::uint32_t kept;  ///< number of znodes whose last write the other server has not confirmed
+    std::uint32_t pending;  ///< number of znodes whose last write the other server has not confirmed
 };
-QS_FIELDS(HandoffChanged, peer, away, kept);
+QS_FIELDS(HandoffChanged, peer, away, pending);
 /// The server refuses a request that an AP store cannot serve. An answer with the error -6 (UNIMPLEMENTED) follows.
 struct RequestDeclined {
     ConnectionId connection;

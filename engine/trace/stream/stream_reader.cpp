@@ -173,7 +173,7 @@ bool lacksTxn(const Event& event) {
                           [](const Of<ZabEvents> auto&) { return false; },
                           [](const Of<PaxosEvents> auto&) { return false; },
                           [](const Of<RecipeEvents> auto&) { return false; },
-                          [](const VersionKept& e) { return !e.txn; },
+                          [](const VersionStored& e) { return !e.txn; },
                           [](const DeletionForgotten& e) { return !e.txn; },
                           [](const Of<StoreEvents> auto&) { return false; },
                           [](const ClientLinkChanged&) { return false; },

@@ -316,7 +316,7 @@ public:
 
     // --- The eventually consistent store ---------------------------------------------------------------------------
 
-    Description operator()(const VersionKept& e) const {
+    Description operator()(const VersionStored& e) const {
         if (e.replaced == Zxid{}) return tr("stored %1", txn(e.txn));
         return tr("stored %1, replacing %2", txn(e.txn), e.replaced);
     }
@@ -326,7 +326,7 @@ public:
     }
     Description operator()(const HandoffChanged& e) const {
         if (e.away) return tr("cannot reach node %1; storing writes for it (hinted handoff)", e.peer);
-        return trPlural("can reach node %1 again; replaying %n write(s) (hinted handoff)", e.kept, e.peer);
+        return trPlural("can reach node %1 again; replaying %n write(s) (hinted handoff)", e.pending, e.peer);
     }
     Description operator()(const RequestDeclined& e) const { return tr("rejected a request: %1", phrase(e.reason)); }
 

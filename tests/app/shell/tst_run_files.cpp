@@ -195,7 +195,7 @@ private slots:
         QVERIFY(QFile::exists(path(u"1/mine.scenario"_s)));
     }
 
-    void theLengthOfASavedRunIsKept() {
+    void remembersDurationOfSavedRun() {
         m_files->remember(path(u"a.scenario"_s), true, 90);
         m_files->remember(path(u"a.scenario"_s), true);
         QCOMPARE(RecentFiles().files(), (QList<RecentFile>{{path(u"a.scenario"_s), true, 90}}));

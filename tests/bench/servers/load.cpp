@@ -51,12 +51,12 @@ public:
     /// Reads the available replies and sends a new request for each. Appends latencies in ms. Returns what went wrong;
     /// empty for success.
     std::string go(std::vector<float>& latencies) {
-        m_in.resize(m_kept + ReadBytes);
-        const ssize_t n = ::recv(socket(), m_in.data() + m_kept, ReadBytes, MSG_DONTWAIT);
+        m_in.resize(m_buffered + ReadBytes);
+        const ssize_t n = ::recv(socket(), m_in.data() + m_buffered, ReadBytes, MSG_DONTWAIT);
         if (n < 0 && errno == EAGAIN) return flush();
         if (n <= 0) return "a server closed a connection";
         const auto now = Clock::now();
-        const std::size_t have = m_kept + static_cast<std::size_t>(n);
+        const std::size_t have = m_buffered + static_cast<std::size_t>(n);
         std::size_t at = 0;
         while (have - at >= codec::LengthSize) {
             const auto length = static_cast<std::size_t>(i32At(m_in.data() + at));
@@ -68,8 +68,8 @@ public:
             next(now);
             at += codec::LengthSize + length;
         }
-        m_kept = have - at;
-        std::copy_n(m_in.data() + at, m_kept, m_in.data());
+        m_buffered = have - at;
+        std::copy_n(m_in.data() + at, m_buffered, m_in.data());
         return flush();
     }
     bool waitsToWrite() const { return !m_out.empty(); }
@@ -96,7 +96,7 @@ private:
     std::deque<Clock::time_point> m_sent;
     std::string m_out;
     std::vector<char> m_in;
-    std::size_t m_kept = 0;  ///< bytes at the start of m_in that belong to an incomplete reply
+    std::size_t m_buffered = 0;  ///< bytes at the start of m_in that belong to an incomplete reply
 };
 
 double seconds(Clock::duration d) {

@@ -165,8 +165,8 @@ void CommandConsole::focusLine() {
 void CommandConsole::run() {
     const QString text = m_line->text().trimmed();
     if (text.isEmpty()) return;
-    const QString kept = withoutPassword(text);
-    if (m_history.isEmpty() || m_history.last() != kept) m_history.append(kept);
+    const QString redacted = withoutPassword(text);
+    if (m_history.isEmpty() || m_history.last() != redacted) m_history.append(redacted);
     if (m_history.size() > MaxHistorySize) m_history.removeFirst();
     QSettings().setValue(HistoryKey, m_history);
     m_at = m_history.size();

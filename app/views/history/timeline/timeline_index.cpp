@@ -36,7 +36,7 @@ Mark markOf(const trace::Record& r) {
                           [](const trace::LockBelieved&) { return Mark::Client; },
                           [](const trace::ClientLearned&) { return Mark::Client; },
                           [](const trace::Of<trace::RecipeEvents> auto&) { return Mark::Count; },
-                          [](const trace::VersionKept&) { return Mark::Transaction; },
+                          [](const trace::VersionStored&) { return Mark::Transaction; },
                           [](const trace::Of<trace::StoreEvents> auto&) { return Mark::Count; },
                           [](const trace::ClientLinkChanged&) { return Mark::Fault; },
                       },

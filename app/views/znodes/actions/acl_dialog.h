@@ -6,7 +6,7 @@
 #include <QStringList>
 #include <string>
 
-#include "app/views/znodes/actions/kept_dialogs.h"
+#include "app/views/znodes/actions/pending_dialogs.h"
 
 class QCheckBox;
 class QLabel;

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "app/model/clients/window_client.h"
-#include "app/views/znodes/actions/kept_dialogs.h"
+#include "app/views/znodes/actions/pending_dialogs.h"
 
 class QCheckBox;
 class QComboBox;

@@ -51,8 +51,8 @@ ZnodeActions::ZnodeActions(WindowClient& client, const RequestTracker& requests,
       m_window(window),
       m_dialogs(*window) {
     makeActions();
-    connect(&m_dialogs, &KeptDialogs::asked, this, &ZnodeActions::send);
-    connect(&m_dialogs, &KeptDialogs::carriedOut, this, &ZnodeActions::finishAcl);
+    connect(&m_dialogs, &PendingDialogs::asked, this, &ZnodeActions::send);
+    connect(&m_dialogs, &PendingDialogs::carriedOut, this, &ZnodeActions::finishAcl);
     connect(&m_run, &WriteRun::changed, this, &ZnodeActions::refresh);
     refresh();
 }

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "app/model/clients/window_client.h"
-#include "app/views/znodes/actions/kept_dialogs.h"
+#include "app/views/znodes/actions/pending_dialogs.h"
 #include "app/views/znodes/actions/subtree_file.h"
 #include "app/views/znodes/actions/write_run.h"
 #include "app/views/znodes/editor/latest_aside.h"
@@ -33,7 +33,7 @@ public:
     void setPaths(const std::string& path, std::vector<std::string> all);
     void setSavable(bool savable);
     /// The dialogs for a new znode or an ACL that wait for an answer, or for the user.
-    KeptDialogs& dialogs() { return m_dialogs; }
+    PendingDialogs& dialogs() { return m_dialogs; }
     /// Takes over the dialogs, and the users who have signed in, of actions that are about to be deleted.
     void takeOver(ZnodeActions& before);
     /// `why`: reason that nothing can be written, as a sentence; empty: writing is possible.
@@ -102,7 +102,7 @@ private:
     WriteRun& m_run;
     std::function<const tree::Tree&()> m_tree;
     QWidget* m_window;
-    KeptDialogs m_dialogs;
+    PendingDialogs m_dialogs;
     /// A path, and the requests that give its ACL to the znodes below it.
     LatestAside<std::pair<std::string, std::vector<command::ClientRequest>>> m_aclsBelow{[this] { setAclsBelow(); }};
     QStringList m_identities;  ///< those of the client m_signedIn, as addIdentity() lists them

@@ -243,7 +243,7 @@ void ZnodePanel::connectDetails() {
         m_awaited = path;
         m_input.begin();
     });
-    connect(&m_actions->dialogs(), &KeptDialogs::changed, this, &ZnodePanel::showUnsaved);
+    connect(&m_actions->dialogs(), &PendingDialogs::changed, this, &ZnodePanel::showUnsaved);
     connect(m_actions, &ZnodeActions::said, this, &ZnodePanel::said);
     connect(m_editor, &ZnodeEditor::said, this, &ZnodePanel::said);
     connect(m_actions, &ZnodeActions::moved, m_editor, &ZnodeEditor::moveTexts);
@@ -400,7 +400,7 @@ void ZnodePanel::refreshTrees() {
     const bool isFirst = m_tree->model().rowCount() == 0;
     m_tree->setTrees(here, there);
     if (isFirst) m_tree->follow(edited.empty() ? "/" : edited);
-    if (!edited.empty() && !m_tree->source().find(edited) && m_tree->path() != edited) showKeptText(edited);
+    if (!edited.empty() && !m_tree->source().find(edited) && m_tree->path() != edited) showDraftOfDeletedZnode(edited);
 }
 
 void ZnodePanel::showPosition() {
@@ -439,7 +439,7 @@ void ZnodePanel::expandTo(const std::string& path) {
 }
 
 /// Shows the text that the user typed into a znode that has been deleted since.
-void ZnodePanel::showKeptText(const std::string& path) {
+void ZnodePanel::showDraftOfDeletedZnode(const std::string& path) {
     m_tree->chooseNone();
     m_state.selectZnode(QString::fromStdString(path));
     m_editor->setZnode(path, nullptr);
@@ -475,7 +475,7 @@ void ZnodePanel::goTo(const std::string& path) {
     if (m_tree->goTo(path)) {
         m_tree->focusTree();
     } else if (std::ranges::find(unsaved, path) != unsaved.end()) {
-        showKeptText(path);
+        showDraftOfDeletedZnode(path);
     } else {
         m_path->refuse(tr("Znode %1 does not exist.").arg(QString::fromStdString(path)));
     }

@@ -96,7 +96,7 @@ private:
     void showDetails();
     void goTo(const std::string& path);
     void showUnsaved();
-    void showKeptText(const std::string& path);
+    void showDraftOfDeletedZnode(const std::string& path);
     void onResponse(const RequestOutcome& response);
     void sayFired(std::size_t before);
 

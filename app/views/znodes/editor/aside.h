@@ -37,7 +37,7 @@ auto runAside(Work work) {
 /// Destroys a value that has very many parts.
 template <class Value>
 void freeAside(Value value) {
-    startTask([kept = std::make_shared<Value>(std::move(value))] {});
+    startTask([owned = std::make_shared<Value>(std::move(value))] {});
 }
 
 }  // namespace qs::app

@@ -115,12 +115,12 @@ private slots:
 
     void whatIsThereIsTakenUpOrRefused() {
         const QTemporaryDir home;
-        const QString kept = home.filePath(u"1/data/version-2/log.100000001"_s);
+        const QString logFile = home.filePath(u"1/data/version-2/log.100000001"_s);
         {
             const auto files = ServerFiles::open(home.path(), plan(3, 0));
             QVERIFY(files.ok());
-            QVERIFY(QDir().mkpath(QFileInfo(kept).path()));
-            QFile out(kept);
+            QVERIFY(QDir().mkpath(QFileInfo(logFile).path()));
+            QFile out(logFile);
             QVERIFY(out.open(QIODevice::WriteOnly));
         }
         const auto five = ServerFiles::open(home.path(), plan(3, 1));
@@ -131,9 +131,9 @@ private slots:
                 u": the existing cluster has 3 voters and 0 observers, but 3 voters and 1 observers were requested"_s);
         const auto again = ServerFiles::open(home.path(), plan(3, 0));
         QVERIFY(again.ok());
-        QVERIFY(QFile::exists(kept));
+        QVERIFY(QFile::exists(logFile));
         QCOMPARE(again->wipe(NodeId{1}), QString());
-        QVERIFY(!QFile::exists(kept));
+        QVERIFY(!QFile::exists(logFile));
         QVERIFY(QFile::exists(home.filePath(u"1/data/myid"_s)));
         QCOMPARE(again->wipe(NodeId{1}), QString());
     }

@@ -248,7 +248,7 @@ private slots:
     }
 
     /// Texts move to a file when they are long, and a refused command can still be taken back.
-    void aLongLogIsKeptInAFile() {
+    void spoolsLongLogToFile() {
         SpooledText text;
         std::string whole;
         for (int i = 0; whole.size() < 4 * SpooledText::MaxInMemoryBytes; ++i) {

@@ -188,7 +188,7 @@ private slots:
         QCOMPARE(clock.reach({}).us, std::int64_t{2000});
     }
 
-    void remaindersAreKept() {
+    void carriesOverRemainders() {
         SimulatorClock clock = calm();
         std::int64_t now = 0;
         for (int i = 0; i < 1000; ++i) {  // 7 us of wall time are 0.0875 us of virtual time

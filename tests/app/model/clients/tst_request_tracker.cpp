@@ -111,11 +111,11 @@ private slots:
         std::vector<trace::TxnRef> writes;
         for (const char* data : {"1", "2", "3"})
             writes.push_back(b.ensemble.apply(tree::SetDataTxn{"/a", tree::Data(data), 0}));
-        b.ensemble.record(b.ensemble.Leader, trace::VersionKept{writes[0], {}});
-        b.ensemble.record(b.ensemble.Follower, trace::VersionKept{writes[2], {}});
+        b.ensemble.record(b.ensemble.Leader, trace::VersionStored{writes[0], {}});
+        b.ensemble.record(b.ensemble.Follower, trace::VersionStored{writes[2], {}});
         b.run("client ada: get /a");
         QCOMPARE(b.responses.back().read->data, std::optional<std::string>("1"));
-        b.ensemble.record(b.ensemble.Leader, trace::VersionKept{writes[1], {}});
+        b.ensemble.record(b.ensemble.Leader, trace::VersionStored{writes[1], {}});
         b.run("client ada: get /a");
         QCOMPARE(b.responses.back().read->data, std::optional<std::string>("2\n1"));
     }

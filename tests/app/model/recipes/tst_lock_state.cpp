@@ -369,7 +369,7 @@ private slots:
         QCOMPARE(lifetimeText(b.look().queue.at(0).life), u"isolated, ~4 s left"_s);
     }
 
-    void the_holders_of_a_busy_lock_are_not_kept_for_ever() {
+    void boundsHolderHistoryOfBusyLock() {
         Bench b;
         for (int i = 0; i < 10'000; ++i) {
             const std::string name = "x__lock__" + QString::number(i).rightJustified(10, u'0').toStdString();

@@ -44,7 +44,7 @@ private slots:
     }
 
     void every_place_is_that_of_a_count_step_by_step() {
-        constexpr std::uint32_t Length = 3 * HistoryPlaces::MaxKept;
+        constexpr std::uint32_t Length = 3 * HistoryPlaces::MaxCacheSize;
         const Histories h(Length, 100, 500);
         HistoryPlaces places;
         HistoryPlace near;
@@ -59,15 +59,15 @@ private slots:
         QCOMPARE(places.of(h.otherEnd, near, h.tables).count, std::int64_t{600});
     }
 
-    void what_is_kept_stays_few() {
-        constexpr std::uint32_t Length = 10 * HistoryPlaces::MaxKept;
+    void cacheSizeIsBounded() {
+        constexpr std::uint32_t Length = 10 * HistoryPlaces::MaxCacheSize;
         const Histories h(Length, 1, 1);
         HistoryPlaces places;
         HistoryPlace near;
         for (std::uint32_t i = 1; i <= Length; ++i)
             near = places.of({i}, near, h.tables);
-        QVERIFY(places.kept() <= HistoryPlaces::MaxKept);
-        QVERIFY(places.kept() >= HistoryPlaces::MaxKept / 2);
+        QVERIFY(places.cacheSize() <= HistoryPlaces::MaxCacheSize);
+        QVERIFY(places.cacheSize() >= HistoryPlaces::MaxCacheSize / 2);
     }
 };
 

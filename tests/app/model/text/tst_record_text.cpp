@@ -210,8 +210,8 @@ private:
             sent.content = content;
             add(sent);
         }
-        add(trace::VersionKept{txn(), {}});
-        add(trace::VersionKept{txn(), At});
+        add(trace::VersionStored{txn(), {}});
+        add(trace::VersionStored{txn(), At});
         add(trace::DeletionForgotten{txn()});
         for (const std::uint32_t count : {0U, 1U, 2U}) {
             add(trace::VersionsRead{count, 0});

@@ -36,13 +36,13 @@ constexpr int TimeoutMs = 60'000;  ///< other load may slow the machine down
 
 struct Bench {
     LiveStatus live;
-    std::shared_ptr<KeptComparison> kept = std::make_shared<KeptComparison>();
+    std::shared_ptr<SharedComparison> shared = std::make_shared<SharedComparison>();
     std::optional<scenario::Scenario> explored;
     std::unique_ptr<QWidget> widget{makePage()};
     ComparePage& page = static_cast<ComparePage&>(*widget);
 
     QWidget* makePage() {
-        return compareWorkspace(live, kept, [this](const scenario::Scenario& run) { explored = run; }).make();
+        return compareWorkspace(live, shared, [this](const scenario::Scenario& run) { explored = run; }).make();
     }
     Bench() {
         page.comparison().setSpeed(20);
@@ -243,8 +243,8 @@ private slots:
     /// The side of a leader that was cut off shows a write that nobody confirmed. Why? ends with such an answer, and
     /// not with one of the side that goes on.
     void counterexampleEndsWithStaleRead() {
-        KeptComparison kept;
-        compare::Plan plan = kept.run().thread.plan();
+        SharedComparison shared;
+        compare::Plan plan = shared.run().thread.plan();
         plan.systems[0].config.readOnly = true;
         FollowedRun run(plan);
         run.runFor(VirtualTime::ofMs(4000));
@@ -262,8 +262,8 @@ private slots:
     }
 
     void a_link_that_is_cut_makes_no_leader_where_nobody_leads() {
-        KeptComparison kept;
-        compare::Plan plan = kept.run().thread.plan();
+        SharedComparison shared;
+        compare::Plan plan = shared.run().thread.plan();
         const auto textFor = [&plan](std::size_t system) {
             FollowedRun run(plan);
             run.execute({{{}, "cut 1<->5"}});
@@ -305,8 +305,8 @@ private slots:
     /// reads is not called silent.
     void a_sentence_speaks_of_the_time_that_it_names() {
         for (const char* fault : {"cut 1,2<->3,4,5", "cut 1<->5", "cut 1,2<->3,4,5; cut 3,4<->5"}) {
-            KeptComparison kept;
-            FollowedRun run(kept.run().thread.plan());
+            SharedComparison shared;
+            FollowedRun run(shared.run().thread.plan());
             run.runFor(VirtualTime::ofMs(4000));
             QCOMPARE(sentenceOf(*run.moment(), true).what,
                      u"In the last two seconds, both systems were fully available."_s);
@@ -328,8 +328,8 @@ private slots:
 
     /// After a cut into three, too, one lost write is named beside the number of all.
     void what_a_cut_has_cost_is_named() {
-        KeptComparison kept;
-        FollowedRun run(kept.run().thread.plan());
+        SharedComparison shared;
+        FollowedRun run(shared.run().thread.plan());
         run.runFor(VirtualTime::ofMs(2000));
         run.execute({{{}, "cut 1,2<->3,4,5"}, {{}, "cut 3,4<->5"}});
         run.runFor(VirtualTime::ofMs(8000));
@@ -354,8 +354,8 @@ private slots:
 
     /// A node that is alone confirms no write and keeps it all the same, so that it can win when the cut heals.
     void a_write_that_was_never_confirmed_can_win() {
-        KeptComparison kept;
-        compare::Plan plan = kept.run().thread.plan();
+        SharedComparison shared;
+        compare::Plan plan = shared.run().thread.plan();
         plan.systems[1].config.eventual.rules = {2, 2};
         plan.load.until = plan.load.from + VirtualTime::ofMs(7000);  // so that no client still waits when the cut heals
         FollowedRun run(plan);
@@ -374,8 +374,8 @@ private slots:
 
     /// At the moment to which a line of Why? leads, the figures and the picture already know of the read.
     void a_moment_of_the_past_shows_what_happened_then() {
-        KeptComparison kept;
-        FollowedRun run(kept.run().thread.plan());
+        SharedComparison shared;
+        FollowedRun run(shared.run().thread.plan());
         run.runFor(VirtualTime::ofMs(2000));
         run.execute({{{}, "cut 1,2<->3,4,5"}});
         for (int i = 0; i < 40; ++i) {
@@ -436,8 +436,8 @@ private slots:
 
     /// Without a cut, writes give way to others that crossed them. That is told apart from a loss, and nothing is red.
     void writes_that_crossed_others_are_no_losses() {
-        KeptComparison kept;
-        FollowedRun run(kept.run().thread.plan());
+        SharedComparison shared;
+        FollowedRun run(shared.run().thread.plan());
         run.execute(ordersOf(Preset::TwoFar, *run.moment()));
         run.runFor(VirtualTime::ofMs(20'000));
         const ComparedMomentPtr moment = run.moment();
@@ -453,8 +453,8 @@ private slots:
     }
 
     void writes_overwritten_by_earlier_ones_are_lost() {
-        KeptComparison kept;
-        FollowedRun run(kept.run().thread.plan());
+        SharedComparison shared;
+        FollowedRun run(shared.run().thread.plan());
         run.execute({{{}, "skew 1 5s"}, {{}, "delay all<->all 500ms"}});
         run.runFor(VirtualTime::ofMs(10'000));
         const ComparedMomentPtr moment = run.moment();
@@ -470,8 +470,8 @@ private slots:
 
     void stoppedNodesAreNotReportedAsAvailable() {
         for (const std::string fault : {"kill", "freeze"}) {
-            KeptComparison kept;
-            FollowedRun run(kept.run().thread.plan());
+            SharedComparison shared;
+            FollowedRun run(shared.run().thread.plan());
             run.execute({{{}, fault + " 1,2"}});
             run.runFor(VirtualTime::ofMs(4000));
             const ComparedMomentPtr some = run.moment();
@@ -491,8 +491,8 @@ private slots:
 
     void stopped_nodes_are_distinguished_from_the_partition() {
         for (const std::string fault : {"kill", "freeze"}) {
-            KeptComparison kept;
-            FollowedRun run(kept.run().thread.plan());
+            SharedComparison shared;
+            FollowedRun run(shared.run().thread.plan());
             run.execute({{{}, fault + " 1,5"}});
             run.runFor(VirtualTime::ofMs(3000));
             run.execute({{{}, "cut 1,2<->3,4,5"}});
@@ -519,8 +519,8 @@ private slots:
     }
 
     void a_side_without_running_nodes_does_not_refuse() {
-        KeptComparison kept;
-        FollowedRun run(kept.run().thread.plan());
+        SharedComparison shared;
+        FollowedRun run(shared.run().thread.plan());
         run.execute({{{}, "kill 1,2"}, {{}, "cut 1,2<->3,4,5"}});
         run.runFor(VirtualTime::ofMs(4000));
         const ComparedMomentPtr moment = run.moment();
@@ -532,8 +532,8 @@ private slots:
     }
 
     void earlier_losses_are_not_attributed_to_the_last_partition() {
-        KeptComparison kept;
-        compare::Plan plan = kept.run().thread.plan();
+        SharedComparison shared;
+        compare::Plan plan = shared.run().thread.plan();
         plan.load.until = plan.load.from + VirtualTime::ofMs(15'000);  // no writes during the third partition
         FollowedRun run(plan);
         const auto cutAndHeal = [&run] {
@@ -562,8 +562,8 @@ private slots:
     }
 
     void a_sparse_workload_claims_nothing_that_it_did_not_measure() {
-        KeptComparison kept;
-        compare::Plan plan = kept.run().thread.plan();
+        SharedComparison shared;
+        compare::Plan plan = shared.run().thread.plan();
         plan.load.rate = 1;
         plan.load.reads = 0;
         FollowedRun run(plan);
@@ -598,8 +598,8 @@ private slots:
         QFETCH(int, preset);
         QFETCH(bool, isOtherPair);
         QFETCH(QString, expected);
-        KeptComparison kept;
-        compare::Plan plan = kept.run().thread.plan();
+        SharedComparison shared;
+        compare::Plan plan = shared.run().thread.plan();
         plan.systems[0].syncsReads = plan.systems[1].config.eventual.rules.keepsSiblings = isOtherPair;
         FollowedRun run(plan);
         run.runFor(VirtualTime::ofMs(4000));
@@ -619,8 +619,8 @@ private slots:
     }
 
     void a_side_that_refuses_shows_no_value() {
-        KeptComparison kept;
-        FollowedRun run(kept.run().thread.plan());
+        SharedComparison shared;
+        FollowedRun run(shared.run().thread.plan());
         run.runFor(VirtualTime::ofMs(4000));
         run.execute(ordersOf(Preset::NoMajority, *run.moment()));
         int refusing = 0;
@@ -654,8 +654,8 @@ private slots:
     }
 
     void siblings_are_shown_in_full() {
-        KeptComparison kept;
-        compare::Plan plan = kept.run().thread.plan();
+        SharedComparison shared;
+        compare::Plan plan = shared.run().thread.plan();
         plan.systems[1].config.eventual.rules.keepsSiblings = true;
         FollowedRun run(plan);
         run.execute({{{}, "cut 1,2<->3,4,5"}});
@@ -671,8 +671,8 @@ private slots:
 
     /// What a side has read before the cut says nothing about the sides: they would look as if they differed.
     void a_side_shows_what_it_read_since_the_cut() {
-        KeptComparison kept;
-        compare::Plan plan = kept.run().thread.plan();
+        SharedComparison shared;
+        compare::Plan plan = shared.run().thread.plan();
         plan.systems[0].syncsReads = true;
         plan.systems[1].config.eventual.rules = {2, 2};
         FollowedRun run(plan);

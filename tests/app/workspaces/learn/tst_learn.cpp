@@ -179,7 +179,7 @@ private slots:
         QCOMPARE(hintText({"heal all"}), QString());
     }
 
-    void progress_is_kept_by_the_name_of_the_file() {
+    void progressIsKeyedByFileName() {
         Fixture d;
         d.click("lessonChoice1");
         d.state.setPlace({1, Stage::Explained});

@@ -58,7 +58,7 @@ public:
             // and itself.
             NodeSet known = setOf({1, 2, 3});
             known.insert(m.id);
-            m.kept = ensembleOf(known, {}, 0);
+            m.savedConfig = ensembleOf(known, {}, 0);
         }
     }
 
@@ -130,7 +130,7 @@ private:
     struct Machine {
         NodeId id;
         DurableState disk;
-        EnsemblePtr kept;  ///< configuration in the files of this server
+        EnsemblePtr savedConfig;  ///< configuration in the files of this server
         std::unique_ptr<Peer> peer;
         std::uint32_t life = 0;
         VirtualTime startedAt;
@@ -167,8 +167,8 @@ private:
     void start(Machine& m) {
         Config c;
         c.self = m.id;
-        c.ensemble = m.kept;
-        c.membership = m.kept->membership;
+        c.ensemble = m.savedConfig;
+        c.membership = m.savedConfig->membership;
         c.reconfigEnabled = true;
         c.newEnsembleId = m_storm && m_faults.mixed && m_rng.chance(3, 8) ? 0 : ++m_lastId;
         c.committedWindow = 1'000'000;  // the whole history stays in memory
@@ -245,7 +245,7 @@ private:
                            [&](StartAgain&) { fail("unexpected restart with a different history"); },
                            // The files may miss a change: the logs alone must be enough for safety.
                            [&](EnsembleChanged& e) {
-                               if (m_rng.chance(2, 3)) m.kept = e.inForce;
+                               if (m_rng.chance(2, 3)) m.savedConfig = e.inForce;
                            },
                            [&](PacketForReplica& e) {
                                if (std::holds_alternative<Ping>(e.packet) && !m.peer->leading())

@@ -82,18 +82,18 @@ private slots:
     }
 
     /// In a container, a server often cannot replace its zoo.cfg.
-    void oneThatZooCfgCannotNameIsKept() {
+    void savesConfigWhenZooCfgIsReadOnly() {
         const std::string settings = "dataDir=" + m_folder.path().toStdString() + "/data\nclientPort=2181\n";
         std::filesystem::create_directories(m_folder.path().toStdString() + "/data/version-2");
         write(settings + "server.1=a:1:2\n");
         const zab::EnsemblePtr one = zab::readEnsemble("server.1=a:1:2:participant;a:3\nversion=10000000d");
-        QVERIFY(!keptEnsemble(parsed()));
+        QVERIFY(!loadEnsembleFallback(parsed()));
         QCOMPARE(keepEnsemble(parsed(), *one), std::string());
-        QCOMPARE(keptEnsemble(parsed())->text, one->text);
+        QCOMPARE(loadEnsembleFallback(parsed())->text, one->text);
         write("# more\n" + settings + "server.1=a:1:2\n");
-        QVERIFY(keptEnsemble(parsed()));
+        QVERIFY(loadEnsembleFallback(parsed()));
         write(settings + "server.1=b:1:2\n");  // the operator knows better
-        QVERIFY(!keptEnsemble(parsed()));
+        QVERIFY(!loadEnsembleFallback(parsed()));
     }
 
     /// The disk is full while zoo.cfg is copied, and has room again later.

@@ -300,7 +300,7 @@ private slots:
         SAME(lineOf(mntr, "zk_cnt_unavailable_time"), "zk_cnt_unavailable_time\t1");
     }
 
-    void digestsAreKept() {
+    void hashListsDigestHistory() {
         Server server;
         const ConnectionId a = server.client(10000);  // creating the session is transaction 1
         SAME(server.word("hash"), "");

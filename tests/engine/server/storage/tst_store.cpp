@@ -478,7 +478,7 @@ private slots:
         }
     }
 
-    void whatIsNotKeptIsInTheTree() {
+    void foldsUnretainedTransactionsIntoTree() {
         const storage::Files files = directoryWithLog({1, 2, 3, 4, 5, 6, 7, 8, 9});
         const auto all = storage::recover(files);
         const auto some = storage::recover(Counted(files), storage::Keep{2});

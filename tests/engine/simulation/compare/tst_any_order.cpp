@@ -59,7 +59,7 @@ Lineage lineageOf(const History& history) {
         txn.timeMs = std::stoi(value);
         txn.body = tree::SetDataTxn{pathOf(key), tree::Data(value)};
         batch.txns.push_back({std::make_shared<const tree::Txn>(txn), {}});
-        batch.records.push_back({number, {}, 0, NodeId{1}, trace::VersionKept{trace::TxnRef{number}, {}}});
+        batch.records.push_back({number, {}, 0, NodeId{1}, trace::VersionStored{trace::TxnRef{number}, {}}});
     };
     for (const std::uint32_t key : {0U, 1U})
         keep(key, FirstValue);

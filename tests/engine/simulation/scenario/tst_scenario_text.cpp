@@ -216,7 +216,7 @@ private slots:
         QVERIFY(text.find("\xe9\x80\x89\xe4\xb8\xbe") != std::string::npos);
     }
 
-    void branchesWithoutAStepAreKept() {
+    void keepsEmptyBranches() {
         const auto first = parse("branch a\nbranch b\n  kill 1\nbranch c\n", "f");
         QVERIFY(first.ok());
         const auto second = parse(format(*first), "f");

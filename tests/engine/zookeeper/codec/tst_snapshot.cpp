@@ -221,7 +221,7 @@ private slots:
         QCOMPARE(reader.tree().digest(), before.tree.digest());
     }
 
-    void aNameOfAnEarlierReleaseIsKept() {
+    void keepsNameAllowedByOlderRelease() {
         History before;
         before.create("/a\x7f");
         const auto read = codec::decodeSnapshot(codec::encodeSnapshot(before.tree), before.tree.lastZxid());

@@ -160,7 +160,7 @@ private slots:
     }
 
     /// As Apache ZooKeeper 3.8.0 answers a create of each path.
-    void pathsHoldOnlyCharactersThatZooKeeperAllows() {
+    void rejectsForbiddenPathCharacters() {
         for (const char* good : {"/a\xc3\xa9", "/a\xe3\x81\x82", "/a\xe0\xa0\x80", "/a\xef\xa4\x80", "/a\xef\xbb\xbf"})
             QVERIFY2(!pathProblem(good), good);
         for (const char* bad : {"/a\x01", "/a\x7f", "/a\xc2\x80", "/a\xee\x80\x80", "/a\xef\xbf\xb0", "/a\x81",

@@ -176,7 +176,7 @@ private slots:
     }
 
     /// A cached strip must look the same as a newly painted one.
-    void keptStripsAreNotStale() {
+    void cachedStripsAreNotStale() {
         test::Batches more;
         trace::Batch batch;
         for (int i = 0; i < 60; ++i) {
@@ -195,9 +195,9 @@ private slots:
         }
         view().fit();
         view().zoomBy(1.7);
-        const QImage kept = view().viewport()->grab().toImage();
+        const QImage cached = view().viewport()->grab().toImage();
         view().setTheme(lightTheme());  // drops all cached strips
-        QCOMPARE(view().viewport()->grab().toImage(), kept);
+        QCOMPARE(view().viewport()->grab().toImage(), cached);
     }
 
 private:

@@ -752,7 +752,7 @@ private slots:
         QVERIFY(b.save->isEnabled());
     }
 
-    void text_of_a_deleted_znode_is_kept_and_can_be_written_again() {
+    void keepsTextOfDeletedZnodeAndRecreatesIt() {
         Bench b;
         QSignalSpy created(&b.editor, &ZnodeEditor::createRequested);
         b.open("old", 0);

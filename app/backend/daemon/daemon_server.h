@@ -10,12 +10,12 @@
 #include <memory>
 
 #include "app/backend/api/command_dispatcher.h"
-#include "app/backend/daemon/kept_wire.h"
+#include "app/backend/daemon/daemon_protocol.h"
 #include "app/backend/daemon/trace_spool.h"
 
 namespace qs::app {
 
-class KeptServer : public QObject {
+class DaemonServer : public QObject {
     Q_OBJECT
 public:
     /// Longest trace that is stored, in bytes. A window that reads the whole trace needs more memory than that.
@@ -23,9 +23,9 @@ public:
 
     /// `folder`: folderOf() the ensemble; the trace is stored there, too. `most`: longest trace to store, in bytes.
     /// Requires: `ensemble` and `desk` outlive this object.
-    KeptServer(const QString& folder, const trace::Setting& setting, BackendHandle& ensemble,
-               CommandDispatcher& dispatcher, qint64 maxBytes = MaxTraceBytes);
-    ~KeptServer() override;
+    DaemonServer(const QString& folder, const trace::Setting& setting, BackendHandle& ensemble,
+                 CommandDispatcher& dispatcher, qint64 maxBytes = MaxTraceBytes);
+    ~DaemonServer() override;
 
     /// Accepts windows from here on; does nothing if windows are accepted already. Returns an empty string, or why
     /// windows cannot connect. Requires: the ensemble runs, so that no other process runs its servers.

@@ -8,17 +8,17 @@
 #include <QTimer>
 #include <optional>
 
-#include "app/backend/daemon/kept_wire.h"
+#include "app/backend/daemon/daemon_protocol.h"
 #include "app/backend/local/local_ensemble.h"
 #include "engine/trace/stream/stream_reader.h"
 
 namespace qs::app {
 
-class KeptEnsemble : public Backend, public DaemonControl {
+class DaemonBackend : public Backend, public DaemonControl {
     Q_OBJECT
 public:
-    explicit KeptEnsemble(const LocalEnsembleOptions& options);
-    ~KeptEnsemble() override;
+    explicit DaemonBackend(const LocalEnsembleOptions& options);
+    ~DaemonBackend() override;
 
     void start() override;
     /// Disconnects; the ensemble goes on. After end(), waits up to 5 s for the end of the servers before it
@@ -36,7 +36,7 @@ private:
 
     bool isConnected() const { return m_stage != Stage::Searching && m_stage != Stage::Ended; }
     void connectOnce();
-    void beginKeeper();
+    void launchDaemon();
     void onConnected();
     void onRefused();
     void onDisconnected();
@@ -54,15 +54,15 @@ private:
 
     void ask(const Asked& asked);
     void giveUp(const Text& why);
-    QString keeperLog() const;
+    QString daemonLogPath() const;
 
     const LocalEnsembleOptions m_options;
     std::unique_ptr<QLocalSocket> m_socket;
     std::unique_ptr<QTimer> m_again;  ///< timer for the next attempt to connect or to read
-    qint64 m_keeper = 0;              ///< process id of the keeper that this object started; 0: none
-    qint64 m_logBegin = 0;            ///< length of the file keeperLog() before the process m_keeper started
+    qint64 m_daemonPid = 0;           ///< process id of the keeper that this object started; 0: none
+    qint64 m_logBegin = 0;            ///< length of the file daemonLogPath() before the process m_daemonPid started
     qint64 m_tries = 0;               ///< number of refused connections
-    qint64 m_triesAfterAll = 0;       ///< number of refused connections since the process m_keeper has ended
+    qint64 m_triesAfterAll = 0;       ///< number of refused connections since the process m_daemonPid has ended
     Stage m_stage = Stage::Searching;
     daemon_protocol::Decoder m_said;
     std::string m_pieces;  ///< the trace sections that m_reader reads

@@ -4,9 +4,9 @@
 
 #include "engine/base/phrases.h"
 
-#include "app/backend/daemon/kept_wire.h"
+#include "app/backend/daemon/daemon_protocol.h"
 
-namespace tst_kept_wire {
+namespace tst_daemon_protocol {
 
 using namespace qs;
 using namespace qs::app;
@@ -41,7 +41,7 @@ const std::vector<daemon_protocol::Message>& examples() {
 
 }  // namespace
 
-class TstKeptWire : public QObject {
+class TstDaemonProtocol : public QObject {
     Q_OBJECT
 private slots:
     void thereAndBack_data() {
@@ -91,8 +91,8 @@ private slots:
     }
 };
 
-QTEST_APPLESS_MAIN(TstKeptWire)
+QTEST_APPLESS_MAIN(TstDaemonProtocol)
 
-}  // namespace tst_kept_wire
+}  // namespace tst_daemon_protocol
 
-#include "tst_kept_wire.moc"
+#include "tst_daemon_protocol.moc"

@@ -30,16 +30,16 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 };
 
-class KeptDialogs : public QObject {
+class PendingDialogs : public QObject {
     Q_OBJECT
 public:
     /// The dialogs open over `panel`.
-    explicit KeptDialogs(QWidget& panel);
+    explicit PendingDialogs(QWidget& panel);
 
     /// Takes a new dialog, and deletes it when it is rejected or its request is carried out.
     void keep(RequestDialog* dialog);
     /// Takes over the dialogs of a panel that is about to be deleted.
-    void takeFrom(KeptDialogs& before);
+    void takeFrom(PendingDialogs& before);
     /// Takes the answer to a request; the arguments are those of sayRefused(). `why` is empty if it was carried out.
     /// Does nothing unless a dialog waits for that request.
     void handleResponse(const command::ClientRequest& request, const QString& why, bool isKnown = true,
@@ -58,7 +58,7 @@ signals:
     void changed();
 
 private:
-    struct Kept {
+    struct Entry {
         RequestDialog* dialog = nullptr;
         command::ClientRequest sent;
         bool hasResponse = false;
@@ -67,8 +67,8 @@ private:
     void forget(const RequestDialog* dialog);
 
     QWidget& m_panel;
-    std::vector<Kept> m_kept;  ///< the dialogs that were accepted, in that order
-    InputWatch m_input;        ///< since the last of them was accepted
+    std::vector<Entry> m_entries;  ///< the dialogs that were accepted, in that order
+    InputWatch m_input;            ///< since the last of them was accepted
 };
 
 }  // namespace qs::app

@@ -1,4 +1,4 @@
-// Tests KeptServer, which lets windows connect to an ensemble that runs without a window. KeptEnsemble plays the
+// Tests DaemonServer, which lets windows connect to an ensemble that runs without a window. DaemonBackend plays the
 // windows: each gets the whole trace, whenever it connects, and the answers to its own commands.
 #include <QLocalServer>
 #include <QSignalSpy>
@@ -8,12 +8,12 @@
 
 #include "engine/base/phrases.h"
 
-#include "app/backend/daemon/kept_ensemble.h"
-#include "app/backend/daemon/kept_server.h"
-#include "app/backend/daemon/kept_socket.h"
+#include "app/backend/daemon/daemon_backend.h"
+#include "app/backend/daemon/daemon_server.h"
+#include "app/backend/daemon/daemon_socket.h"
 #include "tests/support/batches.h"
 
-namespace tst_kept_server {
+namespace tst_daemon_server {
 
 using namespace qs;
 using namespace qs::app;
@@ -52,7 +52,7 @@ public:
         });
         ensemble.start();
     }
-    KeptEnsemble ensemble;
+    DaemonBackend ensemble;
     std::vector<std::uint64_t> records;
     std::size_t texts = 0;
     VirtualTime upTo;
@@ -60,7 +60,7 @@ public:
 
 }  // namespace
 
-class TstKeptServer : public QObject {
+class TstDaemonServer : public QObject {
     Q_OBJECT
 
     QTemporaryDir m_folder;
@@ -68,14 +68,14 @@ class TstKeptServer : public QObject {
     LocalEnsembleOptions m_options;
     std::unique_ptr<BackendHandle> m_handle;
     std::unique_ptr<CommandDispatcher> m_dispatcher;
-    std::unique_ptr<KeptServer> m_server;
+    std::unique_ptr<DaemonServer> m_server;
     std::unique_ptr<test::Batches> m_batches;
 
-    void keep(qint64 maxBytes = KeptServer::MaxTraceBytes) {
+    void keep(qint64 maxBytes = DaemonServer::MaxTraceBytes) {
         m_handle = std::make_unique<BackendHandle>(std::make_unique<Idle>());
         m_dispatcher = std::make_unique<CommandDispatcher>(*m_handle);
         m_server =
-            std::make_unique<KeptServer>(m_folder.path(), settingOf(m_options), *m_handle, *m_dispatcher, maxBytes);
+            std::make_unique<DaemonServer>(m_folder.path(), settingOf(m_options), *m_handle, *m_dispatcher, maxBytes);
         m_batches = std::make_unique<test::Batches>();
         QVERIFY(m_server->listen().empty());
     }
@@ -104,25 +104,25 @@ private slots:
     }
 
     void itIsFound() {
-        QVERIFY(isKept(m_folder.path()));
-        QVERIFY(isKept(m_folder.path() + QStringLiteral("/../") + QDir(m_folder.path()).dirName()));
+        QVERIFY(isDaemonRunning(m_folder.path()));
+        QVERIFY(isDaemonRunning(m_folder.path() + QStringLiteral("/../") + QDir(m_folder.path()).dirName()));
         m_server.reset();
-        QVERIFY(!isKept(m_folder.path()));
+        QVERIFY(!isDaemonRunning(m_folder.path()));
     }
-    /// A killed process leaves its socket file behind; the next KeptServer replaces the file.
+    /// A killed process leaves its socket file behind; the next DaemonServer replaces the file.
     void aDeadOneIsReplaced() {
         m_server.reset();
-        QFile left(keptSocket(m_folder.path()));
+        QFile left(daemonSocketPath(m_folder.path()));
         QVERIFY(left.open(QIODevice::WriteOnly));
-        QVERIFY(!isKept(m_folder.path()));
+        QVERIFY(!isDaemonRunning(m_folder.path()));
         keep();
-        QVERIFY(isKept(m_folder.path()));
+        QVERIFY(isDaemonRunning(m_folder.path()));
     }
     /// A frozen keeper accepts connections and says nothing. A window waits for it and reports that it is silent.
     void aSilentOneIsSpokenOf() {
         m_server.reset();
         QLocalServer silent;
-        QVERIFY(silent.listen(keptSocket(m_folder.path())));
+        QVERIFY(silent.listen(daemonSocketPath(m_folder.path())));
         Watcher watcher(m_options);
         QSignalSpy said(&watcher.ensemble, &Backend::logged);
         QSignalSpy failed(&watcher.ensemble, &Backend::failed);
@@ -134,7 +134,7 @@ private slots:
     void whoWasGivenUpStaysSo() {
         m_server.reset();
         QLocalServer babbler;
-        QVERIFY(babbler.listen(keptSocket(m_folder.path())));
+        QVERIFY(babbler.listen(daemonSocketPath(m_folder.path())));
         int connections = 0;
         connect(&babbler, &QLocalServer::newConnection, &babbler, [&] {
             ++connections;
@@ -148,8 +148,8 @@ private slots:
         QCOMPARE(connections, 1);
     }
     void nobodyElseMayConnect() {
-        QVERIFY(QFileInfo::exists(keptSocket(m_folder.path())));
-        const auto rights = QFileInfo(keptSocket(m_folder.path())).permissions();
+        QVERIFY(QFileInfo::exists(daemonSocketPath(m_folder.path())));
+        const auto rights = QFileInfo(daemonSocketPath(m_folder.path())).permissions();
         QVERIFY(!(rights & (QFile::ReadGroup | QFile::WriteGroup | QFile::ReadOther | QFile::WriteOther)));
     }
 
@@ -231,7 +231,7 @@ private slots:
     void whatWasAskedTooEarlyIsAskedAgain() {
         m_server.reset();
         QLocalServer leaving;
-        QVERIFY(leaving.listen(keptSocket(m_folder.path())));
+        QVERIFY(leaving.listen(daemonSocketPath(m_folder.path())));
         Watcher watcher(m_options);
         QSignalSpy answered(&watcher.ensemble, &Backend::commandFinished);
         watcher.ensemble.execute(command::parse("kill 1").value(), trace::CommandSource::User);
@@ -257,7 +257,7 @@ private slots:
     }
 
     void itEndsWhenAsked() {
-        QSignalSpy asked(m_server.get(), &KeptServer::endAsked);
+        QSignalSpy asked(m_server.get(), &DaemonServer::endAsked);
         Watcher watcher(m_options);
         QSignalSpy ended(&watcher.ensemble, &Backend::failed);
         happens(1);
@@ -283,7 +283,7 @@ private slots:
 
     /// Once a trace exceeds the size limit, its further records are neither stored nor sent. The ensemble still answers
     /// commands and can be ended.
-    void whatIsTooLongIsNotKept() {
+    void stopsStoringTraceAtSizeLimit() {
         m_server.reset();
         keep(20'000);
         Watcher watcher(m_options);
@@ -300,7 +300,7 @@ private slots:
         happens(1);
         watcher.ensemble.reportStatus();
         QTRY_COMPARE(status.size(), 1);
-        QSignalSpy asked(m_server.get(), &KeptServer::endAsked);
+        QSignalSpy asked(m_server.get(), &DaemonServer::endAsked);
         late.ensemble.end();
         QTRY_COMPARE(asked.size(), 1);
         QCOMPARE(watcher.records.size(), std::size_t{1});
@@ -317,11 +317,11 @@ private slots:
         QCOMPARE(english(over.at(0).at(0)), QStringLiteral("why"));
         QCOMPARE(watcher.records.size(), std::size_t{30'001});
     }
-    void itIsKeptOnce() {
+    void rejectsSecondDaemonForDirectory() {
         happens(1);
-        KeptServer another(m_folder.path(), settingOf(m_options), *m_handle, *m_dispatcher);
-        QVERIFY(another.listen().phrase == Phrase::ServersKeptAlready);
-        QVERIFY(isKept(m_folder.path()));
+        DaemonServer another(m_folder.path(), settingOf(m_options), *m_handle, *m_dispatcher);
+        QVERIFY(another.listen().phrase == Phrase::ClusterAlreadyRunning);
+        QVERIFY(isDaemonRunning(m_folder.path()));
     }
 
     void anotherMembershipIsRefused() {
@@ -337,7 +337,7 @@ private slots:
     void garbageIsCutOff() {
         Watcher watcher(m_options);
         QLocalSocket stranger;
-        stranger.connectToServer(keptSocket(m_folder.path()));
+        stranger.connectToServer(daemonSocketPath(m_folder.path()));
         QVERIFY(stranger.waitForConnected());
         QSignalSpy gone(&stranger, &QLocalSocket::disconnected);
         stranger.write("GET / HTTP/1.1\r\n\r\n");
@@ -347,8 +347,8 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(TstKeptServer)
+QTEST_GUILESS_MAIN(TstDaemonServer)
 
-}  // namespace tst_kept_server
+}  // namespace tst_daemon_server
 
-#include "tst_kept_server.moc"
+#include "tst_daemon_server.moc"

@@ -16,7 +16,7 @@ struct ComparedRun {
     bool goesOnLater = false;  ///< time stands only as long as the past is shown
 };
 
-class KeptComparison {
+class SharedComparison {
 public:
     /// The systems start with the first call.
     ComparedRun& run();

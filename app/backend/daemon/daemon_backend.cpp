@@ -1,4 +1,4 @@
-#include "app/backend/daemon/kept_ensemble.h"
+#include "app/backend/daemon/daemon_backend.h"
 
 #include <signal.h>
 
@@ -10,7 +10,7 @@
 #include <iterator>
 #include <utility>
 
-#include "app/backend/daemon/kept_socket.h"
+#include "app/backend/daemon/daemon_socket.h"
 #include "app/backend/local/own_lines.h"
 #include "app/common/save_file.h"
 #include "engine/base/io/trusted_path.h"
@@ -50,75 +50,75 @@ QStringList argumentsFor(const LocalEnsembleOptions& options) {
 
 }  // namespace
 
-KeptEnsemble::KeptEnsemble(const LocalEnsembleOptions& options) : m_options(options), m_suite(settingOf(options)) {}
+DaemonBackend::DaemonBackend(const LocalEnsembleOptions& options) : m_options(options), m_suite(settingOf(options)) {}
 
-KeptEnsemble::~KeptEnsemble() {
+DaemonBackend::~DaemonBackend() {
     if (m_socket) m_socket->disconnect(this);
 }
 
-QString KeptEnsemble::keeperLog() const {
+QString DaemonBackend::daemonLogPath() const {
     return folderOf(m_options) + u"/manager.log"_s;
 }
 
-void KeptEnsemble::start() {
+void DaemonBackend::start() {
     m_socket = std::make_unique<QLocalSocket>();
     m_socket->setReadBufferSize(ReadBufferBytes);
     m_again = std::make_unique<QTimer>();
     m_again->setSingleShot(true);
-    connect(m_socket.get(), &QLocalSocket::connected, this, &KeptEnsemble::onConnected);
-    connect(m_socket.get(), &QLocalSocket::readyRead, this, &KeptEnsemble::read);
-    connect(m_socket.get(), &QLocalSocket::disconnected, this, &KeptEnsemble::onDisconnected);
+    connect(m_socket.get(), &QLocalSocket::connected, this, &DaemonBackend::onConnected);
+    connect(m_socket.get(), &QLocalSocket::readyRead, this, &DaemonBackend::read);
+    connect(m_socket.get(), &QLocalSocket::disconnected, this, &DaemonBackend::onDisconnected);
     connect(m_socket.get(), &QLocalSocket::errorOccurred, this, [this] {
         if (m_stage == Stage::Searching) onRefused();
     });
     connect(m_again.get(), &QTimer::timeout, this, [this] { isConnected() ? read() : connectOnce(); });
-    if (keptSocket(folderOf(m_options)).isEmpty()) return giveUp(qs::say<Phrase::KeeperHasNoFolder>());
+    if (daemonSocketPath(folderOf(m_options)).isEmpty()) return giveUp(qs::say<Phrase::DaemonHasNoDirectory>());
     connectOnce();
 }
 
-void KeptEnsemble::connectOnce() {
-    const QString found = findKeptSocket(folderOf(m_options));
-    m_socket->connectToServer(found.isEmpty() ? keptSocket(folderOf(m_options)) : found);
+void DaemonBackend::connectOnce() {
+    const QString found = findDaemonSocket(folderOf(m_options));
+    m_socket->connectToServer(found.isEmpty() ? daemonSocketPath(folderOf(m_options)) : found);
 }
 
-void KeptEnsemble::onConnected() {
+void DaemonBackend::onConnected() {
     if (m_stage != Stage::Searching) return;
     m_stage = Stage::Connected;
     QTimer::singleShot(SilentMs, m_socket.get(), [this] {
-        if (m_stage == Stage::Connected) emit logged(qs::say<Phrase::KeeperIsSilent>());
+        if (m_stage == Stage::Connected) emit logged(qs::say<Phrase::DaemonUnresponsive>());
     });
 }
 
-void KeptEnsemble::beginKeeper() {
+void DaemonBackend::launchDaemon() {
     const auto* own = std::get_if<OwnServers>(&m_options.servers);
     const QString folder = folderOf(m_options);
     std::optional<Error> unsafe = own ? ServerFiles::claimFolder(folder) : io::checkTrustedPath(nativePath(folder));
-    if (!unsafe) unsafe = io::checkOwnedTree(nativePath(keeperLog()));
+    if (!unsafe) unsafe = io::checkOwnedTree(nativePath(daemonLogPath()));
     if (unsafe) return giveUp(unsafe->message());
-    QProcess keeper;
+    QProcess daemon;
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(QString::fromLatin1(ConfigLinesVariable), own ? own->ownLines : QString());
-    keeper.setProcessEnvironment(environment);
-    keeper.setProgram(QCoreApplication::applicationFilePath());
-    keeper.setArguments(argumentsFor(m_options));
-    keeper.setStandardInputFile(QProcess::nullDevice());
-    keeper.setStandardOutputFile(QProcess::nullDevice());
-    if (QFileInfo(keeperLog()).size() > MaxDaemonLogBytes) QFile::remove(keeperLog());
-    m_logBegin = QFileInfo(keeperLog()).size();
-    keeper.setStandardErrorFile(keeperLog(), QIODevice::Append);
-    if (!keeper.startDetached(&m_keeper)) giveUp(keeper.errorString().toStdString());
+    daemon.setProcessEnvironment(environment);
+    daemon.setProgram(QCoreApplication::applicationFilePath());
+    daemon.setArguments(argumentsFor(m_options));
+    daemon.setStandardInputFile(QProcess::nullDevice());
+    daemon.setStandardOutputFile(QProcess::nullDevice());
+    if (QFileInfo(daemonLogPath()).size() > MaxDaemonLogBytes) QFile::remove(daemonLogPath());
+    m_logBegin = QFileInfo(daemonLogPath()).size();
+    daemon.setStandardErrorFile(daemonLogPath(), QIODevice::Append);
+    if (!daemon.startDetached(&m_daemonPid)) giveUp(daemon.errorString().toStdString());
 }
 
 /// Starts a keeper if this object has started none. Then tries again to connect, or gives up.
-void KeptEnsemble::onRefused() {
+void DaemonBackend::onRefused() {
     if (m_stage == Stage::Ended) return;
     m_stage = Stage::Searching;
-    if (m_keeper == 0) beginKeeper();
-    const bool gone = m_keeper != 0 && ::kill(static_cast<pid_t>(m_keeper), 0) != 0;
+    if (m_daemonPid == 0) launchDaemon();
+    const bool gone = m_daemonPid != 0 && ::kill(static_cast<pid_t>(m_daemonPid), 0) != 0;
     if (gone) ++m_triesAfterAll;
     if (m_stage == Stage::Ended) return;  // the keeper could not be started
     if (++m_tries < MaxAttempts && m_triesAfterAll < TriesAfterAll) return m_again->start(AgainMs);
-    QFile log(keeperLog());
+    QFile log(daemonLogPath());
     const bool read = log.open(QIODevice::ReadOnly) && log.seek(m_logBegin);
     const QStringList lines = read ? QString::fromUtf8(log.readAll()).trimmed().split(u'\n') : QStringList();
     const QString prefix = u"quorumscope: "_s;
@@ -127,15 +127,15 @@ void KeptEnsemble::onRefused() {
                                    : qs::say<Phrase::DaemonUnreachable>());
 }
 
-void KeptEnsemble::onDisconnected() {
+void DaemonBackend::onDisconnected() {
     if (m_stage == Stage::Connected) return onRefused();  // the keeper was about to end when it accepted
     const bool wanted = m_stage == Stage::Ending;
     while (readOnce()) {
     }
-    giveUp(wanted ? qs::say<Phrase::EndedFromHere>() : qs::say<Phrase::KeeperHasEnded>());
+    giveUp(wanted ? qs::say<Phrase::EndedFromHere>() : qs::say<Phrase::DaemonExited>());
 }
 
-void KeptEnsemble::giveUp(const Text& why) {
+void DaemonBackend::giveUp(const Text& why) {
     if (m_stage == Stage::Ended) return;
     sendUpTrace();
     m_stage = Stage::Ended;
@@ -145,7 +145,7 @@ void KeptEnsemble::giveUp(const Text& why) {
     emit failed(why);
 }
 
-void KeptEnsemble::completeNextRequest(bool ok, const Text& text) {
+void DaemonBackend::completeNextRequest(bool ok, const Text& text) {
     const QString command = m_asked.isEmpty() ? QString() : m_asked.dequeue().shown;
     if (command.isEmpty()) {
         emit statusReported(QString::fromStdString(text.english));
@@ -154,12 +154,12 @@ void KeptEnsemble::completeNextRequest(bool ok, const Text& text) {
     }
 }
 
-void KeptEnsemble::failPendingRequests() {
+void DaemonBackend::failPendingRequests() {
     while (!m_asked.isEmpty())
         completeNextRequest(false, qs::say<Phrase::EnsembleDoesNotRun>());
 }
 
-void KeptEnsemble::stop() {
+void DaemonBackend::stop() {
     if (m_stage == Stage::Ending) m_socket->waitForDisconnected(ServersEndMs);
     m_stage = Stage::Ended;
     m_again.reset();
@@ -170,31 +170,31 @@ void KeptEnsemble::stop() {
     m_socket.reset();
 }
 
-void KeptEnsemble::end() {
+void DaemonBackend::end() {
     if (!isConnected()) return;
     m_stage = Stage::Ending;
     m_socket->write(daemon_protocol::encode(daemon_protocol::End{}));
 }
 
 /// The keeper needs the password of a command; the answer, which every log shows, has its hash.
-void KeptEnsemble::execute(const command::Command& command, trace::CommandSource) {
+void DaemonBackend::execute(const command::Command& command, trace::CommandSource) {
     ask({QString::fromStdString(command::format(command)), QString::fromStdString(command::recordText(command))});
 }
 
-void KeptEnsemble::reportStatus() {
+void DaemonBackend::reportStatus() {
     ask({});
 }
 
 /// Sends the question, or leaves it in m_asked until a keeper has said Hello: one that is about to end accepts a
 /// connection, too, and would lose it.
-void KeptEnsemble::ask(const Asked& asked) {
+void DaemonBackend::ask(const Asked& asked) {
     m_asked.enqueue(asked);
     if (m_stage == Stage::Ended) return failPendingRequests();
     if (m_stage == Stage::Greeted || m_stage == Stage::Ending)
         m_socket->write(daemon_protocol::encode(daemon_protocol::Ask{asked.command}));
 }
 
-void KeptEnsemble::read() {
+void DaemonBackend::read() {
     while (m_socket && m_stage != Stage::Ended) {
         if (consumerBehind()) return m_again->start(AgainMs);
         if (!readOnce()) return;
@@ -203,7 +203,7 @@ void KeptEnsemble::read() {
 
 /// Handles one message, or reads more bytes. False: nothing can be read at present, and the trace read so far has been
 /// sent up.
-bool KeptEnsemble::readOnce() {
+bool DaemonBackend::readOnce() {
     if (m_stage == Stage::Ended) return false;
     auto message = m_said.next();
     if (!message) return giveUp(message.error().message()), false;
@@ -215,12 +215,12 @@ bool KeptEnsemble::readOnce() {
 }
 
 /// Handles one message. False: nothing may be read after it.
-bool KeptEnsemble::take(const daemon_protocol::Message& message) {
+bool DaemonBackend::take(const daemon_protocol::Message& message) {
     return std::visit(
         overload{
             [this](const daemon_protocol::Hello& m) {
                 if (m.version != daemon_protocol::Version) {
-                    giveUp(qs::say<Phrase::KeeperOfAnotherVersion>());
+                    giveUp(qs::say<Phrase::DaemonVersionMismatch>());
                     return false;
                 }
                 if (m_stage == Stage::Connected) {
@@ -240,19 +240,19 @@ bool KeptEnsemble::take(const daemon_protocol::Message& message) {
             [this](const daemon_protocol::Line& m) { return emit logged(m.text), true; },
             [this](const daemon_protocol::Unseen& m) { return emit logged(m.why), true; },
             [this](const daemon_protocol::Over& m) { return giveUp(m.why), false; },
-            [this](const auto&) { return giveUp(qs::say<Phrase::KeeperNotUnderstood>()), false; },
+            [this](const auto&) { return giveUp(qs::say<Phrase::DaemonProtocolError>()), false; },
         },
         message);
 }
 
-bool KeptEnsemble::takeTrace(const daemon_protocol::Trace& message) {
+bool DaemonBackend::takeTrace(const daemon_protocol::Trace& message) {
     m_pieces.assign(message.sections.constData(), static_cast<std::size_t>(message.sections.size()));
     if (!m_reader) {
         auto reader = trace::StreamReader::open(m_pieces);
         if (!reader) return giveUp(reader.error().message()), false;
         m_reader = std::move(reader).value();
         if (m_reader->setting().membership != settingOf(m_options).membership)
-            return giveUp(qs::say<Phrase::KeptServersDiffer>(folderOf(m_options).toStdString())), false;
+            return giveUp(qs::say<Phrase::ClusterMembershipDiffers>(folderOf(m_options).toStdString())), false;
     } else {
         m_reader->goOn(m_pieces);
     }
@@ -270,7 +270,7 @@ bool KeptEnsemble::takeTrace(const daemon_protocol::Trace& message) {
     return true;
 }
 
-void KeptEnsemble::sendUpTrace() {
+void DaemonBackend::sendUpTrace() {
     const bool isNews = !m_read.records.empty() || !m_read.texts.empty() || !m_read.txns.empty();
     if (!isNews && m_read.upTo <= m_sentUpTo) return;
     m_sentUpTo = m_read.upTo;
@@ -281,4 +281,4 @@ void KeptEnsemble::sendUpTrace() {
 
 }  // namespace qs::app
 
-#include "moc_kept_ensemble.cpp"
+#include "moc_daemon_backend.cpp"

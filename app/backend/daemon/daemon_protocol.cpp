@@ -1,4 +1,4 @@
-#include "app/backend/daemon/kept_wire.h"
+#include "app/backend/daemon/daemon_protocol.h"
 
 #include <QDataStream>
 #include <QIODevice>

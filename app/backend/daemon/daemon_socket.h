@@ -8,12 +8,13 @@ namespace qs::app {
 
 /// The path at which the keeper of the ensemble in `folder` is to listen. It lies in XDG_RUNTIME_DIR, or else in a
 /// folder in /tmp that is created for this user. Empty: neither folder is this user's alone.
-QString keptSocket(const QString& folder);
+QString daemonSocketPath(const QString& folder);
 
-/// The path of the socket file that was found for the ensemble in `folder`. It may lie in /tmp although keptSocket() is
-/// in XDG_RUNTIME_DIR, because the keeper may have started without that variable. Empty: none was found.
-QString findKeptSocket(const QString& folder);
+/// The path of the socket file that was found for the ensemble in `folder`. It may lie in /tmp although
+/// daemonSocketPath() is in XDG_RUNTIME_DIR, because the keeper may have started without that variable. Empty: none was
+/// found.
+QString findDaemonSocket(const QString& folder);
 /// True: a keeper of the ensemble in `folder` accepts connections. Blocks for at most a second.
-bool isKept(const QString& folder);
+bool isDaemonRunning(const QString& folder);
 
 }  // namespace qs::app

@@ -1,4 +1,4 @@
-#include "app/workspaces/compare/kept_comparison.h"
+#include "app/workspaces/compare/shared_comparison.h"
 
 #include <QFile>
 
@@ -18,7 +18,7 @@ compare::Plan suppliedPlan() {
 
 }  // namespace
 
-ComparedRun& KeptComparison::run() {
+ComparedRun& SharedComparison::run() {
     if (!m_run) m_run = std::make_unique<ComparedRun>(suppliedPlan());
     return *m_run;
 }

@@ -1,4 +1,4 @@
-#include "app/backend/daemon/kept_socket.h"
+#include "app/backend/daemon/daemon_socket.h"
 
 #include <sys/stat.h>
 #include <unistd.h>
@@ -45,21 +45,21 @@ QString nameOf(const QString& folder) {
 
 }  // namespace
 
-QString keptSocket(const QString& folder) {
+QString daemonSocketPath(const QString& folder) {
     const QStringList in = places();
     return in.isEmpty() ? QString() : in.first() + nameOf(folder);
 }
 
-QString findKeptSocket(const QString& folder) {
+QString findDaemonSocket(const QString& folder) {
     const QString name = nameOf(folder);
     for (const QString& place : places())
         if (QFileInfo::exists(place + name)) return place + name;
     return {};
 }
 
-bool isKept(const QString& folder) {
+bool isDaemonRunning(const QString& folder) {
     constexpr int ConnectMs = 1'000;  // a local socket connects at once or never
-    const QString path = findKeptSocket(folder);
+    const QString path = findDaemonSocket(folder);
     if (path.isEmpty()) return false;
     QLocalSocket socket;
     socket.connectToServer(path);

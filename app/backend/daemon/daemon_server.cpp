@@ -1,4 +1,4 @@
-#include "app/backend/daemon/kept_server.h"
+#include "app/backend/daemon/daemon_server.h"
 
 #include <sys/socket.h>
 #include <unistd.h>
@@ -9,7 +9,7 @@
 
 #include "engine/base/phrases.h"
 
-#include "app/backend/daemon/kept_socket.h"
+#include "app/backend/daemon/daemon_socket.h"
 
 namespace qs::app {
 
@@ -31,12 +31,12 @@ bool isOurs(const QLocalSocket& socket) {
 
 }  // namespace
 
-KeptServer::KeptServer(const QString& folder, const trace::Setting& setting, BackendHandle& ensemble,
-                       CommandDispatcher& dispatcher, qint64 maxBytes)
+DaemonServer::DaemonServer(const QString& folder, const trace::Setting& setting, BackendHandle& ensemble,
+                           CommandDispatcher& dispatcher, qint64 maxBytes)
     : m_folder(folder), m_dispatcher(dispatcher), m_spool(folder, setting, maxBytes) {
     m_server.setSocketOptions(QLocalServer::UserAccessOption);
-    connect(&m_server, &QLocalServer::newConnection, this, &KeptServer::accept);
-    connect(&m_looking, &QTimer::timeout, this, &KeptServer::listenAgain);
+    connect(&m_server, &QLocalServer::newConnection, this, &DaemonServer::accept);
+    connect(&m_looking, &QTimer::timeout, this, &DaemonServer::listenAgain);
     const Backend* from = &ensemble.backend();
     connect(from, &Backend::endpointsChanged, this, [this](const QList<Endpoint>& endpoints) {
         m_endpoints = {endpoints};
@@ -54,7 +54,7 @@ KeptServer::KeptServer(const QString& folder, const trace::Setting& setting, Bac
     connect(from, &Backend::failed, this, [this](const Text& why) { tellAll(daemon_protocol::Over{why}); });
 }
 
-KeptServer::~KeptServer() {
+DaemonServer::~DaemonServer() {
     const QDeadlineTimer enough(FarewellMs);
     for (const auto& [socket, window] : m_windows) {
         socket->disconnect(this);
@@ -63,37 +63,37 @@ KeptServer::~KeptServer() {
     }
 }
 
-Text KeptServer::listen() {
+Text DaemonServer::listen() {
     if (m_server.isListening()) return {};
-    const QString path = keptSocket(m_folder);
-    if (path.isEmpty()) return say<Phrase::KeeperHasNoFolder>();
+    const QString path = daemonSocketPath(m_folder);
+    if (path.isEmpty()) return say<Phrase::DaemonHasNoDirectory>();
     if (!m_lock) {
         m_lock = std::make_unique<QLockFile>(path + u".lock"_s);
         m_lock->setStaleLockTime(0);
-        if (!m_lock->tryLock()) return say<Phrase::ServersKeptAlready>(m_folder.toStdString());
+        if (!m_lock->tryLock()) return say<Phrase::ClusterAlreadyRunning>(m_folder.toStdString());
     }
     QLocalServer::removeServer(path);  // the socket file of a process that was killed
     if (!m_server.listen(path))
-        return say<Phrase::KeeperHasNoSocket>(path.toStdString(), m_server.errorString().toStdString());
+        return say<Phrase::DaemonSocketError>(path.toStdString(), m_server.errorString().toStdString());
     m_looking.start(LookMs);
     return {};
 }
 
-void KeptServer::close() {
+void DaemonServer::close() {
     m_looking.stop();
     m_server.close();
 }
 
 /// Creates the socket file anew if it is gone: the system removes a user's runtime files at logout, while this process
 /// may go on.
-void KeptServer::listenAgain() {
+void DaemonServer::listenAgain() {
     if (QFileInfo::exists(m_server.fullServerName())) return;
     m_server.close();
     m_lock.reset();
     (void)listen();
 }
 
-void KeptServer::accept() {
+void DaemonServer::accept() {
     while (QLocalSocket* socket = m_server.nextPendingConnection()) {
         if (!isOurs(*socket)) {
             socket->deleteLater();
@@ -114,7 +114,7 @@ void KeptServer::accept() {
     }
 }
 
-void KeptServer::greet(QLocalSocket* socket) {
+void DaemonServer::greet(QLocalSocket* socket) {
     socket->write(daemon_protocol::encode(daemon_protocol::Hello{}));
     socket->write(daemon_protocol::encode(m_endpoints));
     socket->write(daemon_protocol::encode(m_leader));
@@ -122,7 +122,7 @@ void KeptServer::greet(QLocalSocket* socket) {
     socket->write(daemon_protocol::encode(daemon_protocol::Unseen{m_spool.problem()}));
 }
 
-void KeptServer::hear(QLocalSocket* socket) {
+void DaemonServer::hear(QLocalSocket* socket) {
     const QPointer<QLocalSocket> alive(socket);
     m_windows.at(socket).said.feed(socket->readAll());
     while (alive && socket->state() == QLocalSocket::ConnectedState) {
@@ -133,7 +133,7 @@ void KeptServer::hear(QLocalSocket* socket) {
     }
 }
 
-void KeptServer::obey(QLocalSocket* socket, const daemon_protocol::Message& message) {
+void DaemonServer::obey(QLocalSocket* socket, const daemon_protocol::Message& message) {
     const QPointer<QLocalSocket> asker(socket);
     const CommandDispatcher::ResponseCallback respond = [asker](bool ok, const Text& text) {
         if (asker) asker->write(daemon_protocol::encode(daemon_protocol::Response{ok, text}));
@@ -150,7 +150,7 @@ void KeptServer::obey(QLocalSocket* socket, const daemon_protocol::Message& mess
     m_dispatcher.execute(command.value(), trace::CommandSource::User, respond);
 }
 
-void KeptServer::feed(const trace::Batch& batch) {
+void DaemonServer::feed(const trace::Batch& batch) {
     const bool wasWell = m_spool.problem().empty();
     const bool isNews = !batch.records.empty() || !batch.texts.empty() || !batch.txns.empty();
     if (isNews && !m_spool.append(batch) && wasWell) tellAll(daemon_protocol::Unseen{m_spool.problem()});
@@ -164,7 +164,7 @@ void KeptServer::feed(const trace::Batch& batch) {
     }
 }
 
-void KeptServer::pump(QLocalSocket* socket) {
+void DaemonServer::pump(QLocalSocket* socket) {
     const auto window = m_windows.find(socket);
     if (window == m_windows.end()) return;
     while (window->second.at < m_spool.size() && socket->bytesToWrite() < SentAtOnce) {
@@ -175,7 +175,7 @@ void KeptServer::pump(QLocalSocket* socket) {
     }
 }
 
-void KeptServer::tellAll(const daemon_protocol::Message& message) {
+void DaemonServer::tellAll(const daemon_protocol::Message& message) {
     const QByteArray bytes = daemon_protocol::encode(message);
     for (const auto& [socket, window] : m_windows)
         socket->write(bytes);
@@ -183,4 +183,4 @@ void KeptServer::tellAll(const daemon_protocol::Message& message) {
 
 }  // namespace qs::app
 
-#include "moc_kept_server.cpp"
+#include "moc_daemon_server.cpp"

@@ -1,0 +1,95 @@
+#include "app/views/znodes/actions/pending_dialogs.h"
+
+#include <QApplication>
+#include <QKeyEvent>
+#include <QPointer>
+#include <QTimer>
+#include <algorithm>
+
+#include "app/ui/widgets/second_click.h"
+
+namespace qs::app {
+
+void RequestDialog::comeBack() {
+    open();
+    setFocus();
+}
+
+void RequestDialog::keyPressEvent(QKeyEvent* event) {
+    if (focusWidget() != this || event->matches(QKeySequence::Cancel)) QDialog::keyPressEvent(event);
+}
+
+PendingDialogs::PendingDialogs(QWidget& panel) : m_panel(panel), m_input(panel) {}
+
+void PendingDialogs::keep(RequestDialog* dialog) {
+    connect(dialog, &QDialog::rejected, this, [this, dialog] {
+        dialog->deleteLater();
+        forget(dialog);
+        m_panel.activateWindow();  // after the dialog's question, a window manager may choose another one
+    });
+    connect(dialog, &QDialog::accepted, this, [this, dialog] {
+        ignoreSecondClick();
+        forget(dialog);
+        m_entries.push_back({dialog, dialog->request()});
+        m_input.begin();
+        emit changed();
+        emit asked(*dialog);
+    });
+}
+
+void PendingDialogs::takeFrom(PendingDialogs& before) {
+    for (Entry& entry : std::exchange(before.m_entries, {})) {
+        entry.dialog->disconnect(&before);
+        entry.dialog->setParent(&m_panel, entry.dialog->windowFlags());
+        keep(entry.dialog);
+        m_entries.push_back(std::move(entry));
+    }
+    emit changed();
+}
+
+void PendingDialogs::handleResponse(const command::ClientRequest& request, const QString& why, bool isKnown,
+                                    const tree::Znode* present) {
+    const auto entry = std::ranges::find_if(m_entries, [&request](const Entry& each) {
+        return !each.hasResponse && each.sent.verb == request.verb && each.sent.path == request.path;
+    });
+    if (entry == m_entries.end()) return;
+    RequestDialog* dialog = entry->dialog;
+    entry->hasResponse = true;
+    if (why.isEmpty()) {
+        if (dialog->request() != entry->sent) return;  // it was opened again, and holds newer text
+        dialog->hide();
+        dialog->deleteLater();
+        forget(dialog);
+        return emit carriedOut(*dialog);
+    }
+    dialog->sayRefused(why, isKnown, present);
+    if (dialog != m_entries.back().dialog) return;
+    // The answer can come before the dialog has closed.
+    QTimer::singleShot(0, this, [this, dialog = QPointer(dialog)] {
+        if (dialog && !dialog->isVisible() && m_input.isQuiet() && !QApplication::activeModalWidget())
+            dialog->comeBack();
+    });
+}
+
+std::vector<std::string> PendingDialogs::paths() const {
+    std::vector<std::string> out;
+    for (const Entry& entry : m_entries)
+        out.push_back(entry.sent.path);
+    return out;
+}
+
+bool PendingDialogs::reopen(const std::string& path) {
+    const auto entry = std::ranges::find_if(m_entries, [&path](const Entry& each) { return each.sent.path == path; });
+    if (entry == m_entries.end()) return false;
+    if (!entry->hasResponse) entry->dialog->sayRefused(tr("no response yet"), false, nullptr);
+    entry->dialog->comeBack();
+    return true;
+}
+
+void PendingDialogs::forget(const RequestDialog* dialog) {
+    if (std::erase_if(m_entries, [dialog](const Entry& entry) { return entry.dialog == dialog; }) > 0) emit changed();
+}
+
+}  // namespace qs::app
+
+#include "moc_pending_dialogs.cpp"
