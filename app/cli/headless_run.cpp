@@ -212,11 +212,11 @@ void HeadlessRun::serve() {
 
 void HeadlessRun::onBatch(const trace::BatchPtr& batch) {
     m_ensemble.backend().acknowledge();
-    for (const trace::Finding& finding : batch->findings) {
+    for (const trace::Violation& violation : batch->violations) {
         printDiagnostic(QStringLiteral("invariant %1 violated at record %2: %3")
-                            .arg(QString::fromStdString(finding.check))
-                            .arg(finding.record)
-                            .arg(QString::fromStdString(finding.text.english)));
+                            .arg(QString::fromStdString(violation.checkerId))
+                            .arg(violation.record)
+                            .arg(QString::fromStdString(violation.text.english)));
     }
     if (m_serverPlay) m_serverPlay->take(*batch);
     if (m_daemonServer) m_daemonServer->feed(*batch);

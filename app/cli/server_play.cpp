@@ -127,7 +127,7 @@ void ServerPlay::take(const trace::Batch& batch) {
 }
 
 void ServerPlay::take(const client::NamedResponse& response) {
-    m_judge.take({response});
+    m_evaluator.take({response});
     proceed();
 }
 
@@ -140,7 +140,7 @@ bool ServerPlay::isReady() const {
 void ServerPlay::proceed() {
     while (!m_over) {
         if (isReady()) {
-            if (!m_unseen.empty()) m_judge.take(std::exchange(m_unseen, {}), m_tables);
+            if (!m_unseen.empty()) m_evaluator.take(std::exchange(m_unseen, {}), m_tables);
             takeSteps();
         }
         if (m_over || (m_coming.empty() && m_now >= m_heardUpTo)) return;
@@ -150,7 +150,7 @@ void ServerPlay::proceed() {
         }
         const trace::Record record = m_coming.front();
         m_coming.pop_front();
-        if (m_unseen.empty()) m_judge.noteNodesBefore(nextOn(), Servers(*this));
+        if (m_unseen.empty()) m_evaluator.noteNodesBefore(nextOn(), Servers(*this));
         m_state.apply(record);
         m_unseen.push_back(record);
         m_now = std::max(m_now, record.at);
@@ -164,7 +164,7 @@ void ServerPlay::noteDone(const trace::Record& record) {
     if (!issued || !m_executed || m_tables.text(issued->text) != *m_executed) return;
     m_executed.reset();
     m_effectsUpTo = record.at + EffectsWithin;
-    m_judge.take(std::exchange(m_unseen, {}), m_tables);
+    m_evaluator.take(std::exchange(m_unseen, {}), m_tables);
 }
 
 /// The `on` step that the next record can complete.
@@ -196,19 +196,19 @@ ServerPlay::Progress ServerPlay::attempt(const scenario::Action& action) {
     }
     if (const auto* deed = std::get_if<Do>(&action)) return execute(*deed);
     if (const auto* by = std::get_if<By>(&action)) m_source = by->source;
-    if (!Judge::decides(action)) return Progress::Done;
-    const auto done = m_judge.isDone(action, Servers(*this), m_checks);
+    if (!StepEvaluator::decides(action)) return Progress::Done;
+    const auto done = m_evaluator.isDone(action, Servers(*this), m_checks);
     if (!done) {
         fail(done.error().text.english);
     } else if (!*done && isOver(timeoutOf(action))) {
-        fail(m_judge.missing(action, Servers(*this)));
+        fail(m_evaluator.missing(action, Servers(*this)));
     }
     return done && *done ? Progress::Done : Progress::Waiting;
 }
 
 ServerPlay::Progress ServerPlay::execute(const scenario::Do& step) {
     if (m_timesDone == step.times) return Progress::Done;
-    const auto command = command::parse(step.text, m_judge.names());
+    const auto command = command::parse(step.text, m_evaluator.names());
     if (!command) {
         fail(step.text + ": " + command.error().message());
         return Progress::Waiting;
@@ -220,7 +220,7 @@ ServerPlay::Progress ServerPlay::execute(const scenario::Do& step) {
         m_awaitingResponse = false;
         if (!ok) return fail(scenario::withoutPassword(text) + ": " + response.english);
         ++m_timesDone;
-        if (const auto* request = std::get_if<command::ClientRequest>(&given)) m_judge.asked(request->client);
+        if (const auto* request = std::get_if<command::ClientRequest>(&given)) m_evaluator.asked(request->client);
         proceed();
     });
     return Progress::Waiting;
@@ -230,12 +230,12 @@ void ServerPlay::fail(const std::string& why) {
     if (m_over) return;
     m_over = true;
     const std::string place = m_scenario.file + ":" + std::to_string(m_scenario.steps[m_next].line);
-    m_ended({m_next, Error{place, why}, m_checks, m_judge.violations(m_checks), m_now, true});
+    m_ended({m_next, Error{place, why}, m_checks, m_evaluator.violations(m_checks), m_now, true});
 }
 
 void ServerPlay::finish() {
     m_over = true;
-    m_ended({m_next, std::nullopt, m_checks, m_judge.violations(m_checks), m_now, true});
+    m_ended({m_next, std::nullopt, m_checks, m_evaluator.violations(m_checks), m_now, true});
 }
 
 }  // namespace qs::app

@@ -9,8 +9,8 @@
 #include "app/backend/api/command_dispatcher.h"
 #include "app/model/clients/request_tracker.h"
 #include "app/model/state/cluster_state.h"
-#include "engine/simulation/scenario/judge.h"
 #include "engine/simulation/scenario/report.h"
+#include "engine/simulation/scenario/step_evaluator.h"
 
 namespace qs::app {
 
@@ -49,13 +49,13 @@ private:
     const trace::Setting m_setting;
     CommandDispatcher& m_dispatcher;
     const Ended m_ended;
-    scenario::Judge m_judge;
+    scenario::StepEvaluator m_evaluator;
     trace::Tables m_tables;
     TreeHistories m_histories;
     ClusterState m_state;
     ClientIndex m_clients{m_tables, ClientIndex::History::Discard};
     RequestTracker m_requests{m_clients, m_tables};
-    std::vector<trace::CheckStatus> m_checks;
+    std::vector<trace::CheckerStatus> m_checks;
     std::deque<trace::Record> m_coming;   ///< records that are not in m_state yet
     std::vector<trace::Record> m_unseen;  ///< records that are there, and that no step has seen yet
     VirtualTime m_heardUpTo;              ///< time up to which the trace is known

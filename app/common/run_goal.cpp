@@ -18,7 +18,7 @@ bool RunGoal::metBy(const trace::Record& record) const {
             return committed && committed->zxid == zxid;
         }
         case What::Moment:
-        case What::Finding:
+        case What::Violation:
         case What::ScenarioEnd:
             return false;
     }

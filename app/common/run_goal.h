@@ -14,7 +14,7 @@ struct RunGoal {
         Event,        ///< a record has the kind `event`
         RoleChange,   ///< a replica changed its role, not only the phase within its role
         Committed,    ///< a leader committed `zxid`
-        Finding,      ///< a check found a violation
+        Violation,    ///< a check found a violation
         ScenarioEnd,  ///< the scenario has ended: no step is left, or one has failed
     };
     What what = What::Moment;

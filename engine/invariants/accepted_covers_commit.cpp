@@ -11,12 +11,12 @@ namespace {
 
 /// Takes a TxnLogged record as proof that the log has the transaction. The transaction need not be durable, because a
 /// commit may come before the node's own fsync.
-class AcceptedCoversCommit : public Check {
+class AcceptedCoversCommit : public Checker {
 public:
     explicit AcceptedCoversCommit(const Membership& membership)
-        : Check("Z-14", "Log before apply",
-                "A voter applies a transaction only after appending it to its own log or receiving it in a snapshot.",
-                trace::Kinds::of<trace::TxnLogged, trace::Applied>() | FirstRead::kinds()),
+        : Checker("Z-14", "Log before apply",
+                  "A voter applies a transaction only after appending it to its own log or receiving it in a snapshot.",
+                  trace::Kinds::of<trace::TxnLogged, trace::Applied>() | FirstRead::kinds()),
           m_membership(membership) {}
 
     void observe(const trace::Record& r, const trace::Tables&) override {
@@ -40,8 +40,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> acceptedCoversCommit(const Membership& membership) {
-    return makeCheck<AcceptedCoversCommit>(membership);
+std::unique_ptr<Checker> acceptedCoversCommit(const Membership& membership) {
+    return makeChecker<AcceptedCoversCommit>(membership);
 }
 
 }  // namespace qs::check

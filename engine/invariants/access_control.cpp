@@ -8,7 +8,7 @@
 #include "engine/invariants/opcodes.h"
 #include "engine/invariants/properties.h"
 #include "engine/invariants/read_only_servers.h"
-#include "engine/invariants/tree_check.h"
+#include "engine/invariants/tree_checker.h"
 #include "engine/zookeeper/tree/content_hash.h"
 
 namespace qs::check {
@@ -21,27 +21,27 @@ using tree::Perm;
 /// A write is judged once: by the identities that the client had when its server received the request, and by the ACLs
 /// after all earlier transactions, which the leader knew as committed or outstanding. A read is judged by the ACL at
 /// the zxid in its reply. What depends on the address of a client is not judged. Events are left to S-16.
-class AccessControl : public TreeCheck {
+class AccessControl : public TreeChecker {
 public:
     explicit AccessControl(SharedTree tree)
-        : TreeCheck("S-18", "Access control",
-                    "A read or write succeeds only if the znode's ACL permits it, and fails with NoAuth only if it "
-                    "does not. Password hashes are visible only with ADMIN permission.",
-                    std::move(tree),
-                    ReadOnlyServers::kinds() | ConnectionIdentities::kinds() |
-                        trace::Kinds::of<trace::ClientCall, trace::ClientReturn, trace::ClientDisconnected>()) {}
+        : TreeChecker("S-18", "Access control",
+                      "A read or write succeeds only if the znode's ACL permits it, and fails with NoAuth only if it "
+                      "does not. Password hashes are visible only with ADMIN permission.",
+                      std::move(tree),
+                      ReadOnlyServers::kinds() | ConnectionIdentities::kinds() |
+                          trace::Kinds::of<trace::ClientCall, trace::ClientReturn, trace::ClientDisconnected>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
         m_readOnly.fold(r);
         m_identities.fold(r);
-        forEachFresh(r, [&](const CommittedTree::Step& step) { judgeWrite(r, *tables.txn(step.txn)); });
+        forEachFresh(r, [&](const CommittedTree::Step& step) { checkWrite(r, *tables.txn(step.txn)); });
         if (const auto* call = trace::as<trace::ClientCall>(r)) {
             called(*call, tables.text(call->path));
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
             const auto read = m_reads.find({response->connection, response->xid});
             if (read == m_reads.end()) return;
-            if (!m_readOnly.contains(r.node)) judgeRead(r, *response, read->second);
+            if (!m_readOnly.contains(r.node)) checkRead(r, *response, read->second);
             m_reads.erase(read);
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
             m_reads.erase(m_reads.lower_bound({gone->connection, INT32_MIN}),
@@ -73,7 +73,7 @@ private:
 
     // --- Writes ----------------------------------------------------------------------------------------------------
 
-    void judgeWrite(const trace::Record& r, const tree::Txn& txn) {
+    void checkWrite(const trace::Record& r, const tree::Txn& txn) {
         const auto it = m_writes.find({txn.session, txn.cxid});
         if (it == m_writes.end()) return;
         const Call call = std::move(it->second);
@@ -81,11 +81,11 @@ private:
         if (call.code == 0) return;
         if (const auto* refused = std::get_if<tree::ErrorTxn>(&txn.body)) {
             const auto need = needOf(call.code, call.path);
-            if (refused->code == ErrorCode::NoAuth && need) judge(r, txn, *need, call.who, false);
+            if (refused->code == ErrorCode::NoAuth && need) verify(r, txn, *need, call.who, false);
         } else if (const auto* multi = std::get_if<tree::MultiTxn>(&txn.body)) {
-            if (!multi->failed()) judgeParts(r, txn, *multi, call.who);
+            if (!multi->failed()) checkParts(r, txn, *multi, call.who);
         } else if (const auto need = needOf(call.code, std::string(tree::pathOf(txn.body)))) {
-            judge(r, txn, *need, call.who, true);
+            verify(r, txn, *need, call.who, true);
         }
     }
 
@@ -100,7 +100,7 @@ private:
     }
 
     /// Judges the parts of a multi, except those that depend on the ACL of a znode created earlier in the same multi.
-    void judgeParts(const trace::Record& r, const tree::Txn& txn, const tree::MultiTxn& multi, const Proved& who) {
+    void checkParts(const trace::Record& r, const tree::Txn& txn, const tree::MultiTxn& multi, const Proved& who) {
         std::set<std::string> made;
         for (const tree::TxnPart& part : multi.parts) {
             const auto need = std::visit(overload{
@@ -113,13 +113,13 @@ private:
                                              [](const tree::ErrorTxn&) { return std::optional<Need>(); },
                                          },
                                          part);
-            if (need && !made.contains(need->path)) judge(r, txn, *need, who, true);
+            if (need && !made.contains(need->path)) verify(r, txn, *need, who, true);
             if (const auto* create = std::get_if<tree::CreateTxn>(&part)) made.insert(create->path);
         }
     }
 
     /// `done`: true if the write took effect, false if it was refused with NoAuth.
-    void judge(const trace::Record& r, const tree::Txn& txn, const Need& need, const Proved& who, bool done) {
+    void verify(const trace::Record& r, const tree::Txn& txn, const Need& need, const Proved& who, bool done) {
         const CommittedTree::Node* node = m_tree->find(need.path, CommittedTree::before(txn.zxid));
         if (!node) return;
         const std::optional<bool> permitted = permits(node->znode.acl, need.perm, who);
@@ -133,7 +133,7 @@ private:
 
     // --- Reads -----------------------------------------------------------------------------------------------------
 
-    void judgeRead(const trace::Record& r, const trace::ClientReturn& response, const std::string& path) {
+    void checkRead(const trace::Record& r, const trace::ClientReturn& response, const std::string& path) {
         const bool refused = response.error == ErrorCode::NoAuth;
         if (response.error != ErrorCode::Ok && !refused) return;
         const CommittedTree::Node* node = m_tree->find(path, response.zxid);
@@ -175,8 +175,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> accessControl(SharedTree tree) {
-    return makeCheck<AccessControl>(std::move(tree));
+std::unique_ptr<Checker> accessControl(SharedTree tree) {
+    return makeChecker<AccessControl>(std::move(tree));
 }
 
 }  // namespace qs::check

@@ -1,5 +1,5 @@
 #include "engine/base/phrases.h"
-#include "engine/invariants/log_check.h"
+#include "engine/invariants/log_checker.h"
 #include "engine/invariants/properties.h"
 
 namespace qs::check {
@@ -8,12 +8,12 @@ namespace {
 
 /// Requires this order of every voter: the initial history of an epoch becomes durable, then currentEpoch, and then the
 /// voter acknowledges NEWLEADER. Each later proposal must be durable before the voter acknowledges it.
-class AckImpliesDurable : public LogCheck {
+class AckImpliesDurable : public LogChecker {
 public:
     explicit AckImpliesDurable(const Membership& membership)
-        : LogCheck("Z-12", "ACK implies durable",
-                   "A voter acknowledges a proposal or a new leader's history only after writing it to disk.",
-                   trace::Kinds::of<trace::MessageSent, trace::ProposalAcked>()),
+        : LogChecker("Z-12", "ACK implies durable",
+                     "A voter acknowledges a proposal or a new leader's history only after writing it to disk.",
+                     trace::Kinds::of<trace::MessageSent, trace::ProposalAcked>()),
           m_membership(membership) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
@@ -66,8 +66,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> ackImpliesDurable(const Membership& membership) {
-    return makeCheck<AckImpliesDurable>(membership);
+std::unique_ptr<Checker> ackImpliesDurable(const Membership& membership) {
+    return makeChecker<AckImpliesDurable>(membership);
 }
 
 }  // namespace qs::check

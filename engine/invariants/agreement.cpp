@@ -11,24 +11,24 @@ namespace {
 /// Keeps the longest list of transactions that any node delivered. The list of every node must be a prefix of this
 /// list, or extend it; then of any two lists one is a prefix of the other. The transactions that a node has applied
 /// count as delivered once the node serves. Equal TxnRefs mean equal contents, not only equal zxids.
-class Agreement : public Check {
+class Agreement : public Checker {
 public:
     Agreement()
-        : Check("Z-03", "Agreement",
-                "For any two nodes, the sequence of transactions delivered by one is a prefix of the other's.",
-                trace::Kinds::of<trace::Applied, trace::TreeReset, trace::ServingStarted, trace::ServingStopped,
-                                 trace::NodeKilled>()) {}
+        : Checker("Z-03", "Agreement",
+                  "For any two nodes, the sequence of transactions delivered by one is a prefix of the other's.",
+                  trace::Kinds::of<trace::Applied, trace::TreeReset, trace::ServingStarted, trace::ServingStopped,
+                                   trace::NodeKilled>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* applied = trace::as<trace::Applied>(r)) {
             Delivered& d = m_nodes[r.node];
             d.list.push_back(applied->txn);
-            if (d.serving) judge(r, d, tables);
+            if (d.serving) verify(r, d, tables);
         } else if (const auto* reset = trace::as<trace::TreeReset>(r)) {
             replace(m_nodes[r.node], reset->txn, tables);
         } else if (trace::as<trace::ServingStarted>(r)) {
             m_nodes[r.node].serving = true;
-            judge(r, m_nodes[r.node], tables);
+            verify(r, m_nodes[r.node], tables);
         } else if (trace::as<trace::ServingStopped>(r) || trace::as<trace::NodeKilled>(r)) {
             m_nodes[r.node].serving = false;
         }
@@ -49,7 +49,7 @@ private:
         d.diverged = false;
     }
 
-    void judge(const trace::Record& r, Delivered& d, const trace::Tables& tables) {
+    void verify(const trace::Record& r, Delivered& d, const trace::Tables& tables) {
         for (; d.judged < d.list.size() && !d.diverged; ++d.judged) {
             const trace::TxnRef mine = d.list[d.judged];
             evaluated(d.judged < m_order.size());
@@ -73,8 +73,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> agreement() {
-    return makeCheck<Agreement>();
+std::unique_ptr<Checker> agreement() {
+    return makeChecker<Agreement>();
 }
 
 }  // namespace qs::check

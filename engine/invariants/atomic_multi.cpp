@@ -1,16 +1,16 @@
 #include "engine/base/phrases.h"
 #include "engine/invariants/properties.h"
 #include "engine/invariants/replica_digests.h"
-#include "engine/invariants/tree_check.h"
+#include "engine/invariants/tree_checker.h"
 
 namespace qs::check {
 
 namespace {
 
-class AtomicMulti : public TreeCheck {
+class AtomicMulti : public TreeChecker {
 public:
     explicit AtomicMulti(SharedTree tree)
-        : TreeCheck(
+        : TreeChecker(
               "S-04", "Multi is atomic",
               "Every replica applies all operations of a multi under one zxid, or none of them if the multi failed.",
               std::move(tree), ReplicaDigests::kinds()) {}
@@ -34,8 +34,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> atomicMulti(SharedTree tree) {
-    return makeCheck<AtomicMulti>(std::move(tree));
+std::unique_ptr<Checker> atomicMulti(SharedTree tree) {
+    return makeChecker<AtomicMulti>(std::move(tree));
 }
 
 }  // namespace qs::check

@@ -8,12 +8,12 @@ namespace qs::check {
 
 namespace {
 
-class CommitConsistency : public Check {
+class CommitConsistency : public Checker {
 public:
     CommitConsistency()
-        : Check("Z-09", "Commit consistency",
-                "A node that serves in an epoch has delivered that epoch's entire initial history.",
-                trace::Kinds::of<trace::EpochEstablished, trace::ServingStarted>()) {}
+        : Checker("Z-09", "Commit consistency",
+                  "A node that serves in an epoch has delivered that epoch's entire initial history.",
+                  trace::Kinds::of<trace::EpochEstablished, trace::ServingStarted>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* established = trace::as<trace::EpochEstablished>(r)) {
@@ -34,8 +34,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> commitConsistency() {
-    return makeCheck<CommitConsistency>();
+std::unique_ptr<Checker> commitConsistency() {
+    return makeChecker<CommitConsistency>();
 }
 
 }  // namespace qs::check

@@ -2,7 +2,7 @@
 
 #include "engine/base/phrases.h"
 #include "engine/invariants/committed_order.h"
-#include "engine/invariants/log_check.h"
+#include "engine/invariants/log_checker.h"
 #include "engine/invariants/properties.h"
 
 namespace qs::check {
@@ -12,12 +12,12 @@ namespace {
 /// One case of removing a committed transaction is legal: the leader chooses TRUNC or SNAP for a learner while the
 /// transaction is uncommitted, and commits the transaction before the learner has removed it from its disk. A quorum
 /// must then hold the transaction without the learner's copy; the leader sends the learner a new one.
-class CommittedStays : public LogCheck {
+class CommittedStays : public LogChecker {
 public:
     explicit CommittedStays(const Membership& membership)
-        : LogCheck("Z-15", "Commit durability",
-                   "A TRUNC or SNAP never removes a transaction that was already committed when the leader chose it.",
-                   CommittedOrder::kinds() | trace::Kinds::of<trace::SyncChosen, trace::NodeKilled>()),
+        : LogChecker("Z-15", "Commit durability",
+                     "A TRUNC or SNAP never removes a transaction that was already committed when the leader chose it.",
+                     CommittedOrder::kinds() | trace::Kinds::of<trace::SyncChosen, trace::NodeKilled>()),
           m_membership(membership) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
@@ -58,8 +58,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> committedStays(const Membership& membership) {
-    return makeCheck<CommittedStays>(membership);
+std::unique_ptr<Checker> committedStays(const Membership& membership) {
+    return makeChecker<CommittedStays>(membership);
 }
 
 }  // namespace qs::check

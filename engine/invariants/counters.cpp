@@ -1,7 +1,7 @@
 #include "engine/base/phrases.h"
 #include "engine/invariants/properties.h"
 #include "engine/invariants/replica_digests.h"
-#include "engine/invariants/tree_check.h"
+#include "engine/invariants/tree_checker.h"
 
 namespace qs::check {
 
@@ -10,13 +10,13 @@ namespace {
 /// Judges the replicas' znodes by the digest of the tree, which covers the versions and zxids of all znodes except
 /// those below /zookeeper. These are exempt from the property, because servers write configuration and quota usage
 /// there without a transaction.
-class Counters : public TreeCheck {
+class Counters : public TreeChecker {
 public:
     explicit Counters(SharedTree tree)
-        : TreeCheck("S-06", "Znode versions",
-                    "Each change increments the corresponding version, cversion or aversion by one. On every replica, "
-                    "mzxid and pzxid are the zxids of the last data change and the last child change.",
-                    std::move(tree), ReplicaDigests::kinds()) {}
+        : TreeChecker("S-06", "Znode versions",
+                      "Each change increments the corresponding version, cversion or aversion by one. On every "
+                      "replica, mzxid and pzxid are the zxids of the last data change and the last child change.",
+                      std::move(tree), ReplicaDigests::kinds()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
@@ -43,8 +43,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> countersOfZnodes(SharedTree tree) {
-    return makeCheck<Counters>(std::move(tree));
+std::unique_ptr<Checker> countersOfZnodes(SharedTree tree) {
+    return makeChecker<Counters>(std::move(tree));
 }
 
 }  // namespace qs::check

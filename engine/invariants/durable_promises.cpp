@@ -1,18 +1,18 @@
 #include "engine/base/phrases.h"
-#include "engine/invariants/log_check.h"
+#include "engine/invariants/log_checker.h"
 #include "engine/invariants/properties.h"
 
 namespace qs::check {
 
 namespace {
 
-class DurablePromises : public LogCheck {
+class DurablePromises : public LogChecker {
 public:
     DurablePromises()
-        : LogCheck("Z-13", "Durable epochs",
-                   "Persisted epochs never decrease, neither the log nor currentEpoch is ahead of acceptedEpoch, and a "
-                   "node can always restart from its disk.",
-                   trace::Kinds::of<trace::DiskFailed>()) {}
+        : LogChecker("Z-13", "Durable epochs",
+                     "Persisted epochs never decrease, neither the log nor currentEpoch is ahead of acceptedEpoch, and "
+                     "a node can always restart from its disk.",
+                     trace::Kinds::of<trace::DiskFailed>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* failed = trace::as<trace::DiskFailed>(r); failed && failed->unreadable)
@@ -40,8 +40,8 @@ public:
 
 }  // namespace
 
-std::unique_ptr<Check> durablePromises() {
-    return makeCheck<DurablePromises>();
+std::unique_ptr<Checker> durablePromises() {
+    return makeChecker<DurablePromises>();
 }
 
 }  // namespace qs::check

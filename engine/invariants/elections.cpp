@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "engine/base/phrases.h"
-#include "engine/invariants/log_check.h"
+#include "engine/invariants/log_checker.h"
 #include "engine/invariants/properties.h"
 
 namespace qs::check {
@@ -13,13 +13,13 @@ namespace {
 using trace::Phase;
 using trace::Role;
 
-class Elections : public LogCheck {
+class Elections : public LogChecker {
 public:
     Elections(const Membership& membership, const TimeLimits& limits)
-        : LogCheck("Z-20", "Elections",
-                   "A node votes for itself with its persisted epoch and zxid, and leads only with a quorum of "
-                   "matching votes. Rounds increase, and no node follows a non-leader for longer than initLimit.",
-                   trace::Kinds::all()),
+        : LogChecker("Z-20", "Elections",
+                     "A node votes for itself with its persisted epoch and zxid, and leads only with a quorum of "
+                     "matching votes. Rounds increase, and no node follows a non-leader for longer than initLimit.",
+                     trace::Kinds::all()),
           m_membership(membership),
           m_limits(limits) {}
 
@@ -176,8 +176,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> elections(const Membership& membership, const TimeLimits& limits) {
-    return makeCheck<Elections>(membership, limits);
+std::unique_ptr<Checker> elections(const Membership& membership, const TimeLimits& limits) {
+    return makeChecker<Elections>(membership, limits);
 }
 
 }  // namespace qs::check

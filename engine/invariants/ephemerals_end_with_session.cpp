@@ -4,27 +4,27 @@
 #include "engine/base/phrases.h"
 #include "engine/invariants/properties.h"
 #include "engine/invariants/replica_digests.h"
-#include "engine/invariants/tree_check.h"
+#include "engine/invariants/tree_checker.h"
 
 namespace qs::check {
 
 namespace {
 
 /// Derives the ephemerals of each session from the committed transactions, without the engine's tree.
-class EphemeralsEndWithSession : public TreeCheck {
+class EphemeralsEndWithSession : public TreeChecker {
 public:
     explicit EphemeralsEndWithSession(SharedTree tree)
-        : TreeCheck("S-09", "Ephemeral cleanup",
-                    "Closing a session deletes exactly that session's ephemeral znodes, in one transaction, on every "
-                    "replica.",
-                    std::move(tree), ReplicaDigests::kinds()) {}
+        : TreeChecker("S-09", "Ephemeral cleanup",
+                      "Closing a session deletes exactly that session's ephemeral znodes, in one transaction, on every "
+                      "replica.",
+                      std::move(tree), ReplicaDigests::kinds()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
         forEachFresh(r, [&](const CommittedTree::Step& step) {
             const tree::Txn& txn = *tables.txn(step.txn);
             if (const auto* close = std::get_if<tree::CloseSessionTxn>(&txn.body)) {
-                judge(r, txn, *close);
+                verify(r, txn, *close);
             } else {
                 note(txn);
             }
@@ -58,7 +58,7 @@ private:
         }
     }
 
-    void judge(const trace::Record& r, const tree::Txn& txn, const tree::CloseSessionTxn& close) {
+    void verify(const trace::Record& r, const tree::Txn& txn, const tree::CloseSessionTxn& close) {
         const Paths own = std::move(m_owned[txn.session]);
         m_owned.erase(txn.session);
         const Paths named(close.paths.begin(), close.paths.end());
@@ -77,8 +77,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> ephemeralsEndWithSession(SharedTree tree) {
-    return makeCheck<EphemeralsEndWithSession>(std::move(tree));
+std::unique_ptr<Checker> ephemeralsEndWithSession(SharedTree tree) {
+    return makeChecker<EphemeralsEndWithSession>(std::move(tree));
 }
 
 }  // namespace qs::check

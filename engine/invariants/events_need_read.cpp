@@ -5,7 +5,7 @@
 #include "engine/invariants/identities.h"
 #include "engine/invariants/properties.h"
 #include "engine/invariants/read_only_servers.h"
-#include "engine/invariants/tree_check.h"
+#include "engine/invariants/tree_checker.h"
 
 namespace qs::check {
 
@@ -15,15 +15,15 @@ namespace {
 /// client needs READ on the znode that the event names, by the ACL before the change or by the ACL after it. An event
 /// about a znode that existed neither before nor after the change is not judged: setWatches sends such events for
 /// znodes that are gone.
-class EventsNeedRead : public TreeCheck {
+class EventsNeedRead : public TreeChecker {
 public:
     explicit EventsNeedRead(SharedTree tree)
-        : TreeCheck("S-16", "Watch events need READ",
-                    "A client never receives a watch event for a znode that it may not read, either on a change or "
-                    "after reconnecting.",
-                    std::move(tree),
-                    ReadOnlyServers::kinds() | ConnectionIdentities::kinds() |
-                        trace::Kinds::of<trace::Applied, trace::TreeReset, trace::WatchFired>()) {}
+        : TreeChecker("S-16", "Watch events need READ",
+                      "A client never receives a watch event for a znode that it may not read, either on a change or "
+                      "after reconnecting.",
+                      std::move(tree),
+                      ReadOnlyServers::kinds() | ConnectionIdentities::kinds() |
+                          trace::Kinds::of<trace::Applied, trace::TreeReset, trace::WatchFired>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
@@ -34,12 +34,12 @@ public:
         } else if (const auto* reset = trace::as<trace::TreeReset>(r)) {
             m_standsAt[r.node] = reset->zxid;
         } else if (const auto* fired = trace::as<trace::WatchFired>(r)) {
-            if (!m_readOnly.contains(r.node)) judge(r, *fired, tables.text(fired->path));
+            if (!m_readOnly.contains(r.node)) verify(r, *fired, tables.text(fired->path));
         }
     }
 
 private:
-    void judge(const trace::Record& r, const trace::WatchFired& fired, const std::string& path) {
+    void verify(const trace::Record& r, const trace::WatchFired& fired, const std::string& path) {
         const Zxid at = m_standsAt[r.node];
         std::vector<const CommittedTree::Node*> states = m_tree->between(path, CommittedTree::before(at), at);
         states.push_back(m_tree->find(path, CommittedTree::before(at)));
@@ -63,8 +63,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> eventsNeedRead(SharedTree tree) {
-    return makeCheck<EventsNeedRead>(std::move(tree));
+std::unique_ptr<Checker> eventsNeedRead(SharedTree tree) {
+    return makeChecker<EventsNeedRead>(std::move(tree));
 }
 
 }  // namespace qs::check

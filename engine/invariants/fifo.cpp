@@ -12,14 +12,14 @@ namespace {
 
 /// Judges quorum connections only. On the election channel a newer vote replaces an older one, and loss and repetition
 /// are legal.
-class Fifo : public Check {
+class Fifo : public Checker {
 public:
     Fifo()
-        : Check("Z-22", "FIFO channels",
-                "The messages received on a connection are a prefix of those sent, in order. Nothing is received after "
-                "the connection closes.",
-                trace::Kinds::of<trace::MessageSent, trace::MessageReceived, trace::MessageDropped,
-                                 trace::MessageRepeated, trace::ConnectionClosed>()) {}
+        : Checker("Z-22", "FIFO channels",
+                  "The messages received on a connection are a prefix of those sent, in order. Nothing is received "
+                  "after the connection closes.",
+                  trace::Kinds::of<trace::MessageSent, trace::MessageReceived, trace::MessageDropped,
+                                   trace::MessageRepeated, trace::ConnectionClosed>()) {}
 
     void observe(const trace::Record& r, const trace::Tables&) override {
         if (const auto* sent = trace::as<trace::MessageSent>(r)) {
@@ -99,8 +99,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> fifo() {
-    return makeCheck<Fifo>();
+std::unique_ptr<Checker> fifo() {
+    return makeChecker<Fifo>();
 }
 
 }  // namespace qs::check

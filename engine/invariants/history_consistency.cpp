@@ -2,7 +2,7 @@
 #include <map>
 
 #include "engine/base/phrases.h"
-#include "engine/invariants/log_check.h"
+#include "engine/invariants/log_checker.h"
 #include "engine/invariants/properties.h"
 
 namespace qs::check {
@@ -12,10 +12,10 @@ namespace {
 /// A leader counts as synchronised from its synchronisation phase on, a follower from its ack of NEWLEADER, both until
 /// they are LOOKING again or killed. Two prospective leaders may have the same epoch, so only nodes with the same epoch
 /// and the same leader are compared.
-class HistoryConsistency : public LogCheck {
+class HistoryConsistency : public LogChecker {
 public:
     explicit HistoryConsistency(const Membership& membership)
-        : LogCheck(
+        : LogChecker(
               "Z-10", "History consistency",
               "If two voters are synchronized with the same leader, the durable log of one is a prefix of the other's.",
               trace::Kinds::of<trace::RoleChanged, trace::MessageSent, trace::NodeKilled>()),
@@ -24,14 +24,14 @@ public:
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (!r.node || !m_membership.voters.contains(r.node)) return;
         if (m_disks->observe(r, tables)) {
-            judge(r, tables);
+            verify(r, tables);
         } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
             onRole(r, *role, tables);
         } else if (const auto* sent = trace::as<trace::MessageSent>(r)) {
             const bool ofNewLeader = sent->kind == trace::MessageKind::Ack && sent->zxid().counter() == 0;
             if (!ofNewLeader) return;
             m_synced.insert_or_assign(r.node, std::pair(sent->zxid().epoch(), sent->to));
-            judge(r, tables);
+            verify(r, tables);
         } else if (trace::as<trace::NodeKilled>(r)) {
             m_synced.erase(r.node);
         }
@@ -42,10 +42,10 @@ private:
         if (role.role == trace::Role::Looking) m_synced.erase(r.node);
         if (role.role != trace::Role::Leading || role.phase != trace::Phase::Synchronization) return;
         m_synced.insert_or_assign(r.node, std::pair(role.epoch, r.node));
-        judge(r, tables);
+        verify(r, tables);
     }
 
-    void judge(const trace::Record& r, const trace::Tables& tables) {
+    void verify(const trace::Record& r, const trace::Tables& tables) {
         const auto mine = m_synced.find(r.node);
         if (mine == m_synced.end()) return;
         for (const auto& [other, with] : m_synced) {
@@ -69,8 +69,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> historyConsistency(const Membership& membership) {
-    return makeCheck<HistoryConsistency>(membership);
+std::unique_ptr<Checker> historyConsistency(const Membership& membership) {
+    return makeChecker<HistoryConsistency>(membership);
 }
 
 }  // namespace qs::check

@@ -9,11 +9,11 @@ namespace {
 
 /// Equal TxnRefs mean equal contents, so the check also finds a transaction whose zxid was proposed with another
 /// content.
-class Integrity : public Check {
+class Integrity : public Checker {
 public:
     Integrity()
-        : Check("Z-02", "Integrity", "A node delivers a transaction only if the leader of its epoch proposed it.",
-                trace::Kinds::of<trace::Proposed, trace::Applied>() | FirstRead::kinds()) {}
+        : Checker("Z-02", "Integrity", "A node delivers a transaction only if the leader of its epoch proposed it.",
+                  trace::Kinds::of<trace::Proposed, trace::Applied>() | FirstRead::kinds()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* proposed = trace::as<trace::Proposed>(r)) {
@@ -34,8 +34,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> integrity() {
-    return makeCheck<Integrity>();
+std::unique_ptr<Checker> integrity() {
+    return makeChecker<Integrity>();
 }
 
 }  // namespace qs::check

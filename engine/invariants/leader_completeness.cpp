@@ -9,13 +9,13 @@ namespace qs::check {
 namespace {
 
 /// Compares each epoch with its neighbours only; that suffices, because the prefix relation is transitive.
-class LeaderCompleteness : public Check {
+class LeaderCompleteness : public Checker {
 public:
     LeaderCompleteness()
-        : Check("Z-08", "Leader completeness",
-                "Every transaction committed in an epoch is in the initial history of all later epochs, even if it is "
-                "committed late.",
-                trace::Kinds::of<trace::EpochEstablished, trace::Committed>()) {}
+        : Checker("Z-08", "Leader completeness",
+                  "Every transaction committed in an epoch is in the initial history of all later epochs, even if it "
+                  "is committed late.",
+                  trace::Kinds::of<trace::EpochEstablished, trace::Committed>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* established = trace::as<trace::EpochEstablished>(r)) {
@@ -28,21 +28,21 @@ public:
 private:
     void onEstablished(const trace::Record& r, const trace::EpochEstablished& e, const trace::Tables& tables) {
         auto later = m_initial.upper_bound(e.epoch);
-        if (later != m_initial.end()) judge(r, e.txn, *later, tables);
+        if (later != m_initial.end()) verify(r, e.txn, *later, tables);
         const auto earlier = m_initial.lower_bound(e.epoch);
-        if (earlier != m_initial.begin()) judge(r, std::prev(earlier)->second, {e.epoch, e.txn}, tables);
+        if (earlier != m_initial.begin()) verify(r, std::prev(earlier)->second, {e.epoch, e.txn}, tables);
         // Something is committed in this very epoch only if its number comes again, after the loss of a disk.
         const auto committed = m_committed.upper_bound(e.epoch);
-        if (committed != m_committed.begin()) judge(r, std::prev(committed)->second, {e.epoch, e.txn}, tables);
+        if (committed != m_committed.begin()) verify(r, std::prev(committed)->second, {e.epoch, e.txn}, tables);
         m_initial.try_emplace(e.epoch, e.txn);
     }
     void onCommitted(const trace::Record& r, const trace::Committed& e, const trace::Tables& tables) {
         const auto later = m_initial.upper_bound(e.zxid.epoch());
-        if (later != m_initial.end()) judge(r, e.txn, *later, tables);
+        if (later != m_initial.end()) verify(r, e.txn, *later, tables);
         m_committed[e.zxid.epoch()] = e.txn;
     }
-    void judge(const trace::Record& r, trace::TxnRef must, const std::pair<Epoch, trace::TxnRef>& initial,
-               const trace::Tables& tables) {
+    void verify(const trace::Record& r, trace::TxnRef must, const std::pair<Epoch, trace::TxnRef>& initial,
+                const trace::Tables& tables) {
         evaluated(static_cast<bool>(must));
         if (isPrefix(must, initial.second, tables)) return;
         violated(r, say<Phrase::EpochWithoutCommitted>(initial.first, tables.zxid(must), txnName(must, tables)));
@@ -54,8 +54,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> leaderCompleteness() {
-    return makeCheck<LeaderCompleteness>();
+std::unique_ptr<Checker> leaderCompleteness() {
+    return makeChecker<LeaderCompleteness>();
 }
 
 }  // namespace qs::check

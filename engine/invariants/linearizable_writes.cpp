@@ -5,7 +5,7 @@
 #include "engine/invariants/opcodes.h"
 #include "engine/invariants/properties.h"
 #include "engine/invariants/read_only_servers.h"
-#include "engine/invariants/tree_check.h"
+#include "engine/invariants/tree_checker.h"
 #include "engine/zookeeper/tree/content_hash.h"
 
 namespace qs::check {
@@ -15,15 +15,15 @@ namespace {
 /// The zxid in a reply gives the place of the write in the order of all writes, so the check need not search for an
 /// order. The check uses the times at which the server receives a call and sends the reply. These times lie within the
 /// interval that the client sees, so they order more pairs of writes than the client's times would.
-class LinearizableWrites : public TreeCheck {
+class LinearizableWrites : public TreeChecker {
 public:
     explicit LinearizableWrites(SharedTree tree)
-        : TreeCheck("S-01", "Linearizable writes",
-                    "Every write response matches a committed transaction. A write that starts after another has "
-                    "completed gets a higher zxid.",
-                    std::move(tree),
-                    ReadOnlyServers::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn,
-                                                                trace::ClientDisconnected, trace::Proposed>()) {}
+        : TreeChecker("S-01", "Linearizable writes",
+                      "Every write response matches a committed transaction. A write that starts after another has "
+                      "completed gets a higher zxid.",
+                      std::move(tree),
+                      ReadOnlyServers::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn,
+                                                                  trace::ClientDisconnected, trace::Proposed>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
@@ -33,7 +33,7 @@ public:
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
             const auto it = m_calls.find({response->connection, response->xid});
             if (it == m_calls.end() || !opcode::writes(response->opcode)) return;
-            if (!m_readOnly.contains(r.node)) judge(r, *response, it->second, tables);
+            if (!m_readOnly.contains(r.node)) verify(r, *response, it->second, tables);
             m_calls.erase(it);
         } else if (const auto* proposed = trace::as<trace::Proposed>(r)) {
             m_proposed = std::max(m_proposed, proposed->zxid);
@@ -49,8 +49,8 @@ private:
         Zxid proposed;   ///< highest zxid proposed before the call
     };
 
-    void judge(const trace::Record& r, const trace::ClientReturn& response, const Call& before,
-               const trace::Tables& tables) {
+    void verify(const trace::Record& r, const trace::ClientReturn& response, const Call& before,
+                const trace::Tables& tables) {
         evaluated(before.completed > Zxid{});
         const std::string what = trace::opcodeName(response.opcode);
         if (response.zxid <= before.completed) {
@@ -101,8 +101,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> linearizableWrites(SharedTree tree) {
-    return makeCheck<LinearizableWrites>(std::move(tree));
+std::unique_ptr<Checker> linearizableWrites(SharedTree tree) {
+    return makeChecker<LinearizableWrites>(std::move(tree));
 }
 
 }  // namespace qs::check

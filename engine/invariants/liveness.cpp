@@ -18,17 +18,17 @@ namespace {
 /// received by the previous deadline. If the core serves with equal data and without an open request before the first
 /// deadline, the check counts as evaluated at once. If messages or disks take so long that initLimit or syncLimit
 /// cannot be kept, nothing is promised.
-class Liveness : public Check {
+class Liveness : public Checker {
 public:
     Liveness(const Membership& membership, const TimeLimits& limits)
-        : Check("Z-23", "Liveness",
-                "Once a quorum is free of faults and outside interference, it elects a leader in bounded time, its "
-                "members converge, and every request gets a response."),
+        : Checker("Z-23", "Liveness",
+                  "Once a quorum is free of faults and outside interference, it elects a leader in bounded time, its "
+                  "members converge, and every request gets a response."),
           m_faults(membership),
           m_limits(limits) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
-        if (r.at > m_due) judge(r, tables);
+        if (r.at > m_due) verify(r, tables);
         const bool disturbed = m_faults.observe(r, tables);
         measure(r);
         measureDisk(r);
@@ -166,16 +166,16 @@ private:
         return out;
     }
 
-    void judge(const trace::Record& r, const trace::Tables& tables) {
+    void verify(const trace::Record& r, const trace::Tables& tables) {
         if (m_core.empty() || !canKeepLeader()) {
             evaluated(false);
             m_done = true;
             m_due = VirtualTime::never();
         } else if (m_second) {
-            judgeSecond(r, tables);
+            checkProgress(r, tables);
             begin(leaderOfCore());
         } else {
-            judgeFirst(r);
+            checkElected(r);
         }
     }
     /// Begins the period up to the next deadline. Without a leader there is no next deadline: the violation is already
@@ -187,7 +187,7 @@ private:
         m_left.clear();
         m_gaveUp.clear();
     }
-    void judgeFirst(const trace::Record& r) {
+    void checkElected(const trace::Record& r) {
         evaluated(true);
         m_done = true;
         m_second = true;
@@ -197,7 +197,7 @@ private:
         }
         begin(leader);
     }
-    void judgeSecond(const trace::Record& r, const trace::Tables& tables) {
+    void checkProgress(const trace::Record& r, const trace::Tables& tables) {
         evaluated(true);
         const VirtualTime since = m_faults.quietSince();
         for (const NodeId n : m_core.nodes()) {
@@ -235,8 +235,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> liveness(const Membership& membership, const TimeLimits& limits) {
-    return makeCheck<Liveness>(membership, limits);
+std::unique_ptr<Checker> liveness(const Membership& membership, const TimeLimits& limits) {
+    return makeChecker<Liveness>(membership, limits);
 }
 
 }  // namespace qs::check

@@ -3,7 +3,7 @@
 #include <optional>
 
 #include "engine/base/phrases.h"
-#include "engine/invariants/log_check.h"
+#include "engine/invariants/log_checker.h"
 #include "engine/invariants/properties.h"
 #include "engine/zookeeper/tree/tree.h"
 
@@ -15,13 +15,13 @@ namespace {
 /// transactions that still wait for their fsync, because a commit may come before the node's own fsync. The check
 /// builds no tree: each transaction names the one before it and carries the digest of the tree after it, so a replay
 /// gives the digest of its last transaction.
-class MemoryIsDisk : public LogCheck {
+class MemoryIsDisk : public LogChecker {
 public:
     MemoryIsDisk()
-        : LogCheck("Z-18", "Memory matches log",
-                   "When a node starts serving, its in-memory tree equals the result of replaying its log.",
-                   trace::Kinds::of<trace::Persisted, trace::TxnLogged, trace::NodeKilled, trace::ServingStarted,
-                                    trace::DiskLost>()) {}
+        : LogChecker("Z-18", "Memory matches log",
+                     "When a node starts serving, its in-memory tree equals the result of replaying its log.",
+                     trace::Kinds::of<trace::Persisted, trace::TxnLogged, trace::NodeKilled, trace::ServingStarted,
+                                      trace::DiskLost>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_disks->observe(r, tables);
@@ -78,8 +78,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> memoryIsDisk() {
-    return makeCheck<MemoryIsDisk>();
+std::unique_ptr<Checker> memoryIsDisk() {
+    return makeChecker<MemoryIsDisk>();
 }
 
 }  // namespace qs::check

@@ -94,11 +94,11 @@ private:
 /// because they depend on the content: a LEADERINFO with an epoch below the accepted one, and a TRUNC that the
 /// receiver's log contradicts. On the election channel a LOOKING node must refuse a vote whose sender or candidate is
 /// no voter. A node with a leader must answer the vote of a LOOKING node, and refuse any other vote.
-class MessageLegality : public Check {
+class MessageLegality : public Checker {
 public:
     explicit MessageLegality(const Membership& membership)
-        : Check("Z-21", "Message legality",
-                "Every message is valid in its receiver's current state, and no message is silently ignored."),
+        : Checker("Z-21", "Message legality",
+                  "Every message is valid in its receiver's current state, and no message is silently ignored."),
           m_membership(membership),
           m_nodes(static_cast<std::size_t>(NodeId::Max) + 1) {}
 
@@ -251,8 +251,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> messageLegality(const Membership& membership) {
-    return makeCheck<MessageLegality>(membership);
+std::unique_ptr<Checker> messageLegality(const Membership& membership) {
+    return makeChecker<MessageLegality>(membership);
 }
 
 }  // namespace qs::check

@@ -6,7 +6,7 @@
 #include "engine/invariants/opcodes.h"
 #include "engine/invariants/properties.h"
 #include "engine/invariants/read_only_servers.h"
-#include "engine/invariants/tree_check.h"
+#include "engine/invariants/tree_checker.h"
 
 namespace qs::check {
 
@@ -16,16 +16,16 @@ namespace {
 /// exists watch on a znode created and deleted while the client was away, for a persistent watch, and for a znode that
 /// the client may not read. ZooKeeper 3.8.6 does send an event in the last case (verification.md 2, notes on S-14 and
 /// S-16).
-class NoEventLost : public TreeCheck {
+class NoEventLost : public TreeChecker {
 public:
     explicit NoEventLost(SharedTree tree)
-        : TreeCheck("S-14", "No lost watch events",
-                    "When a client reconnects and restores its watches, each watch fires if the client missed a "
-                    "change, and is set again otherwise.",
-                    std::move(tree),
-                    ReadOnlyServers::kinds() | ConnectionIdentities::kinds() |
-                        trace::Kinds::of<trace::WatchRestored, trace::WatchSet, trace::WatchFired, trace::ClientReturn,
-                                         trace::ClientDisconnected>()) {}
+        : TreeChecker("S-14", "No lost watch events",
+                      "When a client reconnects and restores its watches, each watch fires if the client missed a "
+                      "change, and is set again otherwise.",
+                      std::move(tree),
+                      ReadOnlyServers::kinds() | ConnectionIdentities::kinds() |
+                          trace::Kinds::of<trace::WatchRestored, trace::WatchSet, trace::WatchFired,
+                                           trace::ClientReturn, trace::ClientDisconnected>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
@@ -38,7 +38,7 @@ public:
         } else if (const auto* fired = trace::as<trace::WatchFired>(r)) {
             settle(fired->connection, fired->path, Outcome::Fired);
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
-            if (opcode::setsWatches(response->opcode) && !m_readOnly.contains(r.node)) judge(r, *response, tables);
+            if (opcode::setsWatches(response->opcode) && !m_readOnly.contains(r.node)) verify(r, *response, tables);
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
             m_replays.erase(gone->connection);
         }
@@ -58,15 +58,15 @@ private:
         if (last.watch.path == path && !last.outcome) last.outcome = outcome;
     }
 
-    void judge(const trace::Record& r, const trace::ClientReturn& response, const trace::Tables& tables) {
+    void verify(const trace::Record& r, const trace::ClientReturn& response, const trace::Tables& tables) {
         const auto it = m_replays.find(response.connection);
         if (it == m_replays.end()) return;
         for (const Named& named : it->second)
-            judgeOne(r, response, named, tables.text(named.watch.path));
+            checkOne(r, response, named, tables.text(named.watch.path));
         m_replays.erase(it);
     }
 
-    void judgeOne(const trace::Record& r, const trace::ClientReturn& response, const Named& named,
+    void checkOne(const trace::Record& r, const trace::ClientReturn& response, const Named& named,
                   const std::string& path) {
         if (isSystem(path)) return;
         const CommittedTree::Node* node = m_tree->find(path, response.zxid);
@@ -105,8 +105,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> noEventLost(SharedTree tree) {
-    return makeCheck<NoEventLost>(std::move(tree));
+std::unique_ptr<Checker> noEventLost(SharedTree tree) {
+    return makeChecker<NoEventLost>(std::move(tree));
 }
 
 }  // namespace qs::check

@@ -1,15 +1,15 @@
 #include "engine/base/phrases.h"
-#include "engine/invariants/log_check.h"
+#include "engine/invariants/log_checker.h"
 #include "engine/invariants/properties.h"
 
 namespace qs::check {
 
 namespace {
 
-class NoHole : public LogCheck {
+class NoHole : public LogChecker {
 public:
     NoHole()
-        : LogCheck(
+        : LogChecker(
               "Z-17", "No log gaps",
               "In every durable log, each transaction directly follows its predecessor in the proposing leader's log.",
               {}) {}
@@ -30,8 +30,8 @@ public:
 
 }  // namespace
 
-std::unique_ptr<Check> noHole() {
-    return makeCheck<NoHole>();
+std::unique_ptr<Checker> noHole() {
+    return makeChecker<NoHole>();
 }
 
 }  // namespace qs::check

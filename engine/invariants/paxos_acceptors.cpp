@@ -7,22 +7,23 @@ namespace qs::check {
 namespace {
 
 /// Base class of the checks that compare the messages of an acceptor with its votes.
-class AcceptorCheck : public Check {
+class AcceptorChecker : public Checker {
 protected:
-    AcceptorCheck(std::string_view id, std::string_view name, std::string_view description, const PaxosRules& rules)
-        : Check(id, name, description, PaxosVotes::kinds() | trace::Kinds::of<trace::MessageSent>()), m_rules(rules) {}
+    AcceptorChecker(std::string_view id, std::string_view name, std::string_view description, const PaxosRules& rules)
+        : Checker(id, name, description, PaxosVotes::kinds() | trace::Kinds::of<trace::MessageSent>()),
+          m_rules(rules) {}
 
     PaxosRules m_rules;
     PaxosVotes m_votes;
 };
 
-class PromisesRise : public AcceptorCheck {
+class PromisesRise : public AcceptorChecker {
 public:
     explicit PromisesRise(const PaxosRules& rules)
-        : AcceptorCheck("P-03", "Monotonic promises",
-                        "An acceptor's promised ballot never decreases, even across restarts. It sends a promise only "
-                        "after persisting it.",
-                        rules) {}
+        : AcceptorChecker("P-03", "Monotonic promises",
+                          "An acceptor's promised ballot never decreases, even across restarts. It sends a promise "
+                          "only after persisting it.",
+                          rules) {}
 
     void observe(const trace::Record& r, const trace::Tables&) override {
         const Ballot before = m_votes.of(r.node).promised;
@@ -39,13 +40,13 @@ public:
     }
 };
 
-class AcceptsNothingLower : public AcceptorCheck {
+class AcceptsNothingLower : public AcceptorChecker {
 public:
     explicit AcceptsNothingLower(const PaxosRules& rules)
-        : AcceptorCheck("P-04", "Promises are honored",
-                        "An acceptor never accepts a ballot lower than one it has promised or accepted. It reports an "
-                        "acceptance only after persisting it.",
-                        rules) {}
+        : AcceptorChecker("P-04", "Promises are honored",
+                          "An acceptor never accepts a ballot lower than one it has promised or accepted. It reports "
+                          "an acceptance only after persisting it.",
+                          rules) {}
 
     void observe(const trace::Record& r, const trace::Tables&) override {
         const PaxosVotes::Acceptor& before = m_votes.of(r.node);
@@ -71,13 +72,13 @@ public:
 
 /// A promise may be under way while its acceptor accepts in the same ballot or in a higher one, so only proposals below
 /// the ballot count.
-class PromisesTellAll : public AcceptorCheck {
+class PromisesTellAll : public AcceptorChecker {
 public:
     explicit PromisesTellAll(const PaxosRules& rules)
-        : AcceptorCheck("P-07", "Accurate promises",
-                        "A promise reports the highest-numbered proposal that the acceptor has accepted below that "
-                        "ballot, and never one it has not accepted.",
-                        rules) {}
+        : AcceptorChecker("P-07", "Accurate promises",
+                          "A promise reports the highest-numbered proposal that the acceptor has accepted below that "
+                          "ballot, and never one it has not accepted.",
+                          rules) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_votes.observe(r);
@@ -100,13 +101,13 @@ public:
 };
 
 /// Promises from before the start that found the damage may still be repeated; those of higher ballots are new.
-class LostVotesAreTold : public AcceptorCheck {
+class LostVotesAreTold : public AcceptorChecker {
 public:
     explicit LostVotesAreTold(const PaxosRules& rules)
-        : AcceptorCheck("P-12", "Lost state is reported",
-                        "An acceptor that cannot read its accepted proposal reports this, rather than claiming to have "
-                        "accepted nothing.",
-                        rules) {}
+        : AcceptorChecker("P-12", "Lost state is reported",
+                          "An acceptor that cannot read its accepted proposal reports this, rather than claiming to "
+                          "have accepted nothing.",
+                          rules) {}
 
     void observe(const trace::Record& r, const trace::Tables&) override {
         m_votes.observe(r);
@@ -123,17 +124,17 @@ public:
 
 }  // namespace
 
-std::unique_ptr<Check> promisesRise(const PaxosRules& rules) {
-    return makeCheck<PromisesRise>(rules);
+std::unique_ptr<Checker> promisesRise(const PaxosRules& rules) {
+    return makeChecker<PromisesRise>(rules);
 }
-std::unique_ptr<Check> acceptsNothingLower(const PaxosRules& rules) {
-    return makeCheck<AcceptsNothingLower>(rules);
+std::unique_ptr<Checker> acceptsNothingLower(const PaxosRules& rules) {
+    return makeChecker<AcceptsNothingLower>(rules);
 }
-std::unique_ptr<Check> promisesTellAll(const PaxosRules& rules) {
-    return makeCheck<PromisesTellAll>(rules);
+std::unique_ptr<Checker> promisesTellAll(const PaxosRules& rules) {
+    return makeChecker<PromisesTellAll>(rules);
 }
-std::unique_ptr<Check> lostVotesAreTold(const PaxosRules& rules) {
-    return makeCheck<LostVotesAreTold>(rules);
+std::unique_ptr<Checker> lostVotesAreTold(const PaxosRules& rules) {
+    return makeChecker<LostVotesAreTold>(rules);
 }
 
 }  // namespace qs::check

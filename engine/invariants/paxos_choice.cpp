@@ -31,10 +31,11 @@ private:
     std::set<Value> m_values;
 };
 
-class OneValue : public Check {
+class OneValue : public Checker {
 public:
     explicit OneValue(const PaxosRules& rules)
-        : Check("P-01", "Single value", "At most one value is ever chosen.", trace::Kinds::of<trace::ValueAccepted>()),
+        : Checker("P-01", "Single value", "At most one value is ever chosen.",
+                  trace::Kinds::of<trace::ValueAccepted>()),
           m_chosen(rules) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
@@ -52,11 +53,11 @@ private:
     std::optional<Value> m_first;
 };
 
-class ChosenWasProposed : public Check {
+class ChosenWasProposed : public Checker {
 public:
     explicit ChosenWasProposed(const PaxosRules& rules)
-        : Check("P-02", "Validity", "Only a value that a client has submitted to a proposer can be chosen.",
-                trace::Kinds::of<trace::ValueOffered, trace::ValueAccepted>()),
+        : Checker("P-02", "Validity", "Only a value that a client has submitted to a proposer can be chosen.",
+                  trace::Kinds::of<trace::ValueOffered, trace::ValueAccepted>()),
           m_chosen(rules) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
@@ -74,13 +75,13 @@ private:
 };
 
 /// A node may forget what it has learned, and learn it again.
-class LearnsTheChosen : public Check {
+class LearnsTheChosen : public Checker {
 public:
     explicit LearnsTheChosen(const PaxosRules& rules)
-        : Check("P-08", "Learner safety",
-                "A node learns a value only after it has been chosen, and never learns a different one, even after a "
-                "restart.",
-                trace::Kinds::of<trace::ValueAccepted, trace::ValueLearned>()),
+        : Checker("P-08", "Learner safety",
+                  "A node learns a value only after it has been chosen, and never learns a different one, even after a "
+                  "restart.",
+                  trace::Kinds::of<trace::ValueAccepted, trace::ValueLearned>()),
           m_rules(rules),
           m_chosen(rules) {}
 
@@ -106,14 +107,14 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> oneValue(const PaxosRules& rules) {
-    return makeCheck<OneValue>(rules);
+std::unique_ptr<Checker> oneValue(const PaxosRules& rules) {
+    return makeChecker<OneValue>(rules);
 }
-std::unique_ptr<Check> chosenWasProposed(const PaxosRules& rules) {
-    return makeCheck<ChosenWasProposed>(rules);
+std::unique_ptr<Checker> chosenWasProposed(const PaxosRules& rules) {
+    return makeChecker<ChosenWasProposed>(rules);
 }
-std::unique_ptr<Check> learnsTheChosen(const PaxosRules& rules) {
-    return makeCheck<LearnsTheChosen>(rules);
+std::unique_ptr<Checker> learnsTheChosen(const PaxosRules& rules) {
+    return makeChecker<LearnsTheChosen>(rules);
 }
 
 }  // namespace qs::check

@@ -10,21 +10,21 @@ namespace qs::check {
 
 namespace {
 
-class OneValueABallot : public Check {
+class OneValueABallot : public Checker {
 public:
     OneValueABallot()
-        : Check("P-05", "One value per ballot", "All proposals with the same ballot have the same value.",
-                trace::Kinds::of<trace::ValueProposed, trace::ValueAccepted>()) {}
+        : Checker("P-05", "One value per ballot", "All proposals with the same ballot have the same value.",
+                  trace::Kinds::of<trace::ValueProposed, trace::ValueAccepted>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* proposed = trace::as<trace::ValueProposed>(r))
-            judge(r, proposed->ballot, proposed->value, tables);
+            verify(r, proposed->ballot, proposed->value, tables);
         if (const auto* accepted = trace::as<trace::ValueAccepted>(r))
-            judge(r, accepted->ballot, accepted->value, tables);
+            verify(r, accepted->ballot, accepted->value, tables);
     }
 
 private:
-    void judge(const trace::Record& r, Ballot ballot, trace::TextRef value, const trace::Tables& tables) {
+    void verify(const trace::Record& r, Ballot ballot, trace::TextRef value, const trace::Tables& tables) {
         const auto [first, isNew] = m_values.try_emplace(ballot, value);
         evaluated(!isNew);
         if (first->second != value)
@@ -35,13 +35,13 @@ private:
 };
 
 /// A real majority counts, also where the variant `half` is on.
-class ProposalsAreSafe : public Check {
+class ProposalsAreSafe : public Checker {
 public:
     explicit ProposalsAreSafe(const trace::Setting& setting)
-        : Check("P-06", "Proposals are safe",
-                "A proposer must propose the value of the highest-numbered proposal in a quorum of promises, or any "
-                "value if they report none.",
-                PaxosVotes::kinds() | trace::Kinds::of<trace::ValueProposed>()),
+        : Checker("P-06", "Proposals are safe",
+                  "A proposer must propose the value of the highest-numbered proposal in a quorum of promises, or any "
+                  "value if they report none.",
+                  PaxosVotes::kinds() | trace::Kinds::of<trace::ValueProposed>()),
           m_rules(setting.paxos),
           m_membership(setting.membership) {}
 
@@ -98,10 +98,10 @@ private:
 
 /// Waits for a proposer that has a value and does not know yet what is chosen, while no other proposer does the same
 /// and no fault disturbs it and a quorum. Two proposers may obstruct each other for ever.
-class AloneItDecides : public Check {
+class AloneItDecides : public Checker {
 public:
     explicit AloneItDecides(const trace::Setting& setting)
-        : Check(
+        : Checker(
               "P-13", "Termination",
               "A sole proposer that can reach a quorum and is free of faults learns the chosen value in bounded time."),
           m_rules(setting.paxos),
@@ -113,7 +113,7 @@ public:
     }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
-        if (m_waiting.size() == 1 && !m_judged && r.at > m_since + m_timeout) judge(r);
+        if (m_waiting.size() == 1 && !m_judged && r.at > m_since + m_timeout) verify(r);
         const bool disturbed = m_faults.observe(r, tables);
         const NodeSet before = m_waiting;
         fold(r);
@@ -140,7 +140,7 @@ private:
         }
     }
 
-    void judge(const trace::Record& r) {
+    void verify(const trace::Record& r) {
         m_judged = true;
         const NodeId proposer = m_waiting.nodes().front();
         const NodeSet core = m_faults.nodes();
@@ -161,14 +161,14 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> oneValueABallot() {
-    return makeCheck<OneValueABallot>();
+std::unique_ptr<Checker> oneValueABallot() {
+    return makeChecker<OneValueABallot>();
 }
-std::unique_ptr<Check> proposalsAreSafe(const trace::Setting& setting) {
-    return makeCheck<ProposalsAreSafe>(setting);
+std::unique_ptr<Checker> proposalsAreSafe(const trace::Setting& setting) {
+    return makeChecker<ProposalsAreSafe>(setting);
 }
-std::unique_ptr<Check> aloneItDecides(const trace::Setting& setting) {
-    return makeCheck<AloneItDecides>(setting);
+std::unique_ptr<Checker> aloneItDecides(const trace::Setting& setting) {
+    return makeChecker<AloneItDecides>(setting);
 }
 
 }  // namespace qs::check

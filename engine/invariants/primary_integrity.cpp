@@ -10,14 +10,14 @@ namespace {
 
 /// Judges each pair of a delivered transaction and a later epoch at most once: as soon as a node has delivered the
 /// transaction and the leader of the epoch has begun to broadcast.
-class PrimaryIntegrity : public Check {
+class PrimaryIntegrity : public Checker {
 public:
     PrimaryIntegrity()
-        : Check("Z-07", "Primary integrity",
-                "Before a leader first broadcasts, it has every transaction from earlier epochs that any node ever "
-                "delivers.",
-                trace::Kinds::of<trace::Proposed, trace::Applied, trace::ServingStarted, trace::ServingStopped,
-                                 trace::NodeKilled>()) {}
+        : Checker("Z-07", "Primary integrity",
+                  "Before a leader first broadcasts, it has every transaction from earlier epochs that any node ever "
+                  "delivers.",
+                  trace::Kinds::of<trace::Proposed, trace::Applied, trace::ServingStarted, trace::ServingStopped,
+                                   trace::NodeKilled>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* proposed = trace::as<trace::Proposed>(r)) {
@@ -82,8 +82,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> primaryIntegrity() {
-    return makeCheck<PrimaryIntegrity>();
+std::unique_ptr<Checker> primaryIntegrity() {
+    return makeChecker<PrimaryIntegrity>();
 }
 
 }  // namespace qs::check

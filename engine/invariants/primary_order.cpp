@@ -17,12 +17,13 @@ LastApplied lastAppliedAt(trace::TxnRef end, const trace::Tables& tables) {
     return out;
 }
 
-class LocalPrimaryOrder : public Check {
+class LocalPrimaryOrder : public Checker {
 public:
     explicit LocalPrimaryOrder(std::uint32_t start)
-        : Check("Z-05", "Local primary order",
-                "If a node delivers a proposal, it has already delivered every earlier proposal from the same leader.",
-                trace::Kinds::of<trace::TreeReset, trace::Applied>()),
+        : Checker(
+              "Z-05", "Local primary order",
+              "If a node delivers a proposal, it has already delivered every earlier proposal from the same leader.",
+              trace::Kinds::of<trace::TreeReset, trace::Applied>()),
           m_start(start) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
@@ -43,11 +44,11 @@ private:
     std::map<NodeId, LastApplied> m_nodes;
 };
 
-class GlobalPrimaryOrder : public Check {
+class GlobalPrimaryOrder : public Checker {
 public:
     GlobalPrimaryOrder()
-        : Check("Z-06", "Global primary order", "A node delivers transactions in nondecreasing epoch order.",
-                trace::Kinds::of<trace::TreeReset, trace::Applied>()) {}
+        : Checker("Z-06", "Global primary order", "A node delivers transactions in nondecreasing epoch order.",
+                  trace::Kinds::of<trace::TreeReset, trace::Applied>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* reset = trace::as<trace::TreeReset>(r)) {
@@ -68,11 +69,11 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> localPrimaryOrder(std::uint32_t startCounter) {
-    return makeCheck<LocalPrimaryOrder>(startCounter);
+std::unique_ptr<Checker> localPrimaryOrder(std::uint32_t startCounter) {
+    return makeChecker<LocalPrimaryOrder>(startCounter);
 }
-std::unique_ptr<Check> globalPrimaryOrder() {
-    return makeCheck<GlobalPrimaryOrder>();
+std::unique_ptr<Checker> globalPrimaryOrder() {
+    return makeChecker<GlobalPrimaryOrder>();
 }
 
 }  // namespace qs::check

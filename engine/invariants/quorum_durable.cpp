@@ -1,30 +1,30 @@
 #include "engine/base/phrases.h"
-#include "engine/invariants/log_check.h"
+#include "engine/invariants/log_checker.h"
 #include "engine/invariants/properties.h"
 
 namespace qs::check {
 
 namespace {
 
-class CommitIsQuorumDurable : public LogCheck {
+class CommitIsQuorumDurable : public LogChecker {
 public:
     explicit CommitIsQuorumDurable(const Membership& membership)
-        : LogCheck("Z-11", "Quorum durability",
-                   "A transaction is committed only after a quorum of voters has written it to disk.",
-                   trace::Kinds::of<trace::Committed, trace::EpochEstablished>()),
+        : LogChecker("Z-11", "Quorum durability",
+                     "A transaction is committed only after a quorum of voters has written it to disk.",
+                     trace::Kinds::of<trace::Committed, trace::EpochEstablished>()),
           m_membership(membership) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (m_disks->observe(r, tables)) return;
         if (const auto* committed = trace::as<trace::Committed>(r)) {
-            judge(r, committed->txn, tables);
+            verify(r, committed->txn, tables);
         } else if (const auto* established = trace::as<trace::EpochEstablished>(r)) {
-            judge(r, established->txn, tables);
+            verify(r, established->txn, tables);
         }
     }
 
 private:
-    void judge(const trace::Record& r, trace::TxnRef txn, const trace::Tables& tables) {
+    void verify(const trace::Record& r, trace::TxnRef txn, const trace::Tables& tables) {
         evaluated(static_cast<bool>(txn));
         if (!txn) return;  // an empty history is durable everywhere
         NodeSet durable;
@@ -53,8 +53,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> commitIsQuorumDurable(const Membership& membership) {
-    return makeCheck<CommitIsQuorumDurable>(membership);
+std::unique_ptr<Checker> commitIsQuorumDurable(const Membership& membership) {
+    return makeChecker<CommitIsQuorumDurable>(membership);
 }
 
 }  // namespace qs::check

@@ -4,7 +4,7 @@
 #include "engine/invariants/opcodes.h"
 #include "engine/invariants/properties.h"
 #include "engine/invariants/read_only_servers.h"
-#include "engine/invariants/tree_check.h"
+#include "engine/invariants/tree_checker.h"
 #include "engine/zookeeper/tree/content_hash.h"
 
 namespace qs::check {
@@ -13,15 +13,15 @@ namespace {
 
 /// A read may show an old state: the one at the zxid in its reply. This zxid must not be below that of an earlier reply
 /// on the same connection. S-02 compares the connections of a session, and S-18 judges refusals with NoAuth.
-class ReadsOfAPrefix : public TreeCheck {
+class ReadsOfAPrefix : public TreeChecker {
 public:
     explicit ReadsOfAPrefix(SharedTree tree)
-        : TreeCheck("S-03", "Consistent prefix reads",
-                    "A read returns the state after all transactions up to the zxid in its response. A sync covers "
-                    "every transaction that the leader had committed when the sync was issued.",
-                    std::move(tree),
-                    ReadOnlyServers::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn,
-                                                                trace::ClientDisconnected, trace::Committed>()) {}
+        : TreeChecker("S-03", "Consistent prefix reads",
+                      "A read returns the state after all transactions up to the zxid in its response. A sync covers "
+                      "every transaction that the leader had committed when the sync was issued.",
+                      std::move(tree),
+                      ReadOnlyServers::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn,
+                                                                  trace::ClientDisconnected, trace::Committed>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
@@ -30,7 +30,7 @@ public:
             if (reads(call->opcode)) m_connections[call->connection].asked[call->xid] = tables.text(call->path);
             if (call->opcode == opcode::Sync) m_connections[call->connection].syncs[call->xid] = m_committed;
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
-            if (!m_readOnly.contains(r.node)) judge(r, *response);
+            if (!m_readOnly.contains(r.node)) verify(r, *response);
         } else if (const auto* committed = trace::as<trace::Committed>(r)) {
             m_committed = std::max(m_committed, committed->zxid);
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
@@ -50,7 +50,7 @@ private:
                code == opcode::GetChildren2;
     }
 
-    void judge(const trace::Record& r, const trace::ClientReturn& response) {
+    void verify(const trace::Record& r, const trace::ClientReturn& response) {
         const bool noZxid = response.zxid == Zxid{} || response.zxid == Zxid{UINT64_MAX};
         if (noZxid) return;
         Connection& c = m_connections[response.connection];
@@ -61,22 +61,22 @@ private:
             // A server may refuse an invalid path before it reads any znode.
             const bool refused = tree::pathProblem(path) && response.error != tree::ErrorCode::Ok;
             const bool readsZnode = response.error != tree::ErrorCode::NoAuth && !refused;
-            if (readsZnode && !isSystem(path)) judgeRead(r, response, path, c.last);
+            if (readsZnode && !isSystem(path)) checkRead(r, response, path, c.last);
         }
         if (const auto sync = c.syncs.extract(response.xid); sync && response.error == tree::ErrorCode::Ok)
-            judgeSync(r, response.zxid, sync.mapped());
+            checkSync(r, response.zxid, sync.mapped());
         c.last = std::max(c.last, response.zxid);
     }
 
     /// A server that follows a deposed leader cannot know what a later one has committed.
-    void judgeSync(const trace::Record& r, Zxid reached, Zxid committed) {
+    void checkSync(const trace::Record& r, Zxid reached, Zxid committed) {
         const bool sameLeader = reached.epoch() == committed.epoch();
         evaluated(sameLeader);
         if (!sameLeader || reached >= committed) return;
         violated(r, say<Phrase::SyncTooEarly>(reached, committed));
     }
 
-    void judgeRead(const trace::Record& r, const trace::ClientReturn& response, const std::string& path, Zxid last) {
+    void checkRead(const trace::Record& r, const trace::ClientReturn& response, const std::string& path, Zxid last) {
         const CommittedTree::Node* node = m_tree->find(path, response.zxid);
         evaluated(node != nullptr);
         const std::string what = trace::opcodeName(response.opcode);
@@ -110,8 +110,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> readsOfAPrefix(SharedTree tree) {
-    return makeCheck<ReadsOfAPrefix>(std::move(tree));
+std::unique_ptr<Checker> readsOfAPrefix(SharedTree tree) {
+    return makeChecker<ReadsOfAPrefix>(std::move(tree));
 }
 
 }  // namespace qs::check

@@ -188,17 +188,17 @@ private:
 
 }  // namespace
 
-Linearizability judgeRegister(const std::vector<RegisterOp>& ops, const SearchBudget& budget) {
+Linearizability checkRegister(const std::vector<RegisterOp>& ops, const SearchBudget& budget) {
     Search search(ops, budget.steps);
     if (search.maxOpen() > budget.concurrent) return Linearizability::Undecided;
     return search.run();
 }
 
-RegisterHistory::Verdict RegisterHistory::judge(const SearchBudget& budget) const {
+RegisterHistory::Verdict RegisterHistory::verify(const SearchBudget& budget) const {
     Verdict out;
     for (const auto& [name, ops] : m_ops) {
         ++out.judged;
-        const Linearizability one = judgeRegister(ops, budget);
+        const Linearizability one = checkRegister(ops, budget);
         if (one == Linearizability::Undecided) ++out.undecided;
         if (one == Linearizability::Broken && out.broken.empty()) out.broken = name;
     }

@@ -38,7 +38,7 @@ struct SearchBudget {
 
 /// Judges the operations on one register, given in any order. Two operations are concurrent even if one returns at the
 /// instant when the other is invoked.
-Linearizability judgeRegister(const std::vector<RegisterOp>& ops, const SearchBudget& budget = {});
+Linearizability checkRegister(const std::vector<RegisterOp>& ops, const SearchBudget& budget = {});
 
 /// The histories of many registers, by name.
 class RegisterHistory {
@@ -49,7 +49,7 @@ public:
         std::uint64_t undecided = 0;
         std::string broken;  ///< name of the first register whose history is not linearizable; empty: none
     };
-    Verdict judge(const SearchBudget& budget = {}) const;
+    Verdict verify(const SearchBudget& budget = {}) const;
 
 private:
     std::map<std::string, std::vector<RegisterOp>> m_ops;

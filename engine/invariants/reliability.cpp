@@ -6,7 +6,7 @@
 #include "engine/invariants/opcodes.h"
 #include "engine/invariants/properties.h"
 #include "engine/invariants/read_only_servers.h"
-#include "engine/invariants/tree_check.h"
+#include "engine/invariants/tree_checker.h"
 
 namespace qs::check {
 
@@ -14,14 +14,14 @@ namespace {
 
 /// Matches requests to transactions by (session, cxid). If a client uses a cxid again before the first request is
 /// answered, requests with that cxid are not judged.
-class Reliability : public TreeCheck {
+class Reliability : public TreeChecker {
 public:
     explicit Reliability(SharedTree tree)
-        : TreeCheck("S-05", "Reliability",
-                    "An acknowledged write is committed and persists in every later epoch. A rejected write never "
-                    "takes effect.",
-                    std::move(tree),
-                    ReadOnlyServers::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn>()) {}
+        : TreeChecker("S-05", "Reliability",
+                      "An acknowledged write is committed and persists in every later epoch. A rejected write never "
+                      "takes effect.",
+                      std::move(tree),
+                      ReadOnlyServers::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
@@ -103,8 +103,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> reliability(SharedTree tree) {
-    return makeCheck<Reliability>(std::move(tree));
+std::unique_ptr<Checker> reliability(SharedTree tree) {
+    return makeChecker<Reliability>(std::move(tree));
 }
 
 }  // namespace qs::check

@@ -5,24 +5,24 @@
 #include "engine/base/phrases.h"
 #include "engine/invariants/opcodes.h"
 #include "engine/invariants/properties.h"
-#include "engine/invariants/tree_check.h"
+#include "engine/invariants/tree_checker.h"
 
 namespace qs::check {
 
 namespace {
 
 /// A create counts as sequential if the created path is longer than the requested one.
-class SequentialNames : public TreeCheck {
+class SequentialNames : public TreeChecker {
 public:
     explicit SequentialNames(SharedTree tree)
-        : TreeCheck("S-07", "Sequence numbers increase",
-                    "Sequence numbers under a parent strictly increase for the lifetime of that parent. After "
-                    "2147483647 they wrap to negative values.",
-                    std::move(tree), trace::Kinds::of<trace::ClientCall>()) {}
+        : TreeChecker("S-07", "Sequence numbers increase",
+                      "Sequence numbers under a parent strictly increase for the lifetime of that parent. After "
+                      "2147483647 they wrap to negative values.",
+                      std::move(tree), trace::Kinds::of<trace::ClientCall>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
-        forEachFresh(r, [&](const CommittedTree::Step& step) { judge(r, *tables.txn(step.txn)); });
+        forEachFresh(r, [&](const CommittedTree::Step& step) { verify(r, *tables.txn(step.txn)); });
         const auto* call = trace::as<trace::ClientCall>(r);
         if (!call || !opcode::creates(call->opcode)) return;
         const auto [it, isNew] = m_asked.try_emplace({call->session, call->xid}, tables.text(call->path));
@@ -35,7 +35,7 @@ private:
         std::int32_t last = 0;
     };
 
-    void judge(const trace::Record& r, const tree::Txn& txn) {
+    void verify(const trace::Record& r, const tree::Txn& txn) {
         const auto asked = m_asked.find({txn.session, txn.cxid});
         if (asked == m_asked.end()) return;
         const std::string prefix = std::move(asked->second);
@@ -77,8 +77,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> sequentialNames(SharedTree tree) {
-    return makeCheck<SequentialNames>(std::move(tree));
+std::unique_ptr<Checker> sequentialNames(SharedTree tree) {
+    return makeChecker<SequentialNames>(std::move(tree));
 }
 
 }  // namespace qs::check

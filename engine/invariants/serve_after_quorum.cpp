@@ -2,19 +2,19 @@
 #include <set>
 
 #include "engine/base/phrases.h"
-#include "engine/invariants/log_check.h"
+#include "engine/invariants/log_checker.h"
 #include "engine/invariants/properties.h"
 
 namespace qs::check {
 
 namespace {
 
-class ServeAfterQuorum : public LogCheck {
+class ServeAfterQuorum : public LogChecker {
 public:
     explicit ServeAfterQuorum(const Membership& membership)
-        : LogCheck("Z-19", "Quorum before serving",
-                   "No node serves in an epoch until a quorum of voters has acknowledged that epoch's leader.",
-                   trace::Kinds::of<trace::MessageSent, trace::ServingStarted>()),
+        : LogChecker("Z-19", "Quorum before serving",
+                     "No node serves in an epoch until a quorum of voters has acknowledged that epoch's leader.",
+                     trace::Kinds::of<trace::MessageSent, trace::ServingStarted>()),
           m_membership(membership) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
@@ -47,8 +47,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> serveAfterQuorum(const Membership& membership) {
-    return makeCheck<ServeAfterQuorum>(membership);
+std::unique_ptr<Checker> serveAfterQuorum(const Membership& membership) {
+    return makeChecker<ServeAfterQuorum>(membership);
 }
 
 }  // namespace qs::check

@@ -9,20 +9,20 @@ namespace qs::check {
 
 namespace {
 
-class SessionLifetime : public Check {
+class SessionLifetime : public Checker {
 public:
     SessionLifetime()
-        : Check("S-08", "Session lifetime",
-                "A session is created only once, and none of its writes are committed after it is closed or expires.",
-                CommittedOrder::kinds()) {}
+        : Checker("S-08", "Session lifetime",
+                  "A session is created only once, and none of its writes are committed after it is closed or expires.",
+                  CommittedOrder::kinds()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         for (const trace::TxnRef ref : m_order.advance(r, tables))
-            judge(r, *tables.txn(ref));
+            verify(r, *tables.txn(ref));
     }
 
 private:
-    void judge(const trace::Record& r, const tree::Txn& txn) {
+    void verify(const trace::Record& r, const tree::Txn& txn) {
         if (!txn.session || std::holds_alternative<tree::ErrorTxn>(txn.body)) return;
         const bool begins = std::holds_alternative<tree::CreateSessionTxn>(txn.body);
         const bool isClosed = m_closed.contains(txn.session.value);
@@ -44,8 +44,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> sessionLifetime() {
-    return makeCheck<SessionLifetime>();
+std::unique_ptr<Checker> sessionLifetime() {
+    return makeChecker<SessionLifetime>();
 }
 
 }  // namespace qs::check

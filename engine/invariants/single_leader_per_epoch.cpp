@@ -7,11 +7,11 @@ namespace qs::check {
 
 namespace {
 
-class SingleLeaderPerEpoch : public Check {
+class SingleLeaderPerEpoch : public Checker {
 public:
     SingleLeaderPerEpoch()
-        : Check("Z-01", "Single leader per epoch", "At most one leader is ever established for an epoch.",
-                trace::Kinds::of<trace::EpochEstablished>()) {}
+        : Checker("Z-01", "Single leader per epoch", "At most one leader is ever established for an epoch.",
+                  trace::Kinds::of<trace::EpochEstablished>()) {}
 
     void observe(const trace::Record& r, const trace::Tables&) override {
         const auto* e = trace::as<trace::EpochEstablished>(r);
@@ -28,8 +28,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> singleLeaderPerEpoch() {
-    return makeCheck<SingleLeaderPerEpoch>();
+std::unique_ptr<Checker> singleLeaderPerEpoch() {
+    return makeChecker<SingleLeaderPerEpoch>();
 }
 
 }  // namespace qs::check

@@ -10,13 +10,13 @@ namespace {
 
 /// The client itself says what it has seen when it connects. So the check knows which answers were lost on the way, and
 /// also judges clients of other programs.
-class SingleSystemImage : public Check {
+class SingleSystemImage : public Checker {
 public:
     SingleSystemImage()
-        : Check("S-02", "Single system image",
-                "A client never sees an older state than it has already seen, even after moving to another server.",
-                trace::Kinds::of<trace::SessionOpened, trace::ClientReturn, trace::ClientDisconnected,
-                                 trace::NodeKilled>()) {}
+        : Checker("S-02", "Single system image",
+                  "A client never sees an older state than it has already seen, even after moving to another server.",
+                  trace::Kinds::of<trace::SessionOpened, trace::ClientReturn, trace::ClientDisconnected,
+                                   trace::NodeKilled>()) {}
 
     void observe(const trace::Record& r, const trace::Tables&) override {
         if (const auto* opened = trace::as<trace::SessionOpened>(r)) {
@@ -58,8 +58,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> singleSystemImage() {
-    return makeCheck<SingleSystemImage>();
+std::unique_ptr<Checker> singleSystemImage() {
+    return makeChecker<SingleSystemImage>();
 }
 
 }  // namespace qs::check

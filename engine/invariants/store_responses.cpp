@@ -18,13 +18,13 @@ bool changesZnode(std::int32_t code) {
     return code == opcode::Create || code == opcode::Create2 || code == opcode::SetData || code == opcode::Delete;
 }
 
-class DurableWrites : public Check {
+class DurableWrites : public Checker {
 public:
     DurableWrites()
-        : Check("A-05", "Durable writes",
-                "An acknowledged write is on its server's disk, and stays there until a later write replaces it.",
-                StoreGhost::kinds() | trace::Kinds::of<trace::ClientReturn, trace::VersionsRead, trace::NodeKilled>()) {
-    }
+        : Checker(
+              "A-05", "Durable writes",
+              "An acknowledged write is on its server's disk, and stays there until a later write replaces it.",
+              StoreGhost::kinds() | trace::Kinds::of<trace::ClientReturn, trace::VersionsRead, trace::NodeKilled>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_ghost.observe(r, tables);
@@ -32,7 +32,7 @@ public:
             const tree::Txn& txn = *tables.txn(kept->txn);
             if (txn.zxid.epoch().value == r.node.value) m_written.insert({r.node, txn.session, txn.cxid});
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
-            if (response->error == tree::ErrorCode::Ok && changesZnode(response->opcode)) judge(r, *response);
+            if (response->error == tree::ErrorCode::Ok && changesZnode(response->opcode)) verify(r, *response);
         } else if (const auto* read = trace::as<trace::VersionsRead>(r)) {
             evaluated(read->count > 0);
             if (read->digest != m_ghost.of(r.node).digest) violated(r, say<Phrase::RestartLosesVersions>(r.node));
@@ -45,7 +45,7 @@ private:
     /// Server, session and xid.
     using Request = std::tuple<NodeId, SessionId, std::int32_t>;
 
-    void judge(const trace::Record& r, const trace::ClientReturn& response) {
+    void verify(const trace::Record& r, const trace::ClientReturn& response) {
         evaluated(true);
         if (m_written.erase({r.node, response.session, response.xid}) > 0) return;
         violated(r, say<Phrase::AckedUnpersistedWrite>(r.node, trace::opcodeName(response.opcode), response.session));
@@ -56,14 +56,14 @@ private:
 };
 
 /// Znodes with others below them are left out: they may exist without a version of their own.
-class ReadsTheNewest : public Check {
+class ReadsTheNewest : public Checker {
 public:
     ReadsTheNewest()
-        : Check("A-06", "Latest local version",
-                "A read returns the version with the latest timestamp on its server's disk. Reads are monotonic as "
-                "long as the client stays on the same server.",
-                StoreGhost::kinds() |
-                    trace::Kinds::of<trace::ClientCall, trace::ClientReturn, trace::ClientDisconnected>()) {}
+        : Checker("A-06", "Latest local version",
+                  "A read returns the version with the latest timestamp on its server's disk. Reads are monotonic as "
+                  "long as the client stays on the same server.",
+                  StoreGhost::kinds() |
+                      trace::Kinds::of<trace::ClientCall, trace::ClientReturn, trace::ClientDisconnected>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_ghost.observe(r, tables);
@@ -73,7 +73,7 @@ public:
             const auto asked = m_asked.find(response->connection);
             if (asked == m_asked.end() || response->opcode != opcode::GetData) return;
             if (const auto path = asked->second.extract(response->xid))
-                judge(r, *response, tables.text(path.mapped()), tables);
+                verify(r, *response, tables.text(path.mapped()), tables);
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
             m_asked.erase(gone->connection);
         }
@@ -100,8 +100,8 @@ private:
         return hash.value();
     }
 
-    void judge(const trace::Record& r, const trace::ClientReturn& response, const std::string& path,
-               const trace::Tables& tables) {
+    void verify(const trace::Record& r, const trace::ClientReturn& response, const std::string& path,
+                const trace::Tables& tables) {
         if (response.error != tree::ErrorCode::Ok && response.error != tree::ErrorCode::NoNode) return;
         const auto& znodes = m_ghost.of(r.node).znodes;
         const auto below = znodes.lower_bound(path + "/");
@@ -120,11 +120,11 @@ private:
     std::map<ConnectionId, std::map<std::int32_t, trace::TextRef>> m_asked;  ///< paths of the reads without an answer
 };
 
-class Availability : public Check {
+class Availability : public Checker {
 public:
     explicit Availability(const trace::Setting& setting)
-        : Check("A-07", "Availability",
-                "A running server responds promptly to every request, even if it cannot reach any other server."),
+        : Checker("A-07", "Availability",
+                  "A running server responds promptly to every request, even if it cannot reach any other server."),
           m_faults(setting.membership),
           m_timeout{10 * setting.limits.connectTimeout.us} {}
 
@@ -139,12 +139,12 @@ public:
         } else if (trace::as<trace::NodeKilled>(r)) {
             m_open.erase(r.node);
         }
-        judge(r);
+        verify(r);
     }
 
 private:
     /// The time limits of a server that something disturbs begin anew.
-    void judge(const trace::Record& r) {
+    void verify(const trace::Record& r) {
         const auto open = m_open.find(r.node);
         if (open == m_open.end()) return;
         if (!m_faults.isHealthy(r.node)) m_healthySince[r.node] = r.at;
@@ -165,14 +165,14 @@ private:
     std::map<NodeId, VirtualTime> m_healthySince;
 };
 
-class EnoughTakePart : public Check {
+class EnoughTakePart : public Checker {
 public:
     explicit EnoughTakePart(const trace::Setting& setting)
-        : Check("A-09", "Read and write quorums",
-                "An acknowledged write is durable on a write quorum. A read returns data at least as recent as some "
-                "read quorum had when the read began.",
-                StoreGhost::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn,
-                                                       trace::ClientDisconnected, trace::NodeKilled>()),
+        : Checker("A-09", "Read and write quorums",
+                  "An acknowledged write is durable on a write quorum. A read returns data at least as recent as some "
+                  "read quorum had when the read began.",
+                  StoreGhost::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn,
+                                                         trace::ClientDisconnected, trace::NodeKilled>()),
           m_rules(setting.store),
           m_servers(setting.membership.all().nodes()) {}
 
@@ -188,8 +188,8 @@ public:
         } else if (const auto* call = trace::as<trace::ClientCall>(r)) {
             if (m_rules.reads > 1 && isRead(call->opcode)) onRead(*call, tables);
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
-            if (changesZnode(response->opcode)) judgeWrite(r, *response);
-            if (isRead(response->opcode)) judgeRead(r, *response);
+            if (changesZnode(response->opcode)) checkWrite(r, *response);
+            if (isRead(response->opcode)) checkRead(r, *response);
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
             m_asked.erase(gone->connection);
             forget(r.node, gone->session);
@@ -227,7 +227,7 @@ private:
     }
 
     /// A disk that is lost takes its part with it, which is no fault of the servers.
-    void judgeWrite(const trace::Record& r, const trace::ClientReturn& response) {
+    void checkWrite(const trace::Record& r, const trace::ClientReturn& response) {
         const auto written = m_written.extract({r.node, response.session, response.xid});
         evaluated(!written.empty() && response.error == tree::ErrorCode::Ok);
         if (written.empty() || response.error != tree::ErrorCode::Ok) return;
@@ -240,7 +240,7 @@ private:
             violated(r, say<Phrase::WriteQuorumNotMet>(r.node, version.zxid, path, static_cast<int>(holders)));
     }
 
-    void judgeRead(const trace::Record& r, const trace::ClientReturn& response) {
+    void checkRead(const trace::Record& r, const trace::ClientReturn& response) {
         const auto connection = m_asked.find(response.connection);
         if (connection == m_asked.end()) return;
         const auto asked = connection->second.extract(response.xid);
@@ -267,13 +267,13 @@ private:
     std::map<ConnectionId, std::map<std::int32_t, Asked>> m_asked;             ///< reads without an answer, by xid
 };
 
-class UnreadStays : public Check {
+class UnreadStays : public Checker {
 public:
     explicit UnreadStays(const trace::Setting& setting)
-        : Check("A-10", "No lost updates",
-                "When concurrent writes are kept as siblings, a version is discarded only after a client that has read "
-                "it overwrites it.",
-                StoreGhost::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn>()),
+        : Checker("A-10", "No lost updates",
+                  "When concurrent writes are kept as siblings, a version is discarded only after a client that has "
+                  "read it overwrites it.",
+                  StoreGhost::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn>()),
           m_keepsSiblings(setting.store.keepsSiblings) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
@@ -343,20 +343,20 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> durableWrites() {
-    return makeCheck<DurableWrites>();
+std::unique_ptr<Checker> durableWrites() {
+    return makeChecker<DurableWrites>();
 }
-std::unique_ptr<Check> readsTheNewest() {
-    return makeCheck<ReadsTheNewest>();
+std::unique_ptr<Checker> readsTheNewest() {
+    return makeChecker<ReadsTheNewest>();
 }
-std::unique_ptr<Check> availability(const trace::Setting& setting) {
-    return makeCheck<Availability>(setting);
+std::unique_ptr<Checker> availability(const trace::Setting& setting) {
+    return makeChecker<Availability>(setting);
 }
-std::unique_ptr<Check> unreadStays(const trace::Setting& setting) {
-    return makeCheck<UnreadStays>(setting);
+std::unique_ptr<Checker> unreadStays(const trace::Setting& setting) {
+    return makeChecker<UnreadStays>(setting);
 }
-std::unique_ptr<Check> enoughTakePart(const trace::Setting& setting) {
-    return makeCheck<EnoughTakePart>(setting);
+std::unique_ptr<Checker> enoughTakePart(const trace::Setting& setting) {
+    return makeChecker<EnoughTakePart>(setting);
 }
 
 }  // namespace qs::check

@@ -10,14 +10,14 @@ namespace qs::check {
 
 namespace {
 
-class NewestWins : public Check {
+class NewestWins : public Checker {
 public:
     NewestWins()
-        : Check("A-01", "Last writer wins",
-                "A server exposes the newest version of a znode that it has received, so servers that have received "
-                "the same writes have the same data.",
-                StoreGhost::kinds() |
-                    trace::Kinds::of<trace::MessageSent, trace::MessageReceived, trace::MessageDropped>()) {}
+        : Checker("A-01", "Last writer wins",
+                  "A server exposes the newest version of a znode that it has received, so servers that have received "
+                  "the same writes have the same data.",
+                  StoreGhost::kinds() |
+                      trace::Kinds::of<trace::MessageSent, trace::MessageReceived, trace::MessageDropped>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* sent = trace::as<trace::MessageSent>(r)) {
@@ -28,13 +28,13 @@ public:
         } else if (const auto* dropped = trace::as<trace::MessageDropped>(r)) {
             m_writes.erase(dropped->sent);
         } else if (const auto* kept = trace::as<trace::VersionStored>(r)) {
-            judge(r, *kept, tables);
+            verify(r, *kept, tables);
         }
         m_ghost.observe(r, tables);
     }
 
 private:
-    void judge(const trace::Record& r, const trace::VersionStored& kept, const trace::Tables& tables) {
+    void verify(const trace::Record& r, const trace::VersionStored& kept, const trace::Tables& tables) {
         const std::string path(tree::pathOf(tables.txn(kept.txn)->body));
         const StoreGhost::Versions& own = m_ghost.versions(r.node, path);
         const auto before = std::ranges::find(own, kept.replaced, &StoreGhost::Version::zxid);
@@ -62,11 +62,11 @@ private:
     std::map<std::pair<NodeId, Zxid>, trace::TxnRef> m_reached;  ///< versions that a server has not confirmed yet
 };
 
-class DeletedStaysDeleted : public Check {
+class DeletedStaysDeleted : public Checker {
 public:
     DeletedStaysDeleted()
-        : Check("A-04", "No resurrection", "A deleted znode reappears only through a write with a later timestamp.",
-                StoreGhost::kinds()) {}
+        : Checker("A-04", "No resurrection", "A deleted znode reappears only through a write with a later timestamp.",
+                  StoreGhost::kinds()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* kept = trace::as<trace::VersionStored>(r)) {
@@ -84,17 +84,17 @@ private:
     StoreGhost m_ghost;
 };
 
-class AgreeLater : public Check {
+class AgreeLater : public Checker {
 public:
     explicit AgreeLater(const trace::Setting& setting)
-        : Check("A-02", "Eventual consistency",
-                "Once faults and writes stop, all servers converge to the same data in bounded time."),
+        : Checker("A-02", "Eventual consistency",
+                  "Once faults and writes stop, all servers converge to the same data in bounded time."),
           m_limits(setting.limits),
           m_all(setting.membership.all()),
           m_faults(setting.membership) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
-        if (!m_judged && r.at > m_since + timeout()) judge(r);
+        if (!m_judged && r.at > m_since + timeout()) verify(r);
         m_ghost.observe(r, tables);
         const bool disturbed = m_faults.observe(r, tables);
         const auto* kept = trace::as<trace::VersionStored>(r);
@@ -116,7 +116,7 @@ private:
         return VirtualTime{ticks * m_limits.tick.us + 20 * m_limits.connectTimeout.us};
     }
 
-    void judge(const trace::Record& r) {
+    void verify(const trace::Record& r) {
         m_judged = true;
         const bool isWhole = m_faults.nodes() == m_all;
         evaluated(isWhole);
@@ -139,14 +139,14 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> newestWins() {
-    return makeCheck<NewestWins>();
+std::unique_ptr<Checker> newestWins() {
+    return makeChecker<NewestWins>();
 }
-std::unique_ptr<Check> deletedStaysDeleted() {
-    return makeCheck<DeletedStaysDeleted>();
+std::unique_ptr<Checker> deletedStaysDeleted() {
+    return makeChecker<DeletedStaysDeleted>();
 }
-std::unique_ptr<Check> serversAgreeLater(const trace::Setting& setting) {
-    return makeCheck<AgreeLater>(setting);
+std::unique_ptr<Checker> serversAgreeLater(const trace::Setting& setting) {
+    return makeChecker<AgreeLater>(setting);
 }
 
 }  // namespace qs::check

@@ -24,14 +24,14 @@ WatchTracker::Judgement WatchTracker::fold(const trace::Record& r, const trace::
         std::erase_if(m_connections, [&](const auto& c) { return c.second.node == r.node; });
     } else if (const auto* fired = trace::as<trace::WatchFired>(r)) {
         path = tables.text(fired->path);
-        return judgeEvent(*fired, path);
+        return classifyEvent(*fired, path);
     } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
         return classifyResponse(*response, path);
     }
     return Judgement::Nothing;
 }
 
-WatchTracker::Judgement WatchTracker::judgeEvent(const trace::WatchFired& e, const std::string& path) {
+WatchTracker::Judgement WatchTracker::classifyEvent(const trace::WatchFired& e, const std::string& path) {
     Connection& c = m_connections[e.connection];
     const auto owed = c.owed.lower_bound({e.type, path, {}});
     if (owed != c.owed.end() && owed->type == e.type && owed->path == path) {
@@ -176,42 +176,43 @@ bool wasOwed(Judgement j) {
 }
 
 /// Base class of the checks that evaluate the judgements of a WatchTracker.
-class WatchCheck : public Check {
+class WatchChecker : public Checker {
 public:
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         std::string path;
         const Judgement j = m_tracker.fold(r, tables, path);
-        if (j != Judgement::Nothing) judge(r, j, path);
+        if (j != Judgement::Nothing) verify(r, j, path);
     }
 
 protected:
-    WatchCheck(std::string_view id, std::string_view name, std::string_view description)
-        : Check(id, name, description, WatchTracker::kinds()) {}
-    virtual void judge(const trace::Record& r, Judgement j, const std::string& path) = 0;
+    WatchChecker(std::string_view id, std::string_view name, std::string_view description)
+        : Checker(id, name, description, WatchTracker::kinds()) {}
+    virtual void verify(const trace::Record& r, Judgement j, const std::string& path) = 0;
 
 private:
     WatchTracker m_tracker;
 };
 
-class WatchesFireOnce : public WatchCheck {
+class WatchesFireOnce : public WatchChecker {
 public:
     WatchesFireOnce()
-        : WatchCheck("S-10", "Watches fire once", "A one-time watch fires at most once each time it is set.") {}
+        : WatchChecker("S-10", "Watches fire once", "A one-time watch fires at most once each time it is set.") {}
 
-    void judge(const trace::Record& r, Judgement j, const std::string& path) override {
+    void verify(const trace::Record& r, Judgement j, const std::string& path) override {
         if (!wasOwed(j) && j != Judgement::Again) return;
         evaluated(true);
         if (j == Judgement::Again) violated(r, say<Phrase::WatchFiresAgain>(path));
     }
 };
 
-class EventsBeforeResponses : public WatchCheck {
+class EventsBeforeResponses : public WatchChecker {
 public:
     EventsBeforeResponses()
-        : WatchCheck("S-11", "Events before responses",
-                     "A client receives the watch event for a change before any response that reflects the change.") {}
+        : WatchChecker("S-11", "Events before responses",
+                       "A client receives the watch event for a change before any response that reflects the change.") {
+    }
 
-    void judge(const trace::Record& r, Judgement j, const std::string& path) override {
+    void verify(const trace::Record& r, Judgement j, const std::string& path) override {
         if (j == Judgement::Response || j == Judgement::TooSoon) evaluated(true);
         if (j == Judgement::TooSoon) {
             violated(r, say<Phrase::ResponseBeforeEvent>(r.node, path));
@@ -219,14 +220,14 @@ public:
     }
 };
 
-class EventsInOrder : public WatchCheck {
+class EventsInOrder : public WatchChecker {
 public:
     EventsInOrder()
-        : WatchCheck(
+        : WatchChecker(
               "S-12", "Ordered watch events",
               "A client receives watch events in transaction order. Events replayed after a reconnect are exempt.") {}
 
-    void judge(const trace::Record& r, Judgement j, const std::string& path) override {
+    void verify(const trace::Record& r, Judgement j, const std::string& path) override {
         if (!wasOwed(j)) return;
         evaluated(true);
         if (j == Judgement::Overtook) {
@@ -235,13 +236,13 @@ public:
     }
 };
 
-class NoEventWithoutCause : public WatchCheck {
+class NoEventWithoutCause : public WatchChecker {
 public:
     NoEventWithoutCause()
-        : WatchCheck("S-13", "No spurious events",
-                     "Every watch event corresponds to an actual change to a watched znode.") {}
+        : WatchChecker("S-13", "No spurious events",
+                       "Every watch event corresponds to an actual change to a watched znode.") {}
 
-    void judge(const trace::Record& r, Judgement j, const std::string& path) override {
+    void verify(const trace::Record& r, Judgement j, const std::string& path) override {
         if (!wasOwed(j) && j != Judgement::NoCause) return;
         evaluated(true);
         if (j == Judgement::NoCause) violated(r, say<Phrase::EventWithoutCause>(path));
@@ -250,17 +251,17 @@ public:
 
 }  // namespace
 
-std::unique_ptr<Check> watchesFireOnce() {
-    return makeCheck<WatchesFireOnce>();
+std::unique_ptr<Checker> watchesFireOnce() {
+    return makeChecker<WatchesFireOnce>();
 }
-std::unique_ptr<Check> eventsBeforeResponses() {
-    return makeCheck<EventsBeforeResponses>();
+std::unique_ptr<Checker> eventsBeforeResponses() {
+    return makeChecker<EventsBeforeResponses>();
 }
-std::unique_ptr<Check> eventsInOrder() {
-    return makeCheck<EventsInOrder>();
+std::unique_ptr<Checker> eventsInOrder() {
+    return makeChecker<EventsInOrder>();
 }
-std::unique_ptr<Check> noEventWithoutCause() {
-    return makeCheck<NoEventWithoutCause>();
+std::unique_ptr<Checker> noEventWithoutCause() {
+    return makeChecker<NoEventWithoutCause>();
 }
 
 }  // namespace qs::check

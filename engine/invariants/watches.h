@@ -53,7 +53,7 @@ private:
 
     void arm(const trace::WatchSet& e, NodeId node, const std::string& path);
     void disarm(const trace::WatchRemoved& e, const std::string& path);
-    Judgement judgeEvent(const trace::WatchFired& e, const std::string& path);
+    Judgement classifyEvent(const trace::WatchFired& e, const std::string& path);
     Judgement classifyResponse(const trace::ClientReturn& e, std::string& path);
     void applied(NodeId node, const tree::Txn& txn);
     void change(NodeId node, Zxid zxid, tree::WatchEventType type, const std::string& path);

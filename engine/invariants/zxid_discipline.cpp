@@ -7,12 +7,12 @@ namespace qs::check {
 
 namespace {
 
-class ZxidDiscipline : public Check {
+class ZxidDiscipline : public Checker {
 public:
     explicit ZxidDiscipline(std::uint32_t start)
-        : Check("Z-16", "Consecutive zxids",
-                "Within an epoch, zxids increase by one and never wrap. No two transactions have the same zxid.",
-                trace::Kinds::of<trace::Proposed>()),
+        : Checker("Z-16", "Consecutive zxids",
+                  "Within an epoch, zxids increase by one and never wrap. No two transactions have the same zxid.",
+                  trace::Kinds::of<trace::Proposed>()),
           m_start(start) {}
 
     void observe(const trace::Record& r, const trace::Tables&) override {
@@ -60,8 +60,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Check> zxidDiscipline(std::uint32_t startCounter) {
-    return makeCheck<ZxidDiscipline>(startCounter);
+std::unique_ptr<Checker> zxidDiscipline(std::uint32_t startCounter) {
+    return makeChecker<ZxidDiscipline>(startCounter);
 }
 
 }  // namespace qs::check

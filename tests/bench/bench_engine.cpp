@@ -8,7 +8,7 @@
 #include <new>
 
 #include "engine/base/rng.h"
-#include "engine/invariants/check.h"
+#include "engine/invariants/checker.h"
 #include "engine/simulation/fuzz/fault_plan.h"
 #include "engine/simulation/simulator/simulator.h"
 

@@ -39,5 +39,5 @@ void fuzz::run(std::string_view stream) {
     std::string twice;
     QS_CHECK(!copy(once, twice) && once == twice);
     QS_CHECK(!campaign::printTrace(stream, true, words));
-    QS_CHECK(campaign::judgeTrace(stream).ok());
+    QS_CHECK(campaign::checkTrace(stream).ok());
 }

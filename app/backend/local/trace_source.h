@@ -7,7 +7,7 @@
 #include <map>
 
 #include "app/backend/net/client_socket.h"
-#include "engine/invariants/check.h"
+#include "engine/invariants/checker.h"
 #include "engine/server/control/collector.h"
 
 namespace qs::app {

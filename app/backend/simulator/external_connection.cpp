@@ -143,7 +143,7 @@ bool ExternalConnection::mayPassOn() const {
 }
 
 void ExternalConnection::readFrames() {
-    if (m_phase == Phase::Greeting) judgeGreeting();
+    if (m_phase == Phase::Greeting) detectProtocol();
     while (!m_finished && mayPassOn() && (m_phase == Phase::Greeting || m_phase == Phase::Established)) {
         const auto payload = m_input.next();
         if (!payload) break;
@@ -157,7 +157,7 @@ void ExternalConnection::readFrames() {
     if (!m_finished && m_input.broken()) end(say<Phrase::ImpossibleLength>(), true);
 }
 
-void ExternalConnection::judgeGreeting() {
+void ExternalConnection::detectProtocol() {
     const std::string& bytes = m_input.buffered();
     if (bytes.size() < codec::LengthSize) return;
     if (codec::isFourLetterWord(std::string_view(bytes).substr(0, codec::LengthSize))) {

@@ -99,7 +99,7 @@ private:
     void readFrames();
     bool mayPassOn() const;
     /// Tells a four-letter word, a possible connect request and garbage apart by the first four bytes.
-    void judgeGreeting();
+    void detectProtocol();
     void passOn(std::string bytes, bool keepAlive);
     void handleRequest(const std::string& payload);
     void handleReply(const std::string& payload, WallMs now, VirtualTime virtualNow);

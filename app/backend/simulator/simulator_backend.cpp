@@ -421,7 +421,7 @@ void SimulatorBackend::propagate() {
 }
 
 void SimulatorBackend::checkGoal() {
-    const auto [records, findings] = collect();
+    const auto [records, violations] = collect();
     switch (m_goal->what) {
         case RunGoal::What::Moment:
             if (simulator().now() >= m_goal->moment) stopAtGoal(0);
@@ -429,8 +429,8 @@ void SimulatorBackend::checkGoal() {
         case RunGoal::What::ScenarioEnd:
             if (!m_run->playing()) stopAtGoal(0);
             return;
-        case RunGoal::What::Finding:
-            if (!findings.empty()) stopAtGoal(findings.front().record);
+        case RunGoal::What::Violation:
+            if (!violations.empty()) stopAtGoal(violations.front().record);
             return;
         case RunGoal::What::Event:
         case RunGoal::What::RoleChange:

@@ -10,7 +10,7 @@ namespace qs::app {
 
 SimulatorReporter::Collected SimulatorReporter::collect() {
     const std::size_t records = m_pending.records.size();
-    const std::size_t findings = m_pending.findings.size();
+    const std::size_t violations = m_pending.violations.size();
     append(m_pending, m_run.takeBatch());
     if (!m_backend.thread()->isInterruptionRequested()) {  // A canceled scenario has no result.
         if ((m_run.failure() || m_run.isTakenOver()) && !std::exchange(m_earlyEndReported, true)) reportEarlyEnd();
@@ -18,7 +18,7 @@ SimulatorReporter::Collected SimulatorReporter::collect() {
     }
     m_rateRecords += m_pending.records.size() - records;
     if (!m_pending.records.empty()) m_lastSeq = m_pending.records.back().seq;
-    return {std::span(m_pending.records).subspan(records), std::span(m_pending.findings).subspan(findings)};
+    return {std::span(m_pending.records).subspan(records), std::span(m_pending.violations).subspan(violations)};
 }
 
 /// Logs why the scenario ended early, and removes that message from the captions. A lesson shows its failure next to

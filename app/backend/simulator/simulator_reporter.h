@@ -23,7 +23,7 @@ public:
     /// The part of pending() that one call of collect() added. Valid until the next collect() or publish().
     struct Collected {
         std::span<const trace::Record> records;
-        std::span<const trace::Finding> findings;
+        std::span<const trace::Violation> violations;
     };
     /// Moves the new part of the trace into pending(). Reports the end of the scenario.
     Collected collect();

@@ -15,7 +15,7 @@ void append(trace::Batch& to, trace::Batch from) {
     move(from.records, to.records);
     move(from.texts, to.texts);
     move(from.txns, to.txns);
-    move(from.findings, to.findings);
+    move(from.violations, to.violations);
     move(from.sayings, to.sayings);
     if (!from.checks.empty()) to.checks = std::move(from.checks);
 }

@@ -38,7 +38,7 @@ void TraceIndex::take(const trace::Batch& batch) {
         m_captions.say(saying);
     m_live.advance(batch.upTo);
     m_activity.advance(m_live.now());
-    m_findings.insert(m_findings.end(), batch.findings.begin(), batch.findings.end());
+    m_violations.insert(m_violations.end(), batch.violations.begin(), batch.violations.end());
     if (!batch.checks.empty()) m_checks = batch.checks;
 }
 

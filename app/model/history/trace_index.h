@@ -67,8 +67,8 @@ public:
     tree::Tree treeAfter(trace::TxnRef txn) const { return m_histories.at(txn, tables()); }
 
     /// Checks and findings at the newest moment, even while the past is shown.
-    const std::vector<trace::CheckStatus>& checks() const { return m_checks; }
-    const std::vector<trace::Finding>& findings() const { return m_findings; }
+    const std::vector<trace::CheckerStatus>& checks() const { return m_checks; }
+    const std::vector<trace::Violation>& violations() const { return m_violations; }
     const IntervalIndex& intervals() const { return m_intervals; }
     const ClientIndex& clientIndex() const { return m_clients; }
     const Activity& activity() const { return m_activity; }
@@ -97,8 +97,8 @@ private:
     /// The projections in the order in which they receive a record. A projection sees those before it in the state
     /// after the record, and those after it in the state before the record.
     std::vector<Projection*> m_projections{&m_intervals, &m_activity, &m_captions, &m_clients, &m_live};
-    std::vector<trace::CheckStatus> m_checks;
-    std::vector<trace::Finding> m_findings;
+    std::vector<trace::CheckerStatus> m_checks;
+    std::vector<trace::Violation> m_violations;
 };
 
 }  // namespace qs::app

@@ -39,19 +39,19 @@ QString stateText(LampState state) {
     return {};
 }
 
-QString judged(const trace::CheckStatus& status) {
+QString judged(const trace::CheckerStatus& status) {
     if (status.premiseTrue == 0) return LampRow::tr("Nothing to check yet.");
     return LampRow::tr("Checks so far: %1.").arg(status.premiseTrue);
 }
 
-/// The translation of a name or promise of a check (trace::CheckStatus), which is a literal.
-QString ofCheck(std::string_view literal) {
+/// The translation of a name or promise of a check (trace::CheckerStatus), which is a literal.
+QString translateInvariant(std::string_view literal) {
     return QCoreApplication::translate("Checks", literal.data());
 }
 
 }  // namespace
 
-LampState lampState(const trace::CheckStatus& status) {
+LampState lampState(const trace::CheckerStatus& status) {
     if (status.violations > 0) return LampState::Violated;
     return status.premiseTrue > 0 ? LampState::Holds : LampState::NotExercised;
 }
@@ -108,19 +108,19 @@ LampRow::LampRow(QWidget* parent)
     textColumn->setSpacing(2);
     hbox(this, NoMargins, {{m_glyph, 0, Qt::AlignTop}, {textColumn, 1}})->setSpacing(8);
     connect(m_jump, &QPushButton::clicked, this, [this] {
-        if (m_finding) emit jumpRequested(m_finding->record);
+        if (m_violation) emit jumpRequested(m_violation->record);
     });
     refresh();
 }
 
-void LampRow::setStatus(const trace::CheckStatus& status) {
+void LampRow::setStatus(const trace::CheckerStatus& status) {
     m_status = status;
     refresh();
 }
 
-void LampRow::setFinding(const trace::Finding& finding) {
-    if (m_finding) return;
-    m_finding = finding;
+void LampRow::setViolation(const trace::Violation& violation) {
+    if (m_violation) return;
+    m_violation = violation;
     refresh();
 }
 
@@ -134,18 +134,18 @@ void LampRow::refresh() {
     QFont font = m_name->font();
     font.setBold(state() == LampState::Violated);
     m_name->setFont(font);
-    m_name->setWrappedText(ofCheck(m_status.name));
+    m_name->setWrappedText(translateInvariant(m_status.name));
     m_stateLabel->setText(stateText(state()));
     QPalette coloured = palette();
     coloured.setColor(QPalette::WindowText,
                       state() == LampState::NotExercised ? m_theme.muted : lampColour(state(), m_theme));
     m_stateLabel->setPalette(coloured);
-    const QString promise = tr("%1 %2").arg(ofCheck(m_status.description), judged(m_status));
-    const QString sentence = m_finding ? inWindowLanguage(m_finding->text) : promise;
+    const QString promise = tr("%1 %2").arg(translateInvariant(m_status.description), judged(m_status));
+    const QString sentence = m_violation ? inWindowLanguage(m_violation->text) : promise;
     m_sentence->setWrappedText(sentence);
     // The tooltip explains the property; the sentence below the name appears only for a finding.
-    m_sentence->setVisible(m_finding.has_value());
-    m_jump->setVisible(m_finding.has_value());
+    m_sentence->setVisible(m_violation.has_value());
+    m_jump->setVisible(m_violation.has_value());
     setAccessibleName(tr("%1: %2").arg(m_name->text(), m_stateLabel->text()));
     setAccessibleDescription(sentence);
     const QString counts = tr("%1. Evaluated: %2, applicable: %3, violated: %4")

@@ -17,18 +17,18 @@ class LampGlyph;
 class WrappedLabel;
 
 enum class LampState { NotExercised, Holds, Violated };
-LampState lampState(const trace::CheckStatus& status);
+LampState lampState(const trace::CheckerStatus& status);
 
 class LampRow : public QWidget {
     Q_OBJECT
 public:
     explicit LampRow(QWidget* parent = nullptr);
 
-    void setStatus(const trace::CheckStatus& status);
+    void setStatus(const trace::CheckerStatus& status);
     /// Shows the property as violated. Only the first finding is kept, because later ones may be its consequences.
-    void setFinding(const trace::Finding& finding);
+    void setViolation(const trace::Violation& violation);
     void setTheme(const Theme& theme);
-    LampState state() const { return m_finding ? LampState::Violated : lampState(m_status); }
+    LampState state() const { return m_violation ? LampState::Violated : lampState(m_status); }
 
 signals:
     void jumpRequested(std::uint64_t record);
@@ -36,8 +36,8 @@ signals:
 private:
     void refresh();
 
-    trace::CheckStatus m_status;
-    std::optional<trace::Finding> m_finding;
+    trace::CheckerStatus m_status;
+    std::optional<trace::Violation> m_violation;
     Theme m_theme = lightTheme();
     LampGlyph* m_glyph;
     WrappedLabel* m_name;

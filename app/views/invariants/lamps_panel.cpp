@@ -48,9 +48,9 @@ void LampsPanel::follow(const TraceIndex& index) {
 }
 
 void LampsPanel::takeNews() {
-    const auto& findings = m_index->findings();
-    addFindings({findings.begin() + static_cast<std::ptrdiff_t>(m_found), findings.end()});
-    m_found = findings.size();
+    const auto& violations = m_index->violations();
+    addViolations({violations.begin() + static_cast<std::ptrdiff_t>(m_found), violations.end()});
+    m_found = violations.size();
     if (!m_index->checks().empty()) setChecks(m_index->checks());
 }
 
@@ -94,8 +94,8 @@ void LampsPanel::setPast(bool past) {
     if (!m_rows.empty()) summarise();
 }
 
-void LampsPanel::setChecks(const std::vector<trace::CheckStatus>& checks) {
-    for (const trace::CheckStatus& status : checks) {
+void LampsPanel::setChecks(const std::vector<trace::CheckerStatus>& checks) {
+    for (const trace::CheckerStatus& status : checks) {
         LampRow* row = rowOf(std::string(status.id));
         row->setStatus(status);
         place(*row);
@@ -103,12 +103,12 @@ void LampsPanel::setChecks(const std::vector<trace::CheckStatus>& checks) {
     summarise();
 }
 
-void LampsPanel::addFindings(const std::vector<trace::Finding>& findings) {
-    if (findings.empty()) return;
-    for (const trace::Finding& finding : findings) {
-        LampRow* row = rowOf(finding.check);
+void LampsPanel::addViolations(const std::vector<trace::Violation>& violations) {
+    if (violations.empty()) return;
+    for (const trace::Violation& violation : violations) {
+        LampRow* row = rowOf(violation.checkerId);
         if (row->state() != LampState::Violated) m_column->insertWidget(0, row);
-        row->setFinding(finding);
+        row->setViolation(violation);
         row->show();
     }
     m_scroll->ensureVisible(0, 0);

@@ -26,10 +26,10 @@ public:
 
     /// Shows the checks and findings of the index from now on, those so far included.
     void follow(const TraceIndex& index);
-    void setChecks(const std::vector<trace::CheckStatus>& checks);
+    void setChecks(const std::vector<trace::CheckerStatus>& checks);
     /// Marks each check that has a finding as violated, and moves it to the top. The button of a check goes to the
     /// record of its first finding.
-    void addFindings(const std::vector<trace::Finding>& findings);
+    void addViolations(const std::vector<trace::Violation>& violations);
     void setTheme(const Theme& theme);
     /// `past`: the window shows the past. The counts are still those of the whole run, and say so.
     void setPast(bool past);

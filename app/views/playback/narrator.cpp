@@ -158,9 +158,9 @@ Narrator::Text Narrator::eventText(quint64 seq) const {
 
 /// The newest promise that was broken up to the record `seq`; empty: all hold.
 QString Narrator::brokenPromise(quint64 seq) const {
-    const std::vector<trace::Finding>& all = m_index.findings();
+    const std::vector<trace::Violation>& all = m_index.violations();
     const auto newest =
-        std::find_if(all.rbegin(), all.rend(), [seq](const trace::Finding& each) { return each.record <= seq; });
+        std::find_if(all.rbegin(), all.rend(), [seq](const trace::Violation& each) { return each.record <= seq; });
     if (newest == all.rend()) return {};
     // In Paxos, a promise is a message of an acceptor.
     const bool isPaxos = m_index.setting().protocol == Protocol::Paxos;

@@ -155,7 +155,7 @@ std::optional<RunGoal> RunUntilDialog::read() const {
             return moment && *moment > m_now ? std::optional(out) : std::nullopt;
         }
         default:
-            out.what = RunGoal::What::Finding;
+            out.what = RunGoal::What::Violation;
             return out;
     }
 }

@@ -112,7 +112,7 @@ void Transport::makeUntilMenu() {
     add(tr("The next &commit"), next<trace::Committed>());
     add(tr("A &role changes"), RunGoal{RunGoal::What::RoleChange});
     add(tr("A client gets &a response"), next<trace::ClientReturn>());
-    add(tr("An invariant is &violated"), RunGoal{RunGoal::What::Finding});
+    add(tr("An invariant is &violated"), RunGoal{RunGoal::What::Violation});
     m_untilMenu->addSeparator();
     for (const int seconds : {1, 10, 60}) {
         m_untilMenu->addAction(tr("&%n virtual second(s) from now", nullptr, seconds), this, [this, seconds] {

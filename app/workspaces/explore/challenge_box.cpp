@@ -36,7 +36,7 @@ ChallengeBox::ChallengeBox(const Context& context, const Challenge& challenge, i
       m_context(context),
       m_challenge(challenge),
       m_best(best),
-      m_judge(context.run.index, challenge.kind),
+      m_evaluator(context.run.index, challenge.kind),
       m_title(new Label(ChallengeText::title(challenge.kind), this)),
       m_try(new Label(tr("Attempt %1").arg(challenge.number), this)),
       m_goal(new WrappedLabel(this)),
@@ -116,7 +116,7 @@ void ChallengeBox::changeEvent(QEvent* event) {
 }
 
 void ChallengeBox::refresh() {
-    if (m_judge.verdict() != Verdict::Won && m_judge.follow()) {
+    if (m_evaluator.verdict() != Verdict::Won && m_evaluator.follow()) {
         forgetWay();
         if (m_moves.isActive()) m_moves.start(MoveMs);  // the next move can be read before it is made
     }
@@ -125,7 +125,7 @@ void ChallengeBox::refresh() {
     } else {
         refreshStalling();
     }
-    m_goal->setVisible(m_judge.moves() == 0);  // later, the messages need the room
+    m_goal->setVisible(m_evaluator.moves() == 0);  // later, the messages need the room
     m_back->setEnabled(canGoBack());
     emit backChanged(canGoBack());
     searchWay();
@@ -145,7 +145,7 @@ void ChallengeBox::refresh() {
 }
 
 bool ChallengeBox::canGoBack() const {
-    return m_challenge.replaced || (m_judge.moves() > 0 && !m_challenge.isShown);
+    return m_challenge.replaced || (m_evaluator.moves() > 0 && !m_challenge.isShown);
 }
 
 void ChallengeBox::refreshBreaking() {
@@ -160,11 +160,11 @@ void ChallengeBox::refreshBreaking() {
                                            : m_challenge.isShown ? tr("Playing the solution. Watch the messages.")
                                            : !m_challenge.before.value.empty()
                                                ? ChallengeText::defeatBefore(m_challenge.before, tables)
-                                           : m_judge.moves() > 0 ? tr("Attempt in progress.")
-                                                                 : tr("Propose a value, then deliver messages."));
+                                           : m_evaluator.moves() > 0 ? tr("Attempt in progress.")
+                                                                     : tr("Propose a value, then deliver messages."));
         case Verdict::Lost:
             return m_state->setWrappedText(
-                tr("This attempt can no longer succeed. %1").arg(ChallengeText::defeat(m_judge.defeat(), tables)));
+                tr("This attempt can no longer succeed. %1").arg(ChallengeText::defeat(m_evaluator.defeat(), tables)));
         case Verdict::Void:
             return m_state->setWrappedText(tr(
                 "An acceptor lost votes from its disk. No protocol tolerates that, so this attempt does not count."));
@@ -175,8 +175,8 @@ void ChallengeBox::refreshBreaking() {
 }
 
 void ChallengeBox::refreshStalling() {
-    const int messages = m_judge.messages();
-    const bool isMore = m_judge.verdict() == Verdict::Lost && messages > m_best;
+    const int messages = m_evaluator.messages();
+    const bool isMore = m_evaluator.verdict() == Verdict::Lost && messages > m_best;
     if (isMore && !m_wasHelped) {
         m_best = messages;
         emit bestBeaten(messages);
@@ -184,12 +184,12 @@ void ChallengeBox::refreshStalling() {
     const QString best = isMore && m_wasHelped ? tr("Attempts with hints set no record.")
                          : m_best > 0          ? tr("Your best: %1.").arg(m_best)
                                                : QString();
-    m_help->setEnabled(m_judge.verdict() == Verdict::Open);
-    if (m_judge.verdict() == Verdict::Void && m_judge.hasLostMessage())
+    m_help->setEnabled(m_evaluator.verdict() == Verdict::Open);
+    if (m_evaluator.verdict() == Verdict::Void && m_evaluator.hasLostMessage())
         return m_state->setWrappedText(tr("A message was dropped, so this attempt does not count."));
-    if (m_judge.verdict() == Verdict::Void)
+    if (m_evaluator.verdict() == Verdict::Void)
         return m_state->setWrappedText(tr("Two nodes were down at the same time, so this attempt does not count."));
-    const QString text = m_judge.verdict() == Verdict::Lost
+    const QString text = m_evaluator.verdict() == Verdict::Lost
                              ? tr("A value was chosen after you delivered %n message(s).", nullptr, messages)
                              : tr("%n message(s) delivered, no value chosen yet.", nullptr, messages);
     m_state->setWrappedText(text + u' ' + best);
@@ -199,15 +199,15 @@ void ChallengeBox::begin(std::optional<ProtocolVariant> rules, bool isShown) {
     Challenge next = m_challenge;
     next.variant = rules.value_or(m_challenge.variant);
     next.number = isShown || m_challenge.isShown ? m_challenge.number : m_challenge.number + 1;
-    next.before = verdict() == Verdict::Lost ? m_judge.defeat() : Challenge::Defeat{};
+    next.before = verdict() == Verdict::Lost ? m_evaluator.defeat() : Challenge::Defeat{};
     next.isShown = isShown;
     emit m_context.live.challengeAsked(next);
 }
 
 // --- The shortest way ----------------------------------------------------------------------------------------------
 
-ChallengeJudge::Verdict ChallengeBox::verdict() const {
-    if (m_judge.verdict() != Verdict::Doubtful) return m_judge.verdict();
+ChallengeEvaluator::Verdict ChallengeBox::verdict() const {
+    if (m_evaluator.verdict() != Verdict::Doubtful) return m_evaluator.verdict();
     return m_way && m_way->empty() ? Verdict::Lost : Verdict::Open;
 }
 
@@ -221,11 +221,11 @@ void ChallengeBox::forgetWay() {
 
 /// Begins to search if the way is needed and not known.
 void ChallengeBox::searchWay() {
-    const bool isWon = m_judge.verdict() == Verdict::Won;
+    const bool isWon = m_evaluator.verdict() == Verdict::Won;
     const bool isAsked = m_wantsHint && m_challenge.variant != ProtocolVariant::None;
-    const bool isNeeded = isWon || isAsked || m_judge.verdict() == Verdict::Doubtful || m_moves.isActive();
+    const bool isNeeded = isWon || isAsked || m_evaluator.verdict() == Verdict::Doubtful || m_moves.isActive();
     if (!isNeeded || m_way || m_look.isActive()) return;
-    m_search.begin(isWon ? explorer::PaxosCoach(m_context.run.index.setting().paxos) : m_judge.coach());
+    m_search.begin(isWon ? explorer::PaxosCoach(m_context.run.index.setting().paxos) : m_evaluator.coach());
     m_since.start();
     m_look.start(LookMs);
 }
@@ -306,14 +306,14 @@ std::optional<explorer::PaxosMove> ChallengeBox::stallingMove() const {
 
 /// The text above the buttons; empty: there is nothing to say.
 QString ChallengeBox::hintText() const {
-    if (m_challenge.kind == Challenge::Kind::StallIt && m_judge.verdict() == Verdict::Lost)
+    if (m_challenge.kind == Challenge::Kind::StallIt && m_evaluator.verdict() == Verdict::Lost)
         return tr(
             "Two proposers can preempt each other forever. This is a livelock (dueling proposers): Paxos stays safe, "
             "but never chooses a value. Real systems avoid it with a single leader or randomized backoff.");
     const bool isSlow = m_look.isActive() && m_since.elapsed() > SlowSearchMs;
     QString thinks = isSlow ? tr("Searching for the shortest solution...") : QString();
     const bool isWanted = m_wantsHint || m_moves.isActive();
-    if (!isWanted || m_judge.verdict() == Verdict::Won) return thinks;
+    if (!isWanted || m_evaluator.verdict() == Verdict::Won) return thinks;
     if (m_challenge.kind == Challenge::Kind::StallIt) {
         const QString next = m_way ? ChallengeText::move(m_way->front(), m_context.run.index.tables()) : QString();
         QString now = next.isEmpty() ? QString() : tr("Next: %1.").arg(next);
@@ -322,7 +322,7 @@ QString ChallengeBox::hintText() const {
                   "PREPARE, so that the acceptors reject the value. Then swap roles and repeat.") +
                (now.isEmpty() ? now : u'\n' + now);
     }
-    if (m_challenge.variant == ProtocolVariant::None && m_judge.moves() == 0)
+    if (m_challenge.variant == ProtocolVariant::None && m_evaluator.moves() == 0)
         return tr(
             "Try this: let A1 and A2 accept tea. Then let P2 propose coffee, and deliver its messages to A2 and A3.");
     if (m_challenge.variant == ProtocolVariant::None)
@@ -338,7 +338,7 @@ QString ChallengeBox::hintText() const {
 
 /// All moves of the shortest way from the start; empty: the try is not won, or the way is not known yet.
 QString ChallengeBox::solutionText() const {
-    if (m_judge.verdict() != Verdict::Won || !m_way) return {};
+    if (m_evaluator.verdict() != Verdict::Won || !m_way) return {};
     return tr("The shortest known solution takes %n move(s):", nullptr, static_cast<int>(m_way->size())) + u'\n' +
            ChallengeText::schedule(*m_way, m_context.run.index.tables()).join(u'\n');
 }

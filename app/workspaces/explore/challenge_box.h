@@ -8,7 +8,7 @@
 #include <optional>
 
 #include "app/model/run/context.h"
-#include "app/workspaces/explore/challenge_judge.h"
+#include "app/workspaces/explore/challenge_evaluator.h"
 #include "app/workspaces/explore/way_search.h"
 
 class QComboBox;
@@ -40,7 +40,7 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    using Verdict = ChallengeJudge::Verdict;
+    using Verdict = ChallengeEvaluator::Verdict;
 
     QComboBox* makeRules();
     void placeAll();
@@ -70,7 +70,7 @@ private:
     const Context m_context;
     const Challenge m_challenge;
     int m_best;
-    ChallengeJudge m_judge;
+    ChallengeEvaluator m_evaluator;
     QLabel* m_title;
     QLabel* m_try;
     WrappedLabel* m_goal;

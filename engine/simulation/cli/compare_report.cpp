@@ -23,7 +23,7 @@ struct Figures {
           lost(compare::lostIn(system.history(), system.lineage(), system.cuts())),
           writes(compare::latencyOf(system.history(), true)),
           reads(compare::latencyOf(system.history(), false)) {
-        for (const trace::CheckStatus& check : system.checks())
+        for (const trace::CheckerStatus& check : system.checks())
             violations += check.violations;
     }
     compare::Availability available;
@@ -144,9 +144,9 @@ std::string describe(const compare::Comparison& comparison) {
         out += distanceText(system);
         for (const auto& refusal : system.refusals())
             out += fmt::format("  rejected at {}: {} ({})\n", refusal.at, refusal.command, refusal.reason.english);
-        if (const auto& first = system.firstFinding())
-            out += fmt::format("  VIOLATED: {} invariant violations; the first is {}: {}\n", f.violations, first->check,
-                               first->text.english);
+        if (const auto& first = system.firstViolation())
+            out += fmt::format("  VIOLATED: {} invariant violations; the first is {}: {}\n", f.violations,
+                               first->checkerId, first->text.english);
     }
     return out;
 }

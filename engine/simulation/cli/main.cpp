@@ -164,19 +164,20 @@ int printTrace(const RecordedOptions& options) {
     return error ? refuse(options.file + ": " + error->message()) : 0;
 }
 
-int judgeTrace(const RecordedOptions& options) {
+int checkTrace(const RecordedOptions& options) {
     const auto stream = campaign::InputFile::open(options.file, "trace", MaxPipeBytes);
     if (!stream) return refuse(stream.error().message());
-    const auto judged = campaign::judgeTrace(stream->bytes());
+    const auto judged = campaign::checkTrace(stream->bytes());
     if (!judged) return refuse(options.file + ": " + judged.error().message());
     for (const auto& check : judged->checks)
         std::cout << scenario::lampLine(check) << "\n";
-    for (const auto& finding : judged->findings)
-        std::cout << "record " << finding.record << " " << finding.check << ": " << finding.text.english << "\n";
+    for (const auto& violation : judged->violations)
+        std::cout << "record " << violation.record << " " << violation.checkerId << ": " << violation.text.english
+                  << "\n";
     if (judged->partial) std::cout << "not checked: recording started after the ensemble did\n";
-    std::cout << (judged->findings.empty() ? "ok: " : "violated: ") << judged->records << " records, "
+    std::cout << (judged->violations.empty() ? "ok: " : "violated: ") << judged->records << " records, "
               << toString(judged->end) << " of virtual time\n";
-    return judged->findings.empty() ? 0 : Violation;
+    return judged->violations.empty() ? 0 : Violation;
 }
 
 // --- replay --------------------------------------------------------------------------------------------------------
@@ -499,7 +500,7 @@ int dispatch(int argc, char** argv) {
     if (!activateMutant(mutant)) return refuse("--mutant: no such mutant: " + mutant);
     if (*runCommand) return run(runOptions);
     if (*traceCommand) return printTrace(recorded);
-    if (*checkCommand) return judgeTrace(recorded);
+    if (*checkCommand) return checkTrace(recorded);
     if (*replayCommand) return replayInputs(inputs);
     if (*swarmCommand) return swarm(swarmArguments, mutant);
     if (*operatorsCommand) return operators(operatorsArguments, mutant);

@@ -3,7 +3,7 @@
 #include <functional>
 #include <iterator>
 
-#include "engine/invariants/check.h"
+#include "engine/invariants/checker.h"
 #include "engine/simulation/cli/trace_json.h"
 #include "engine/trace/stream/stream_reader.h"
 #include "engine/trace/text/transcript.h"
@@ -45,7 +45,7 @@ std::optional<Error> printTrace(std::string_view stream, bool json, std::ostream
     });
 }
 
-Result<Judgement> judgeTrace(std::string_view stream) {
+Result<Judgement> checkTrace(std::string_view stream) {
     auto reader = trace::StreamReader::open(stream);
     if (!reader) return reader.error();
     trace::StreamReader opened = std::move(reader).value();
@@ -55,8 +55,8 @@ Result<Judgement> judgeTrace(std::string_view stream) {
         suite.observe(batch, tables);
         out.records += batch.records.size();
         out.end = batch.upTo;
-        out.findings.insert(out.findings.end(), std::make_move_iterator(batch.findings.begin()),
-                            std::make_move_iterator(batch.findings.end()));
+        out.violations.insert(out.violations.end(), std::make_move_iterator(batch.violations.begin()),
+                              std::make_move_iterator(batch.violations.end()));
     });
     if (error) return *error;
     out.checks = suite.statuses();

@@ -18,11 +18,11 @@ std::optional<Error> printTrace(std::string_view stream, bool json, std::ostream
 struct Judgement {
     std::uint64_t records = 0;
     VirtualTime end;
-    std::vector<trace::CheckStatus> checks;
-    std::vector<trace::Finding> findings;  ///< violations, in the order of their records
+    std::vector<trace::CheckerStatus> checks;
+    std::vector<trace::Violation> violations;  ///< violations, in the order of their records
     bool partial = false;  ///< the trace began later than its ensemble, so the checks could not judge it
 };
 /// Runs all checks on the whole stream. Errors: those of trace::StreamReader.
-Result<Judgement> judgeTrace(std::string_view stream);
+Result<Judgement> checkTrace(std::string_view stream);
 
 }  // namespace qs::campaign

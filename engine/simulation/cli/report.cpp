@@ -91,8 +91,8 @@ std::string totalsText(const Totals& t, Protocol protocol) {
 }
 
 /// The checks on the runs, then those on the campaign itself.
-std::vector<trace::CheckStatus> allChecks(const SwarmResult& r) {
-    std::vector<trace::CheckStatus> out = r.totals.checks;
+std::vector<trace::CheckerStatus> allChecks(const SwarmResult& r) {
+    std::vector<trace::CheckerStatus> out = r.totals.checks;
     out.insert(out.end(), r.meta.statuses().begin(), r.meta.statuses().end());
     return out;
 }
@@ -108,7 +108,7 @@ std::string describe(const SwarmResult& r, const std::string& replay) {
     std::string out =
         fmt::format("{} seeds, {} invalid, {} with a violation\n", r.seeds, r.invalidSeeds.size(), r.failures.size());
     out += totalsText(t, r.protocol);
-    for (const trace::CheckStatus& c : allChecks(r))
+    for (const trace::CheckerStatus& c : allChecks(r))
         out += fmt::format("  {} {}: {} (evaluated {}, premise true {}, violations {})\n", c.id, c.name,
                            scenario::statusText(c), c.evaluated, c.premiseTrue, c.violations);
     if (r.protocol == Protocol::Zab)

@@ -223,12 +223,12 @@ void System::collect() {
     for (const trace::Record& record : batch.records)
         m_readOnly.fold(record);
     m_checks = std::move(batch.checks);
-    if (!m_firstFinding && !batch.findings.empty()) m_firstFinding = batch.findings.front();
+    if (!m_firstViolation && !batch.violations.empty()) m_firstViolation = batch.violations.front();
     const auto move = [](auto& from, auto& to) { std::move(from.begin(), from.end(), std::back_inserter(to)); };
     move(batch.records, m_pending.records);
     move(batch.texts, m_pending.texts);
     move(batch.txns, m_pending.txns);
-    move(batch.findings, m_pending.findings);
+    move(batch.violations, m_pending.violations);
 }
 
 trace::Batch System::takeBatch() {

@@ -5,7 +5,7 @@
 #include <map>
 #include <memory>
 
-#include "engine/invariants/check.h"
+#include "engine/invariants/checker.h"
 #include "engine/invariants/read_only_servers.h"
 #include "engine/simulation/compare/distance.h"
 #include "engine/simulation/compare/metrics.h"
@@ -28,9 +28,9 @@ public:
     const sim::Simulator& simulator() const { return m_simulator; }
     const History& history() const { return m_history; }
     const Lineage& lineage() const { return m_lineage; }
-    const std::vector<trace::CheckStatus>& checks() const { return m_checks; }
+    const std::vector<trace::CheckerStatus>& checks() const { return m_checks; }
     /// The first violation that a check has found; nullopt: none.
-    const std::optional<trace::Finding>& firstFinding() const { return m_firstFinding; }
+    const std::optional<trace::Violation>& firstViolation() const { return m_firstViolation; }
     /// All cuts that divided the servers, in the order of their times.
     const std::vector<Cut>& cuts() const { return m_cuts; }
     /// Time of the last command that was not for a client: of a fault or its end, as a rule. 0: there was none.
@@ -64,8 +64,8 @@ private:
     SystemPlan m_plan;
     sim::Simulator m_simulator;
     check::Suite m_suite;
-    std::vector<trace::CheckStatus> m_checks;
-    std::optional<trace::Finding> m_firstFinding;
+    std::vector<trace::CheckerStatus> m_checks;
+    std::optional<trace::Violation> m_firstViolation;
     Lineage m_lineage;
     History m_history;
     std::map<std::string, std::uint64_t> m_asked;  ///< number of requests, by client

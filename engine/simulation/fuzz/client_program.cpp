@@ -313,7 +313,7 @@ std::string ClientProgram::settle(const Asked& asked, const client::NamedRespons
 
 // --- The end -------------------------------------------------------------------------------------------------------
 
-std::optional<ClientProgram::Loss> ClientProgram::judge(const tree::Tree& tree) const {
+std::optional<ClientProgram::Loss> ClientProgram::findLostWrite(const tree::Tree& tree) const {
     for (const auto& [path, held] : m_held) {
         if (held.unknown) continue;
         const tree::Znode* znode = tree.find(path);

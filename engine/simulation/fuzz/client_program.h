@@ -54,12 +54,12 @@ public:
         std::string text;
     };
     /// The first acknowledged write that `tree` does not hold; nullopt: it holds all.
-    std::optional<Loss> judge(const tree::Tree& tree) const;
+    std::optional<Loss> findLostWrite(const tree::Tree& tree) const;
 
 private:
-    /// Kinds of requests. onResponse() and judge() do not judge Boxed and the kinds after it. The box is a znode of the
-    /// client. Boxed creates a sequential znode below the box; Emptied deletes these znodes and the box, and creates
-    /// the box again.
+    /// Kinds of requests. onResponse() and findLostWrite() do not judge Boxed and the kinds after it. The box is a
+    /// znode of the client. Boxed creates a sequential znode below the box; Emptied deletes these znodes and the box,
+    /// and creates the box again.
     enum class Kind {
         Create,
         Sequential,

@@ -7,7 +7,7 @@ JudgedRun::JudgedRun(const SeedOptions& options, std::uint64_t salt, DrawConfig 
       m_config(drawConfig(options, m_rng)),
       m_simulator(m_config),
       m_suite(m_simulator.setting()),
-      m_judge(options.judge) {
+      m_onlyCheck(options.onlyCheck) {
     m_result.seed = options.seed;
     m_result.replicas = options.replicas;
     m_result.protocol = options.protocol;
@@ -49,8 +49,8 @@ void JudgedRun::collect() {
     m_result.totals.records += batch.records.size();
     for (const trace::Record& r : batch.records)
         note(r);
-    for (const trace::Finding& f : batch.findings)
-        if (m_judge.empty() || f.check == m_judge) violation(f.check, f.text.english);
+    for (const trace::Violation& f : batch.violations)
+        if (m_onlyCheck.empty() || f.checkerId == m_onlyCheck) violation(f.checkerId, f.text.english);
     for (const client::NamedResponse& response : m_simulator.takeClientResponses())
         onResponse(response);
     m_simulator.takeClientOutput();  // output to outside clients, which nobody reads

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "engine/base/rng.h"
-#include "engine/invariants/check.h"
+#include "engine/invariants/checker.h"
 #include "engine/simulation/fuzz/swarm.h"
 #include "engine/simulation/scenario/scenario.h"
 #include "engine/simulation/simulator/simulator.h"
@@ -42,7 +42,7 @@ protected:
     void collect();
     /// Calls `play`, and completes and returns the result. A failed internal check ends the run as a violation.
     template <class Play>
-    SeedResult judge(const Play& play) {
+    SeedResult runChecked(const Play& play) {
         try {
             play();
         } catch (const CheckFailed& failed) {
@@ -62,7 +62,7 @@ private:
     SeedResult finish();
     std::string scenarioText() const;
 
-    std::string m_judge;
+    std::string m_onlyCheck;
     std::optional<trace::StreamHash> m_hash;
     std::vector<std::pair<VirtualTime, std::string>> m_commands;
 };

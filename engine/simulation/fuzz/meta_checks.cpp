@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/rng.h"
-#include "engine/invariants/check.h"
+#include "engine/invariants/checker.h"
 #include "engine/simulation/fuzz/shrink.h"
 
 namespace qs::campaign {
@@ -21,7 +21,7 @@ bool breaks(const scenario::Scenario& s, const std::string& check) try {
         simulator.runUntil(until);
         trace::Batch batch = simulator.takeBatch();
         suite.observe(batch, simulator.tables());
-        return std::ranges::find(batch.findings, check, &trace::Finding::check) != batch.findings.end();
+        return std::ranges::find(batch.violations, check, &trace::Violation::checkerId) != batch.violations.end();
     };
     for (const scenario::Step& step : s.steps) {
         if (const auto* delay = std::get_if<scenario::Delay>(&step.action)) {
@@ -63,14 +63,14 @@ MetaChecks::MetaChecks() {
 }
 
 std::optional<std::string> MetaChecks::ranTwice(std::uint64_t first, std::uint64_t second) {
-    return judge(m_statuses[0], true, first == second, "two runs of the same seed produced different traces");
+    return recordResult(m_statuses[0], true, first == second, "two runs of the same seed produced different traces");
 }
 
 std::optional<std::string> MetaChecks::wasShrunk(const scenario::Scenario& failing, const scenario::Scenario& shrunk,
                                                  const std::string& check) {
     const bool premise = breaks(failing, check);
-    return judge(m_statuses[1], premise, !premise || breaks(shrunk, check),
-                 "a run that violates " + check + " was shrunk to one that does not");
+    return recordResult(m_statuses[1], premise, !premise || breaks(shrunk, check),
+                        "a run that violates " + check + " was shrunk to one that does not");
 }
 
 std::optional<std::string> MetaChecks::shrinkDrill(std::uint64_t seed) {
@@ -86,7 +86,8 @@ std::optional<std::string> MetaChecks::shrinkDrill(std::uint64_t seed) {
     return wasShrunk(failing, shrink(failing, DrillCheck, DrillBudget), DrillCheck);
 }
 
-std::optional<std::string> MetaChecks::judge(trace::CheckStatus& status, bool premise, bool holds, std::string text) {
+std::optional<std::string> MetaChecks::recordResult(trace::CheckerStatus& status, bool premise, bool holds,
+                                                    std::string text) {
     ++status.evaluated;
     if (premise) ++status.premiseTrue;
     if (holds) return std::nullopt;

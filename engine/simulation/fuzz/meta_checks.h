@@ -28,12 +28,12 @@ public:
     /// properties one after the other; its shrunk form must still break the second. `seed` varies the run.
     std::optional<std::string> shrinkDrill(std::uint64_t seed);
 
-    const std::vector<trace::CheckStatus>& statuses() const { return m_statuses; }
+    const std::vector<trace::CheckerStatus>& statuses() const { return m_statuses; }
 
 private:
-    std::optional<std::string> judge(trace::CheckStatus& status, bool premise, bool holds, std::string text);
+    std::optional<std::string> recordResult(trace::CheckerStatus& status, bool premise, bool holds, std::string text);
 
-    std::vector<trace::CheckStatus> m_statuses;
+    std::vector<trace::CheckerStatus> m_statuses;
 };
 
 }  // namespace qs::campaign

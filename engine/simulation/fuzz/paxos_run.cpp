@@ -33,7 +33,7 @@ public:
         : StormRun(options, 3, drawPaxosConfig), m_rottenDisk(options.replicas > 2 && m_rng.chance(1, 2)) {}
 
     SeedResult run() {
-        SeedResult out = judge([this] {
+        SeedResult out = runChecked([this] {
             storm();
             calm();
         });

@@ -35,7 +35,7 @@ public:
     explicit RecipeRun(const SeedOptions& options) : StormRun(options, 7, drawRecipeConfig) {}
 
     SeedResult run() {
-        SeedResult out = judge([this] {
+        SeedResult out = runChecked([this] {
             begin();
             storm();
             calm();

@@ -92,11 +92,11 @@ public:
           m_rudeClients(Rng(options.seed * 0x9e3779b97f4a7c15ULL + 2).chance(1, 2)) {}
 
     SeedResult run() {
-        SeedResult out = judge([this] {
+        SeedResult out = runChecked([this] {
             faultPhase();
             quietPhase();
-            if (!over()) judgeTree();
-            if (!over()) judgeRegisters();
+            if (!over()) verifyTree();
+            if (!over()) verifyRegisters();
         });
         m_goals.finish();
         out.totals.goals = m_goals.counts();
@@ -391,9 +391,9 @@ private:
         }
     }
 
-    void judgeTree() {
+    void verifyTree() {
         for (const ClientProgram& client : m_clients) {
-            const auto loss = client.judge(*m_simulator.treeOf(m_simulator.leader()));
+            const auto loss = client.findLostWrite(*m_simulator.treeOf(m_simulator.leader()));
             if (!loss) continue;
             violation("durability", loss->text);
             m_lossStep =
@@ -401,8 +401,8 @@ private:
         }
     }
 
-    void judgeRegisters() {
-        const auto verdict = m_registers.judge();
+    void verifyRegisters() {
+        const auto verdict = m_registers.verify();
         m_result.totals.registers = verdict.judged;
         m_result.totals.undecidedRegisters = verdict.undecided;
         if (verdict.broken.empty()) return;

@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "engine/base/mutant.h"
-#include "engine/invariants/check.h"
+#include "engine/invariants/checker.h"
 
 namespace qs::campaign {
 
@@ -52,18 +52,18 @@ private:
         sim::SimulatorConfig config = m_scenario.config;
         config.seed = seed;
         sim::Simulator simulator(config);
-        check::Suite suite(simulator.setting());
+        checkerId::Suite suite(simulator.setting());
         Items done;
         const auto spoke = [&](VirtualTime until) {
             simulator.runUntil(until);
             trace::Batch batch = simulator.takeBatch();
             suite.observe(batch, simulator.tables());
             m_spent += batch.records.size();
-            const auto finding = QS_MUTANT(ShrinksToAnything)
-                                     ? batch.findings.begin()
-                                     : std::ranges::find(batch.findings, m_check, &trace::Finding::check);
-            if (finding == batch.findings.end()) return false;
-            const auto record = std::ranges::find(batch.records, finding->record, &trace::Record::seq);
+            const auto violation = QS_MUTANT(ShrinksToAnything)
+                                       ? batch.violations.begin()
+                                       : std::ranges::find(batch.violations, m_check, &trace::Violation::checkerId);
+            if (violation == batch.violations.end()) return false;
+            const auto record = std::ranges::find(batch.records, violation->record, &trace::Record::seq);
             m_until = record == batch.records.end() ? until : record->at;
             m_items = done;
             m_scenario.config.seed = seed;

@@ -31,7 +31,7 @@ public:
     explicit StoreRun(const SeedOptions& options) : StormRun(options, 5, drawStoreConfig) {}
 
     SeedResult run() {
-        return judge([this] {
+        return runChecked([this] {
             for (int n = 1; n <= m_config.voters; ++n)
                 execute("client c" + std::to_string(n) + " at " + std::to_string(n));
             execute("client mover at all");

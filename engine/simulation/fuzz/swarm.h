@@ -20,7 +20,7 @@ struct SeedOptions {
     Protocol protocol = Protocol::Zab;
     /// Id of the only check whose findings count; empty: all checks count. One fault often violates several checks, and
     /// a run ends with the first finding that counts. What the run itself finds, such as "durability", always counts.
-    std::string judge = {};
+    std::string onlyCheck = {};
     bool hash = false;     ///< fills SeedResult::traceHash
     bool recipes = false;  ///< the clients run recipes (runRecipeSeed()); only for Protocol::Zab
 };
@@ -45,7 +45,7 @@ struct Totals {
     std::map<trace::SyncMode, std::uint64_t> syncs;
     std::uint64_t records = 0;
     VirtualTime simulated;
-    std::vector<trace::CheckStatus> checks;
+    std::vector<trace::CheckerStatus> checks;
     GoalCounts goals{};
 
     void add(const Totals& other);

@@ -15,7 +15,7 @@ namespace {
 std::string checksThatSpeak(const scenario::Scenario& schedule) {
     std::string out;
     try {
-        for (const trace::CheckStatus& check : scenario::run(schedule).checks)
+        for (const trace::CheckerStatus& check : scenario::run(schedule).checks)
             if (check.violations > 0) out += (out.empty() ? "" : " ") + std::string(check.id);
     } catch (const CheckFailed&) {
         return "assertion";

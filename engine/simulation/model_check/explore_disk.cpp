@@ -64,7 +64,7 @@ void ExploreDisk::broke(const char* check, std::string text) {
     if (!m_broken) m_broken = Broken{check, std::move(text)};
 }
 
-void ExploreDisk::judgePromises(Epoch accepted, Epoch current) {
+void ExploreDisk::checkEpochs(Epoch accepted, Epoch current) {
     const DurableLog& now = m_durable;
     if (now.acceptedEpoch < accepted || now.currentEpoch < current) broke("Z-13", "a persisted epoch decreased");
     if (now.currentEpoch > now.acceptedEpoch) broke("Z-13", "the persisted currentEpoch is greater than acceptedEpoch");
@@ -82,7 +82,7 @@ void ExploreDisk::becomeTxn(TxnName txn) {
     const bool follows = m_histories->previous(txn) == (txns.empty() ? 0 : txns.back());
     if (follows && m_durable.sound == txns.size()) ++m_durable.sound;
     txns.push_back(txn);
-    judgePromises(m_durable.acceptedEpoch, current);
+    checkEpochs(m_durable.acceptedEpoch, current);
 }
 
 void ExploreDisk::becomeHistory(std::vector<TxnName> txns) {
@@ -90,13 +90,13 @@ void ExploreDisk::becomeHistory(std::vector<TxnName> txns) {
         if (std::find(txns.begin(), txns.end(), txn) == txns.end()) m_removed.push_back(txn);
     m_durable.sound = std::min(m_durable.sound, txns.size());
     m_durable.txns = std::move(txns);
-    judgePromises(m_durable.acceptedEpoch, m_durable.currentEpoch);
+    checkEpochs(m_durable.acceptedEpoch, m_durable.currentEpoch);
 }
 
 void ExploreDisk::becomeEpochs(Epoch accepted, Epoch current) {
     std::swap(m_durable.acceptedEpoch, accepted);
     std::swap(m_durable.currentEpoch, current);
-    judgePromises(accepted, current);
+    checkEpochs(accepted, current);
 }
 
 void ExploreDisk::become(const zab::DurableOp& op) {

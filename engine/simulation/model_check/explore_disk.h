@@ -60,7 +60,7 @@ private:
     void becomeHistory(std::vector<TxnName> txns);
     void becomeEpochs(Epoch accepted, Epoch current);
     void learn(const zab::DurableState& found);
-    void judgePromises(Epoch accepted, Epoch current);
+    void checkEpochs(Epoch accepted, Epoch current);
     void broke(const char* check, std::string text);
 
     const Histories* m_histories;

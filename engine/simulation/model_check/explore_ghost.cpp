@@ -30,11 +30,11 @@ void ExploreGhost::observe(NodeId node, const NodeOutput& what, const std::vecto
                    [](const Dialled&) {},
                    [&](const EpochBegan& e) {
                        onBegan(node, e, histories);
-                       judgeDurable(node, e.history, disks, membership, histories);
+                       checkDurable(node, e.history, disks, membership, histories);
                    },
                    [&](const TxnCommitted& e) {
                        onCommitted(e.txn, histories);
-                       judgeDurable(node, e.txn, disks, membership, histories);
+                       checkDurable(node, e.txn, disks, membership, histories);
                    },
                    [&](const BeganServing& e) { onServing(node, e, histories); },
                    [&](const HasDelivered& e) { onDelivered(node, e.txns); },
@@ -48,11 +48,13 @@ void ExploreGhost::onBegan(NodeId node, const EpochBegan& e, const Histories& hi
     if (m_initial.contains(e.epoch))
         broke("Z-01", "epoch " + toString(e.epoch) + " has a second leader: node " + toString(node));
     const auto later = m_initial.upper_bound(e.epoch);
-    if (later != m_initial.end()) judgeComplete(e.history, later->first, later->second, histories);
+    if (later != m_initial.end()) checkLeaderCompleteness(e.history, later->first, later->second, histories);
     const auto earlier = m_initial.lower_bound(e.epoch);
-    if (earlier != m_initial.begin()) judgeComplete(std::prev(earlier)->second, e.epoch, e.history, histories);
+    if (earlier != m_initial.begin())
+        checkLeaderCompleteness(std::prev(earlier)->second, e.epoch, e.history, histories);
     const auto committed = m_committed.lower_bound(e.epoch);
-    if (committed != m_committed.begin()) judgeComplete(std::prev(committed)->second, e.epoch, e.history, histories);
+    if (committed != m_committed.begin())
+        checkLeaderCompleteness(std::prev(committed)->second, e.epoch, e.history, histories);
     m_initial.try_emplace(e.epoch, e.history);
     commit(e.history, histories);
 }
@@ -60,7 +62,7 @@ void ExploreGhost::onBegan(NodeId node, const EpochBegan& e, const Histories& hi
 void ExploreGhost::onCommitted(TxnName txn, const Histories& histories) {
     const Epoch epoch = histories.zxid(txn).epoch();
     const auto later = m_initial.upper_bound(epoch);
-    if (later != m_initial.end()) judgeComplete(txn, later->first, later->second, histories);
+    if (later != m_initial.end()) checkLeaderCompleteness(txn, later->first, later->second, histories);
     m_committed[epoch] = txn;
     commit(txn, histories);
 }
@@ -93,7 +95,7 @@ void ExploreGhost::onDelivered(NodeId node, const std::vector<TxnName>& txns) {
     }
 }
 
-void ExploreGhost::judgeDurable(NodeId node, TxnName txn, const std::vector<const DurableLog*>& disks,
+void ExploreGhost::checkDurable(NodeId node, TxnName txn, const std::vector<const DurableLog*>& disks,
                                 const Membership& membership, const Histories& histories) {
     if (txn == 0) return;  // an empty history is durable everywhere
     const NodeSet durable = holders(txn, disks);
@@ -102,7 +104,7 @@ void ExploreGhost::judgeDurable(NodeId node, TxnName txn, const std::vector<cons
                                   durable.size(), disks.size()));
 }
 
-void ExploreGhost::judgeComplete(TxnName must, Epoch epoch, TxnName initial, const Histories& histories) {
+void ExploreGhost::checkLeaderCompleteness(TxnName must, Epoch epoch, TxnName initial, const Histories& histories) {
     if (histories.isPrefix(must, initial)) return;
     broke("Z-08",
           fmt::format("epoch {} started without previously committed transaction {}", epoch, histories.zxid(must)));

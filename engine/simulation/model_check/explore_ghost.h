@@ -37,9 +37,9 @@ private:
                    const Histories& histories);
     void onServing(NodeId node, const BeganServing& e, const Histories& histories);
     void onDelivered(NodeId node, const std::vector<TxnName>& txns);
-    void judgeDurable(NodeId node, TxnName txn, const std::vector<const DurableLog*>& disks,
+    void checkDurable(NodeId node, TxnName txn, const std::vector<const DurableLog*>& disks,
                       const Membership& membership, const Histories& histories);
-    void judgeComplete(TxnName must, Epoch epoch, TxnName initial, const Histories& histories);
+    void checkLeaderCompleteness(TxnName must, Epoch epoch, TxnName initial, const Histories& histories);
     void commit(TxnName end, const Histories& histories);
     void broke(const char* check, std::string text);
 

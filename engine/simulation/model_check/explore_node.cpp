@@ -173,7 +173,7 @@ void ExploreNode::flush(NodeOutputs& out) {
 
 void ExploreNode::transmit(const zab::Send& send, NodeOutputs& out) {
     const auto* packet = std::get_if<zab::QuorumPacket>(&send.message);
-    if (const auto* ack = packet ? std::get_if<zab::Ack>(packet) : nullptr) judgeAck(ack->zxid);
+    if (const auto* ack = packet ? std::get_if<zab::Ack>(packet) : nullptr) checkAck(ack->zxid);
     out.push_back(SentMessage{send.to, send.message});
     if (packet && (std::holds_alternative<zab::Trunc>(*packet) || std::holds_alternative<zab::Snap>(*packet)))
         out.push_back(ToldToCut{send.to});
@@ -185,7 +185,7 @@ void ExploreNode::close(NodeId peer, bool silently, NodeOutputs& out) {
 
 // --- Properties ----------------------------------------------------------------------------------------------------
 
-void ExploreNode::judgeAck(Zxid zxid) {
+void ExploreNode::checkAck(Zxid zxid) {
     if (m_config.membership.observers.contains(m_config.self)) return;
     const bool isDurable = zxid.counter() == 0 ? m_disk.durable().currentEpoch >= zxid.epoch()
                                                : m_disk.durable().find(zxid, *m_histories) != 0;
@@ -210,7 +210,7 @@ void ExploreNode::observe(const trace::Emitted& emitted, NodeOutputs& out) {
     } else if (std::holds_alternative<trace::TreeReset>(emitted.event)) {
         m_applied = m_histories->upTo(txn);
     } else if (const auto* acked = std::get_if<trace::ProposalAcked>(&emitted.event)) {
-        if (acked->by == m_config.self) judgeAck(acked->zxid);
+        if (acked->by == m_config.self) checkAck(acked->zxid);
     }
 }
 

@@ -137,7 +137,7 @@ private:
     void transmit(const zab::Send& send, NodeOutputs& out);
     void close(NodeId peer, bool silently, NodeOutputs& out);
     void observe(const trace::Emitted& emitted, NodeOutputs& out);
-    void judgeAck(Zxid zxid);
+    void checkAck(Zxid zxid);
     void broke(Broken broken);
 
     zab::Config m_config;

@@ -3,7 +3,7 @@
 
 #include "engine/base/format.h"
 #include "engine/base/phrases.h"
-#include "engine/invariants/check.h"
+#include "engine/invariants/checker.h"
 #include "engine/simulation/scenario/ensemble_line.h"
 #include "engine/simulation/scenario/keywords.h"
 #include "engine/simulation/scenario/line_reader.h"
@@ -258,7 +258,7 @@ private:
 
     std::string checkId(LineReader& in) {
         struct Known {
-            std::vector<trace::CheckStatus> checks;
+            std::vector<trace::CheckerStatus> checks;
             std::string agreement;
         };
         static const std::map<Protocol, Known> all{{Protocol::Zab, {check::checksOf(Protocol::Zab), "Z-03"}},
@@ -269,7 +269,7 @@ private:
         const Token t = in.next("a check ID such as Z-01");
         if (t.text == "agreement") return known.agreement;
         if (t.text == "linearizable" && protocol == Protocol::Zab) return "S-01";
-        const auto is = [&](const trace::CheckStatus& c) { return c.id == t.text; };
+        const auto is = [&](const trace::CheckerStatus& c) { return c.id == t.text; };
         if (std::ranges::none_of(known.checks, is))
             in.failExpected(
                 t, fmt::format("a check ID such as {} (see `quorumscope-sim list checks`)", known.checks.front().id));

@@ -2,7 +2,7 @@
 
 #include "engine/base/format.h"
 #include "engine/base/printable.h"
-#include "engine/simulation/scenario/judge.h"
+#include "engine/simulation/scenario/step_evaluator.h"
 
 namespace qs::scenario {
 
@@ -47,12 +47,12 @@ std::string junitSuite(const Scenario& scenario, const Report& report) {
         if (i == report.done && report.failure) {
             const auto* deed = std::get_if<Do>(&action);
             fail(format(deed ? Do{withoutPassword(deed->text), deed->times} : action), report.failure->message());
-        } else if (Judge::decides(action)) {
+        } else if (StepEvaluator::decides(action)) {
             if (i >= report.done) ++skipped;
             add(format(action), i >= report.done ? "<skipped/>" : "");
         }
     }
-    for (const trace::CheckStatus& check : report.checks)
+    for (const trace::CheckerStatus& check : report.checks)
         if (check.violations > 0 && report.violations > 0)
             fail(fmt::format("{} {}", check.id, check.name), fmt::format("{} violations", check.violations));
     return fmt::format(R"(<testsuite name="{}" tests="{}" failures="{}" skipped="{}" errors="0" time="{}">)", suite,
@@ -68,11 +68,11 @@ std::string withoutPassword(const std::string& command) {
     return request && request->verb == command::ClientVerb::Auth ? command::recordText(*parsed) : command;
 }
 
-std::string statusText(const trace::CheckStatus& c) {
+std::string statusText(const trace::CheckerStatus& c) {
     return c.violations > 0 ? "VIOLATED" : c.premiseTrue == 0 ? "not exercised" : "holds";
 }
 
-std::string lampLine(const trace::CheckStatus& c) {
+std::string lampLine(const trace::CheckerStatus& c) {
     return fmt::format("{} {}: {} (premise true {})", c.id, c.name, statusText(c), c.premiseTrue);
 }
 
@@ -80,7 +80,7 @@ std::string toText(const Scenario& scenario, const Report& report) {
     std::string out;
     // The reason comes first, because test programs show the first line of what they caught.
     if (report.failure) out += printable(report.failure->message()) + "\n";
-    for (const trace::CheckStatus& check : report.checks)
+    for (const trace::CheckerStatus& check : report.checks)
         if (!report.failure || check.violations > 0) out += lampLine(check) + "\n";
     const std::string name = printable(scenario.name.text);
     const char* verdict = report.exitCode() == 0 ? "ok" : report.violations > 0 ? "violated" : "failed";

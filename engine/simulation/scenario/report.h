@@ -13,7 +13,7 @@ namespace qs::scenario {
 struct Report {
     std::size_t done = 0;          ///< number of steps that are done
     std::optional<Error> failure;  ///< why the next one failed; none: all are done
-    std::vector<trace::CheckStatus> checks;
+    std::vector<trace::CheckerStatus> checks;
     std::uint64_t violations = 0;  ///< number of violations that the scenario did not expect
     VirtualTime end;
     bool isRealTime = false;  ///< server processes have played the scenario
@@ -24,9 +24,9 @@ struct Report {
 /// A command of a scenario as reports quote it: as it is written, but with the hash of a password in its place.
 std::string withoutPassword(const std::string& command);
 /// "holds", "VIOLATED" or "not exercised".
-std::string statusText(const trace::CheckStatus& check);
+std::string statusText(const trace::CheckerStatus& check);
 /// One line for a check: "Z-03 Agreement: holds (premise true 12)".
-std::string lampLine(const trace::CheckStatus& check);
+std::string lampLine(const trace::CheckerStatus& check);
 /// A line for the failure, one for each check, and the verdict. After a failure only broken checks have a line.
 std::string toText(const Scenario& scenario, const Report& report);
 

@@ -33,7 +33,7 @@ Runner::Runner(Scenario scenario, Keeps keeps)
 }
 
 Report Runner::report() const {
-    return {m_next, m_failure, m_suite.statuses(), m_judge.violations(m_suite.statuses()), m_simulator.now()};
+    return {m_next, m_failure, m_suite.statuses(), m_evaluator.violations(m_suite.statuses()), m_simulator.now()};
 }
 
 trace::Batch Runner::takeBatch() {
@@ -47,13 +47,13 @@ trace::Batch Runner::takeBatch() {
 void Runner::collect() {
     trace::Batch batch = m_simulator.takeBatch();
     m_suite.observe(batch, m_simulator.tables());
-    m_judge.take(batch.records, m_simulator.tables());
+    m_evaluator.take(batch.records, m_simulator.tables());
     auto responses = m_simulator.takeClientResponses();
     for (const client::NamedResponse& response : responses) {
         m_responseBytes += client::payloadBytes(response);
         m_responses.push_back(m_responseBytes > MaxResponseBytes ? withoutPayload(response) : response);
     }
-    m_judge.take(std::move(responses));
+    m_evaluator.take(std::move(responses));
     if (m_keeps == Keeps::Transcript) m_transcript.add(batch, m_simulator.tables());
     if (!batch.records.empty()) m_lastSeq = batch.records.back().seq;
     const auto move = [](auto& from, auto& to) {
@@ -62,7 +62,7 @@ void Runner::collect() {
     move(batch.records, m_pending.records);
     move(batch.texts, m_pending.texts);
     move(batch.txns, m_pending.txns);
-    move(batch.findings, m_pending.findings);
+    move(batch.violations, m_pending.violations);
     if (finished()) return;
     if (m_isCanceled && m_isCanceled()) {
         m_failure = Error{m_scenario.file, "canceled"};
@@ -89,8 +89,9 @@ std::optional<std::string> Runner::exceededLimit() const {
     if (m_simulator.messagesInFlight() > sim::bounds::MaxMessagesInFlight)
         return message(sim::bounds::MaxMessagesInFlight, "messages in flight");
     constexpr std::int64_t MaxPendingRequests = 100'000;
-    if (m_judge.observed().totalPending() > MaxPendingRequests) return message(MaxPendingRequests, "pending requests");
-    if (m_judge.observed().holdsTooMuchData())
+    if (m_evaluator.observed().totalPending() > MaxPendingRequests)
+        return message(MaxPendingRequests, "pending requests");
+    if (m_evaluator.observed().holdsTooMuchData())
         return message(Observed::MaxResponseBytes >> 20U, "MiB in responses that no step has checked");
     return std::nullopt;
 }
@@ -189,7 +190,7 @@ bool Runner::waitForEvent(VirtualTime deadline, VirtualTime until) {
     }
     m_simulator.runUntil(deadline);
     const Action& action = m_scenario.steps[m_next].action;
-    if (!std::holds_alternative<Delay>(action)) fail(m_judge.missing(action, SimulatorProbe(m_simulator)));
+    if (!std::holds_alternative<Delay>(action)) fail(m_evaluator.missing(action, SimulatorProbe(m_simulator)));
     return true;
 }
 
@@ -242,7 +243,7 @@ Runner::Progress Runner::attempt(const Do& s) {
 
 /// Executes a command as it is written in the scenario. Returns false if the run has failed.
 bool Runner::execute(const std::string& text) {
-    const auto command = command::parse(text, m_judge.names());
+    const auto command = command::parse(text, m_evaluator.names());
     if (!command) fail(text + ": " + command.error().message());
     if (!command) return false;
     m_commands.push_back(placed(m_simulator, *command, m_source));
@@ -285,7 +286,8 @@ Runner::Progress Runner::attempt(const Say& s) {
 
 template <class S>
 Runner::Progress Runner::attempt(const S&) {
-    const auto done = m_judge.isDone(m_scenario.steps[m_next].action, SimulatorProbe(m_simulator), m_suite.statuses());
+    const auto done =
+        m_evaluator.isDone(m_scenario.steps[m_next].action, SimulatorProbe(m_simulator), m_suite.statuses());
     if (!done) return fail(done.error().text.english);
     return *done ? Progress::Done : Progress::Waiting;
 }
@@ -298,14 +300,14 @@ void Runner::noteNodesBefore() {
         on = std::get_if<On>(&action);
         if (i != m_next && !std::holds_alternative<By>(action) && !std::holds_alternative<Say>(action)) break;
     }
-    m_judge.noteNodesBefore(on, SimulatorProbe(m_simulator));
+    m_evaluator.noteNodesBefore(on, SimulatorProbe(m_simulator));
 }
 
 /// Records what later steps need to know about an executed command.
 void Runner::note(const command::Command& done) {
-    if (const auto* request = std::get_if<command::ClientRequest>(&done)) m_judge.asked(request->client);
+    if (const auto* request = std::get_if<command::ClientRequest>(&done)) m_evaluator.asked(request->client);
     const auto* act = std::get_if<command::ClientAct>(&done);
-    if (act && act->what == command::ClientAct::What::Kill) m_judge.killed(act->client);
+    if (act && act->what == command::ClientAct::What::Kill) m_evaluator.killed(act->client);
     m_lesson.onCommand(done);
 }
 
@@ -315,7 +317,7 @@ Runner::Progress Runner::attempt(const Ask& s) {
     m_lesson.beginPage();
     // Resolve the task now. It often refers to the leader, which the student may crash before answering.
     if (const auto* task = remaining().size() > 1 ? std::get_if<Task>(&remaining()[1].action) : nullptr)
-        m_lesson.resolveTask(*task, m_judge.names(), m_simulator);
+        m_lesson.resolveTask(*task, m_evaluator.names(), m_simulator);
     m_transcript.line(m_simulator.now(), "question: " + s.question.text);
     m_transcript.line(m_simulator.now(), "answer: " + std::ranges::find_if(s.choices, &Choice::isRight)->label.text);
     return m_lesson.waitAt(LessonPlace::Stage::Asked) ? Progress::Waiting : Progress::Done;
@@ -323,7 +325,7 @@ Runner::Progress Runner::attempt(const Ask& s) {
 
 Runner::Progress Runner::attempt(const Task& s) {
     m_transcript.line(m_simulator.now(), "task: " + s.text.text);
-    if (const auto error = m_lesson.resolveTask(s, m_judge.names(), m_simulator)) return fail(error->message());
+    if (const auto error = m_lesson.resolveTask(s, m_evaluator.names(), m_simulator)) return fail(error->message());
     if (m_lesson.hasStudent()) return m_lesson.waitForTask(m_simulator) ? Progress::Waiting : Progress::Done;
     const bool done = std::ranges::all_of(s.commands, [this](const std::string& text) { return execute(text); });
     if (done && !m_lesson.missing(m_simulator).empty()) return fail("the task's own commands do not complete it");
@@ -369,7 +371,7 @@ void Runner::noteDeed(const command::Command& command) {
     note(command);
     if (!m_lesson.hasStudent() || finished()) return;
     const auto* request = std::get_if<command::ClientRequest>(&command);
-    if (request && m_lesson.missing(m_simulator).size() == missingBefore) m_judge.setAside(request->client);
+    if (request && m_lesson.missing(m_simulator).size() == missingBefore) m_evaluator.setAside(request->client);
     if (!m_lesson.allows(command, remaining())) {
         fail(command::format(command) + ": this command is not part of the current task");
     } else if (place().stage == LessonPlace::Stage::Task && !m_lesson.waitForTask(m_simulator)) {

@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
-#include "engine/invariants/check.h"
-#include "engine/simulation/scenario/judge.h"
+#include "engine/invariants/checker.h"
 #include "engine/simulation/scenario/lesson_progress.h"
 #include "engine/simulation/scenario/report.h"
 #include "engine/simulation/scenario/scenario.h"
+#include "engine/simulation/scenario/step_evaluator.h"
 #include "engine/simulation/scenario/transcript.h"
 
 namespace qs::scenario {
@@ -137,14 +137,14 @@ private:
     Progress attempt(const Ask& s);
     Progress attempt(const Task& s);
     Progress attempt(const Explain& s);
-    /// Handles the steps that wait for a condition, which m_judge evaluates.
+    /// Handles the steps that wait for a condition, which m_evaluator evaluates.
     template <class S>
     Progress attempt(const S&);
 
     Scenario m_scenario;
     sim::Simulator m_simulator;
     check::Suite m_suite;
-    Judge m_judge;
+    StepEvaluator m_evaluator;
     Keeps m_keeps;
     Transcript m_transcript;
     std::size_t m_next = 0;
@@ -171,7 +171,7 @@ struct Outcome {
     std::string transcript;
     std::string trace;  ///< the trace in the format of engine/trace/stream/stream_writer.h
     std::optional<Error> failure;
-    std::vector<trace::CheckStatus> checks;
+    std::vector<trace::CheckerStatus> checks;
     VirtualTime end;
 };
 Outcome run(const Scenario& scenario);

@@ -18,8 +18,8 @@ void Transcript::add(const trace::Batch& batch, const trace::Tables& tables) {
             m_text += trace::transcriptLine(r, tables) + "\n";
         }
     }
-    for (const trace::Finding& f : batch.findings)
-        m_text += fmt::format("VIOLATION of {} at record {}: {}\n", f.check, f.record, f.text.english);
+    for (const trace::Violation& f : batch.violations)
+        m_text += fmt::format("VIOLATION of {} at record {}: {}\n", f.checkerId, f.record, f.text.english);
 }
 
 void Transcript::line(VirtualTime at, const std::string& text) {

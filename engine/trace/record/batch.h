@@ -13,10 +13,10 @@
 namespace qs::trace {
 
 /// One violation of a property that a check judges.
-struct Finding {
-    std::string check;     ///< id of the check, such as "Z-03"
-    std::uint64_t record;  ///< seq of the violating record
-    Text text;             ///< one sentence: what was promised and what happened
+struct Violation {
+    std::string checkerId;  ///< id of the check, such as "Z-03"
+    std::uint64_t record;   ///< seq of the violating record
+    Text text;              ///< one sentence: what was promised and what happened
 };
 
 /// A sentence that a running scenario shows to the user: the text of a `say` step, or the reason of a failure.
@@ -27,7 +27,7 @@ struct Saying {
 };
 
 /// Result of one check so far; the window shows it as a lamp.
-struct CheckStatus {
+struct CheckerStatus {
     std::string_view id;            ///< id, such as "Z-03"; points to a literal, as do `name` and `words`
     std::string_view name;          ///< name, such as "Agreement"
     std::string_view description;   ///< the property in one sentence
@@ -41,9 +41,9 @@ struct Batch {
     std::vector<Record> records;
     std::vector<Text> texts;     ///< new entries of the text table
     std::vector<TxnEntry> txns;  ///< new entries of the transaction table
-    std::vector<Finding> findings;
+    std::vector<Violation> violations;
     std::vector<Saying> sayings;
-    std::vector<CheckStatus> checks;  ///< status of every check at the end of the batch; empty: unchanged
+    std::vector<CheckerStatus> checks;  ///< status of every check at the end of the batch; empty: unchanged
 };
 using BatchPtr = std::shared_ptr<const Batch>;
 

@@ -1,4 +1,4 @@
-// A set of event types. Each check (engine/invariants/check.h) names the set of the event types that it reads.
+// A set of event types. Each check (engine/invariants/checker.h) names the set of the event types that it reads.
 #pragma once
 
 #include <bitset>

@@ -99,7 +99,7 @@ public:
                 m_tree.takeItem(r);
                 if (!m_tree.problem().empty()) fail(m_tree.problem(), r.offset());
             });
-        checkSeal();
+        verifyChecksum();
         // The digest is not compared. It is advisory in ZooKeeper too: a snapshot taken under load may hold newer
         // znodes than its digest.
         if (has(DigestTrailerBytes + SealBytes)) skipSealed(DigestTrailerBytes);
@@ -135,7 +135,7 @@ private:
     bool has(std::size_t bytes) { return good() && m_file.fill(bytes); }
     void skipSealed(std::size_t bytes) {
         take([bytes](Reader& r) { r.skip(bytes); });
-        checkSeal();
+        verifyChecksum();
     }
 
     void header(Reader& r) {
@@ -143,7 +143,7 @@ private:
         if (r.i32() != Version && r.ok()) fail("unsupported snapshot version; expected version 2", 0);
         r.i64();
     }
-    void checkSeal() {
+    void verifyChecksum() {
         const std::int64_t expected = m_checksum.value();
         take([&](Reader& r) {
             const std::int64_t found = r.i64();

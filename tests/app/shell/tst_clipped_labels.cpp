@@ -273,7 +273,7 @@ private slots:
     void chineseIsChinese() {
         QFETCH(QString, scenario);
         const auto scene = at4s(u"zh_CN"_s, scenario);
-        QCOMPARE(scene->run().index.findings().empty(), scenario == u"sessions_and_ephemerals"_s);
+        QCOMPARE(scene->run().index.violations().empty(), scenario == u"sessions_and_ephemerals"_s);
         scene->run().log.setShowAll(true);
         test::finishSlicedWork();
         scene->live().setSpeed({0.05, say<Phrase::SlowForMessages>(), 10, 0.05});

@@ -28,7 +28,7 @@
 #include "app/ui/widgets/file_dialog.h"
 #include "app/views/playback/transport.h"
 #include "engine/base/rng.h"
-#include "engine/invariants/check.h"
+#include "engine/invariants/checker.h"
 #include "engine/simulation/simulator/simulator.h"
 #include "tests/support/cpu_clock.h"
 #include "tests/support/own_settings.h"

@@ -1,7 +1,7 @@
 // Builds traces by hand for the tests of the checks: adds transactions and records, and lets a check judge them.
 #pragma once
 
-#include "engine/invariants/check.h"
+#include "engine/invariants/checker.h"
 
 namespace qs::check {
 
@@ -50,11 +50,11 @@ public:
     }
 
     /// Passes all records so far to `check`. The result has its findings and its status.
-    trace::Batch judge(std::unique_ptr<Check> check) const {
+    trace::Batch evaluate(std::unique_ptr<Checker> check) const {
         trace::Batch out;
         for (const trace::Record& r : m_records)
             check->observe(r, m_tables);
-        out.findings = check->takeFindings();
+        out.violations = check->takeViolations();
         out.checks = {check->status()};
         return out;
     }

@@ -7,7 +7,7 @@
 namespace tst_agreement {
 
 using namespace qs;
-using namespace qs::check;
+using namespace qs::checkerId;
 
 class TestAgreement : public QObject {
     Q_OBJECT
@@ -21,8 +21,8 @@ private slots:
         h.applied(1, a);
         h.applied(1, b);
         h.applied(2, a);
-        const auto result = h.judge(agreement());
-        QVERIFY(result.findings.empty());
+        const auto result = h.evaluate(agreement());
+        QVERIFY(result.violations.empty());
         QCOMPARE(result.checks[0].evaluated, 3U);
         QCOMPARE(result.checks[0].premiseTrue, 1U);
     }
@@ -34,13 +34,13 @@ private slots:
             h.serving(n);
         h.applied(1, a);
         h.applied(2, other);
-        const auto result = h.judge(agreement());
-        QCOMPARE(result.findings.size(), 1U);
-        QCOMPARE(result.findings[0].check, std::string("Z-03"));
-        QCOMPARE(result.findings[0].record, 4U);
-        QVERIFY(result.findings[0].text.english.find("at position 1") != std::string::npos);
-        QVERIFY(result.findings[0].text.english.find("/a") != std::string::npos);
-        QVERIFY(result.findings[0].text.english.find("/b") != std::string::npos);
+        const auto result = h.evaluate(agreement());
+        QCOMPARE(result.violations.size(), 1U);
+        QCOMPARE(result.violations[0].checkerId, std::string("Z-03"));
+        QCOMPARE(result.violations[0].record, 4U);
+        QVERIFY(result.violations[0].text.english.find("at position 1") != std::string::npos);
+        QVERIFY(result.violations[0].text.english.find("/a") != std::string::npos);
+        QVERIFY(result.violations[0].text.english.find("/b") != std::string::npos);
     }
     void violatedByALeftOutTransaction() {
         History h;
@@ -53,7 +53,7 @@ private slots:
             h.applied(1, t);
         h.applied(2, a);
         h.applied(2, c);
-        QCOMPARE(h.judge(agreement()).checks[0].violations, 1U);
+        QCOMPARE(h.evaluate(agreement()).checks[0].violations, 1U);
     }
     void whatIsAppliedBeforeServingCountsFromThenOn() {
         History h;
@@ -62,9 +62,9 @@ private slots:
         h.serving(1);
         h.applied(1, a);
         h.applied(2, tail);
-        QVERIFY(h.judge(agreement()).findings.empty());
+        QVERIFY(h.evaluate(agreement()).violations.empty());
         h.serving(2, tail);
-        QCOMPARE(h.judge(agreement()).findings.size(), 1U);
+        QCOMPARE(h.evaluate(agreement()).violations.size(), 1U);
     }
     void aTailThatWasCutAwayIsNoViolation() {
         History h;
@@ -79,8 +79,8 @@ private slots:
         h.say(2, trace::TreeReset{a, h.zxid(a)});
         h.serving(2, a);
         h.applied(2, next);
-        const auto result = h.judge(agreement());
-        QVERIFY(result.findings.empty());
+        const auto result = h.evaluate(agreement());
+        QVERIFY(result.violations.empty());
         QCOMPARE(result.checks[0].premiseTrue, 2U);
     }
     void aSnapshotBringsItsWholeHistory() {
@@ -93,9 +93,9 @@ private slots:
         h.applied(1, b);
         h.say(2, trace::TreeReset{other, h.zxid(other)});
         h.serving(2, other);
-        const auto result = h.judge(agreement());
-        QCOMPARE(result.findings.size(), 1U);
-        QVERIFY(result.findings[0].text.english.find("at position 2") != std::string::npos);
+        const auto result = h.evaluate(agreement());
+        QCOMPARE(result.violations.size(), 1U);
+        QVERIFY(result.violations[0].text.english.find("at position 2") != std::string::npos);
     }
     void aRestartedNodeIsJudgedAgain() {
         History h;
@@ -111,8 +111,8 @@ private slots:
         h.applied(2, a);
         h.serving(2, a);
         h.applied(2, b);
-        const auto result = h.judge(agreement());
-        QVERIFY(result.findings.empty());
+        const auto result = h.evaluate(agreement());
+        QVERIFY(result.violations.empty());
         QCOMPARE(result.checks[0].premiseTrue, 3U);
     }
     void aDivergedNodeIsReportedOnce() {
@@ -125,7 +125,7 @@ private slots:
         h.applied(1, a);
         h.applied(2, other);
         h.applied(2, more);
-        QCOMPARE(h.judge(agreement()).findings.size(), 1U);
+        QCOMPARE(h.evaluate(agreement()).violations.size(), 1U);
     }
 };
 

@@ -15,7 +15,7 @@ namespace {
 
 std::uint64_t violationsOf(std::string_view id, const Suite& suite) {
     const auto all = suite.statuses();
-    return std::ranges::find(all, id, &trace::CheckStatus::id)->violations;
+    return std::ranges::find(all, id, &trace::CheckerStatus::id)->violations;
 }
 
 /// A batch with the last record.
@@ -36,14 +36,14 @@ class TestCheckSuite : public QObject {
     }
 
 private slots:
-    void fillsFindingsAndStates() {
+    void reportsViolationsAndStatuses() {
         History h;
         h.established(3, 1);
         h.established(2, 1);
         Suite suite(trace::Setting{Membership::ofSize(3, 0)});
         trace::Batch b = batchOf(h);
         suite.observe(b, h.tables());
-        QCOMPARE(b.findings.size(), 1U);
+        QCOMPARE(b.violations.size(), 1U);
         QCOMPARE(b.checks.size(), suite.statuses().size());
         QCOMPARE(suite.violations(), 1U);
     }
@@ -68,10 +68,10 @@ private slots:
         QVERIFY(exercised());
         suite.observe(young, later.tables());
         QVERIFY(!exercised() && suite.isPartial() && Suite(suite).isPartial());
-        QVERIFY(young.findings.empty());
+        QVERIFY(young.violations.empty());
         QCOMPARE(suite.violations(), 0U);
     }
-    void findingsAreReportedOnce() {
+    void reportsViolationOnce() {
         History h;
         h.established(3, 1);
         h.established(2, 1);
@@ -80,7 +80,7 @@ private slots:
         suite.observe(first, h.tables());
         trace::Batch second;
         suite.observe(second, h.tables());
-        QVERIFY(second.findings.empty());
+        QVERIFY(second.violations.empty());
         QCOMPARE(suite.violations(), 1U);
     }
     void aCopyGoesItsOwnWay() {
@@ -163,8 +163,8 @@ private slots:
             Suite suite(trace::Setting{Membership::ofSize(3, 0)});
             trace::Batch b = batchOf(h);
             suite.observe(b, h.tables());
-            QCOMPARE(b.findings.size(), 1U);
-            QCOMPARE(b.findings[0].text.english.find("(outside the fault model") != std::string::npos, outside);
+            QCOMPARE(b.violations.size(), 1U);
+            QCOMPARE(b.violations[0].text.english.find("(outside the fault model") != std::string::npos, outside);
         }
     }
     void everyCheckerHasIdNameAndDescription() {

@@ -47,8 +47,8 @@ struct Story {
         h.serving(n);
     }
 
-    std::size_t elected() const { return h.judge(elections(Membership::ofSize(3, 0), {})).findings.size(); }
-    trace::Batch lived() const { return h.judge(liveness(Membership::ofSize(3, 0), {})); }
+    std::size_t elected() const { return h.evaluate(elections(Membership::ofSize(3, 0), {})).violations.size(); }
+    trace::Batch lived() const { return h.evaluate(liveness(Membership::ofSize(3, 0), {})); }
 };
 
 const VirtualTime Bound = TimeLimits().electionBound();
@@ -167,7 +167,7 @@ private slots:
         s.h.at(Bound + seconds(20));
         s.tick();
         const auto result = s.lived();
-        QVERIFY(result.findings.empty());
+        QVERIFY(result.violations.empty());
         QVERIFY(result.checks[0].premiseTrue > 0);
     }
     void nothingIsPromisedWhileTimersWait() {
@@ -177,26 +177,26 @@ private slots:
             s.h.say(n, trace::TimersHeld{true});
         s.h.at(Bound + seconds(1));
         s.tick();
-        QVERIFY(s.lived().findings.empty());
+        QVERIFY(s.lived().violations.empty());
         for (const int n : {1, 2})
             s.h.say(n, trace::TimersHeld{false});
         s.h.at(Bound + Bound + seconds(2));
         s.tick();
-        QCOMPARE(s.lived().findings.size(), std::size_t{1});
+        QCOMPARE(s.lived().violations.size(), std::size_t{1});
     }
     void noLeaderInTime() {
         Story s;
         s.allStart();
         s.h.at(Bound + seconds(1));
         s.tick();
-        QCOMPARE(s.lived().findings.size(), std::size_t{1});
+        QCOMPARE(s.lived().violations.size(), std::size_t{1});
     }
     void notYetTooLate() {
         Story s;
         s.allStart();
         s.h.at(Bound);
         s.tick();
-        QVERIFY(s.lived().findings.empty());
+        QVERIFY(s.lived().violations.empty());
     }
     void everyFaultBeginsTheTimeAnew() {
         Story s;
@@ -205,11 +205,11 @@ private slots:
         s.command("reset 1<->2");
         s.h.at(Bound + seconds(1));
         s.tick();
-        QVERIFY(s.lived().findings.empty());
+        QVERIFY(s.lived().violations.empty());
         s.command("client c1: create /x 1");  // a client request is no fault
         s.h.at(Bound + seconds(51));
         s.tick();
-        QCOMPARE(s.lived().findings.size(), std::size_t{1});
+        QCOMPARE(s.lived().violations.size(), std::size_t{1});
     }
     void oneOfTheCoreDoesNotServe() {
         Story s;
@@ -218,7 +218,7 @@ private slots:
         s.serve(2, 3);
         s.h.at(Bound + seconds(1));
         s.tick();
-        QCOMPARE(s.lived().findings.size(), std::size_t{1});
+        QCOMPARE(s.lived().violations.size(), std::size_t{1});
     }
     void theDeadAreNotOfTheCore() {
         Story s;
@@ -228,7 +228,7 @@ private slots:
         s.h.say(1, trace::NodeKilled{1});
         s.h.at(Bound + seconds(1));
         s.h.say(2, trace::TimerFired{trace::TimerKind::LeaderTick});
-        QVERIFY(s.lived().findings.empty());
+        QVERIFY(s.lived().violations.empty());
     }
     void whoIsHalfCutOffDisturbs() {
         Story s;
@@ -238,7 +238,7 @@ private slots:
         s.h.at(Bound + seconds(1));
         s.tick();
         const auto result = s.lived();
-        QVERIFY(result.findings.empty());
+        QVERIFY(result.violations.empty());
         QCOMPARE(result.checks[0].premiseTrue, 0U);
     }
     void aCutOffMinorityDoesNot() {
@@ -250,7 +250,7 @@ private slots:
         }
         s.h.at(Bound + seconds(1));
         s.tick();
-        QCOMPARE(s.lived().findings.size(), std::size_t{1});
+        QCOMPARE(s.lived().violations.size(), std::size_t{1});
     }
     /// Limits that are too short for the messages of the ensemble promise no leader. A vote that waited says nothing.
     void messagesTakeTooLongForTheLimits() {
@@ -265,7 +265,7 @@ private slots:
             s.h.say(2, trace::MessageReceived{id, node(1), {}, channel}, id);
             s.h.at(Bound + seconds(1));
             s.tick();
-            QCOMPARE(s.lived().findings.size(), std::size_t{channel == trace::Channel::Election});
+            QCOMPARE(s.lived().violations.size(), std::size_t{channel == trace::Channel::Election});
         }
     }
     void leavesAgain() {
@@ -278,7 +278,7 @@ private slots:
         s.h.say(2, trace::ServingStopped{});
         s.h.at(Bound + seconds(3));
         s.tick();
-        QCOMPARE(s.lived().findings.size(), std::size_t{1});
+        QCOMPARE(s.lived().violations.size(), std::size_t{1});
     }
     void dataThatOneLacks() {
         Story s;
@@ -292,7 +292,7 @@ private slots:
         s.tick();
         s.h.at(Bound + seconds(3));
         s.tick();
-        QCOMPARE(s.lived().findings.size(), std::size_t{1});
+        QCOMPARE(s.lived().violations.size(), std::size_t{1});
     }
     void flagsRequestWithoutResponse() {
         Story s;
@@ -304,7 +304,7 @@ private slots:
         s.tick();
         s.h.at(Bound + seconds(3));
         s.tick();
-        QCOMPARE(s.lived().findings.size(), std::size_t{1});
+        QCOMPARE(s.lived().violations.size(), std::size_t{1});
     }
 };
 

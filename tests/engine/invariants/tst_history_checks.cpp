@@ -30,7 +30,7 @@ class TestHistoryChecks : public QObject {
         sent.content = trace::SentPacket{Zxid::of(Epoch{epoch}, 0), {}, 0, {}};
         h.say(n, sent);
     }
-    static std::unique_ptr<Check> consistency() { return historyConsistency(Membership::ofSize(3, 1)); }
+    static std::unique_ptr<Checker> consistency() { return historyConsistency(Membership::ofSize(3, 1)); }
 
 private slots:
     // --- Z-07: primary integrity -----------------------------------------------------------------------------------
@@ -42,8 +42,8 @@ private slots:
         h.serving(1);
         h.applied(1, a);
         proposed(h, 2, b);
-        const auto result = h.judge(primaryIntegrity());
-        QVERIFY(result.findings.empty());
+        const auto result = h.evaluate(primaryIntegrity());
+        QVERIFY(result.violations.empty());
         QCOMPARE(result.checks[0].premiseTrue, 1U);
     }
     void primaryLacksWhatWasDelivered() {
@@ -52,23 +52,23 @@ private slots:
         h.serving(1);
         h.applied(1, a);
         proposed(h, 2, h.txn(2, 1, {}));
-        const auto result = h.judge(primaryIntegrity());
-        QCOMPARE(result.findings.size(), 1U);
-        QVERIFY(result.findings[0].text.english.find("node 2 started broadcasting in epoch 2 without 1:1") == 0);
+        const auto result = h.evaluate(primaryIntegrity());
+        QCOMPARE(result.violations.size(), 1U);
+        QVERIFY(result.violations[0].text.english.find("node 2 started broadcasting in epoch 2 without 1:1") == 0);
     }
     void whatIsDeliveredLaterCountsToo() {
         History h;
         const auto a = h.txn(1, 1, {});
         proposed(h, 2, h.txn(2, 1, {}));
         h.serving(1, a);
-        QCOMPARE(h.judge(primaryIntegrity()).findings.size(), 1U);
+        QCOMPARE(h.evaluate(primaryIntegrity()).violations.size(), 1U);
     }
     void whatNobodyServedIsNotDelivered() {
         History h;
         const auto a = h.txn(1, 1, {});
         h.applied(1, a);
         proposed(h, 2, h.txn(2, 1, {}));
-        QVERIFY(h.judge(primaryIntegrity()).findings.empty());
+        QVERIFY(h.evaluate(primaryIntegrity()).violations.empty());
     }
 
     // --- Z-10: history consistency ---------------------------------------------------------------------------------
@@ -82,8 +82,8 @@ private slots:
         acksNewLeader(h, 1, 3, 2);
         acksNewLeader(h, 2, 3, 2);
         h.durable(2, b);
-        const auto result = h.judge(consistency());
-        QVERIFY(result.findings.empty());
+        const auto result = h.evaluate(consistency());
+        QVERIFY(result.violations.empty());
         QVERIFY(result.checks[0].premiseTrue > 0);
     }
     void differentTailsAreNot() {
@@ -95,7 +95,7 @@ private slots:
         h.durable(2, h.txn(1, 2, a, "/right"));
         acksNewLeader(h, 1, 3, 2);
         acksNewLeader(h, 2, 3, 2);
-        QCOMPARE(h.judge(consistency()).findings.size(), 1U);
+        QCOMPARE(h.evaluate(consistency()).violations.size(), 1U);
     }
     void aTailBehindAnExtraOneIsNot() {
         History h;
@@ -109,7 +109,7 @@ private slots:
         h.durable(1, extra);  // durable only after the ack
         h.durable(1, next);
         h.durable(2, next);
-        QVERIFY(!h.judge(consistency()).findings.empty());
+        QVERIFY(!h.evaluate(consistency()).violations.empty());
     }
     void thoseOfAnotherLeaderAndWhoLooksDoNotCount() {
         History h;
@@ -118,7 +118,7 @@ private slots:
         acksNewLeader(h, 1, 3, 2);
         acksNewLeader(h, 2, 1, 2);
         h.say(2, trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, Epoch{2}, {}});
-        QVERIFY(h.judge(consistency()).findings.empty());
+        QVERIFY(h.evaluate(consistency()).violations.empty());
     }
 
     // --- Z-18: memory is as the disk -------------------------------------------------------------------------------
@@ -128,8 +128,8 @@ private slots:
         const auto a = withDigest(h, 1, {}, 17);
         h.durable(1, a);
         serves(h, 1, a, 17);
-        const auto result = h.judge(memoryIsDisk());
-        QVERIFY(result.findings.empty());
+        const auto result = h.evaluate(memoryIsDisk());
+        QVERIFY(result.violations.empty());
         QCOMPARE(result.checks[0].premiseTrue, 1U);
     }
     void whatWaitsForItsFsyncCounts() {
@@ -139,14 +139,14 @@ private slots:
         h.durable(1, a);
         h.say(1, trace::TxnLogged{b, h.zxid(b)});
         serves(h, 1, b, 18);
-        QVERIFY(h.judge(memoryIsDisk()).findings.empty());
+        QVERIFY(h.evaluate(memoryIsDisk()).violations.empty());
     }
     void anotherTreeInMemory() {
         History h;
         const auto a = withDigest(h, 1, {}, 17);
         h.durable(1, a);
         serves(h, 1, a, 16);
-        QCOMPARE(h.judge(memoryIsDisk()).findings.size(), 1U);
+        QCOMPARE(h.evaluate(memoryIsDisk()).violations.size(), 1U);
     }
     void memoryAheadOfTheLog() {
         History h;
@@ -156,7 +156,7 @@ private slots:
         h.durable(1, a);
         h.say(1, trace::TxnLogged{c, h.zxid(c)});
         serves(h, 1, c, 19);
-        QCOMPARE(h.judge(memoryIsDisk()).findings.size(), 1U);
+        QCOMPARE(h.evaluate(memoryIsDisk()).violations.size(), 1U);
     }
     void aDeadProcessLosesWhatWaited() {
         History h;
@@ -164,7 +164,7 @@ private slots:
         h.say(1, trace::TxnLogged{a, h.zxid(a)});
         h.say(1, trace::NodeKilled{1});
         serves(h, 1, a, 17);
-        QCOMPARE(h.judge(memoryIsDisk()).findings.size(), 1U);
+        QCOMPARE(h.evaluate(memoryIsDisk()).violations.size(), 1U);
     }
 };
 

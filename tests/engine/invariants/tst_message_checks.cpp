@@ -8,7 +8,7 @@
 namespace tst_message_checks {
 
 using namespace qs;
-using namespace qs::check;
+using namespace qs::checkerId;
 using trace::MessageKind;
 using trace::Refusal;
 using trace::Role;
@@ -67,9 +67,9 @@ struct Talk {
     }
     std::size_t legality() {
         end();
-        return h.judge(messageLegality(Membership::ofSize(3, 1))).findings.size();
+        return h.evaluate(messageLegality(Membership::ofSize(3, 1))).violations.size();
     }
-    std::size_t order() const { return h.judge(fifo()).findings.size(); }
+    std::size_t order() const { return h.evaluate(fifo()).violations.size(); }
 };
 
 }  // namespace
@@ -87,7 +87,7 @@ private slots:
         t.pass(1, 3, MessageKind::Ack, Zxid::of(Epoch{1}, 1));
         t.pass(3, 1, MessageKind::Ping);
         QCOMPARE(t.legality(), std::size_t{0});
-        QVERIFY(t.h.judge(messageLegality(Membership::ofSize(3, 1))).checks[0].premiseTrue >= 11);
+        QVERIFY(t.h.evaluate(messageLegality(Membership::ofSize(3, 1))).checks[0].premiseTrue >= 11);
     }
     void outOfTurnIsTheSendersFault_data() {
         QTest::addColumn<MessageKind>("last");
@@ -176,7 +176,7 @@ private slots:
         t.receive(3, 1, MessageKind::Proposal, a);
         t.receive(3, 1, MessageKind::Commit, b);
         QCOMPARE(t.order(), std::size_t{0});
-        QCOMPARE(t.h.judge(fifo()).checks[0].premiseTrue, 2U);
+        QCOMPARE(t.h.evaluate(fifo()).checks[0].premiseTrue, 2U);
     }
     void overtaken() {
         Talk t;
@@ -226,8 +226,8 @@ private slots:
         trace::Batch batch;
         batch.records = t.h.records();
         Suite(trace::Setting{Membership::ofSize(3, 0)}).observe(batch, t.h.tables());
-        const auto found = std::ranges::find(batch.findings, "Z-22", &trace::Finding::check);
-        QVERIFY(found != batch.findings.end());
+        const auto found = std::ranges::find(batch.violations, "Z-22", &trace::Violation::checkerId);
+        QVERIFY(found != batch.violations.end());
         const auto text = QString::fromStdString(found->text.english);
         QVERIFY2(text.endsWith(")") && text.contains("(outside the fault model: ") &&
                      text.count("outside the fault model") == 1,

@@ -30,9 +30,9 @@ public:
         say(3, sent);
     }
     /// The texts of what the check finds, one a line.
-    std::string findings(std::unique_ptr<Check> check) const {
+    std::string violations(std::unique_ptr<Checker> check) const {
         std::string out;
-        for (const trace::Finding& f : judge(std::move(check)).findings)
+        for (const trace::Violation& f : evaluate(std::move(check)).violations)
             out += f.text.english + "\n";
         return out;
     }
@@ -47,14 +47,14 @@ private slots:
         Votes v;
         v.accepted(ballot(2, 1), "tea");
         v.promised(ballot(1, 2));
-        QCOMPARE(v.findings(acceptsNothingLower(Rules)),
+        QCOMPARE(v.violations(acceptsNothingLower(Rules)),
                  std::string("A1 promised ballot 1.2 after promising ballot 2.1\n"));
     }
     void anAcceptanceBelowAPromise() {
         Votes v;
         v.promised(ballot(2, 1));
         v.accepted(ballot(1, 2), "tea");
-        QCOMPARE(v.findings(acceptsNothingLower(Rules)),
+        QCOMPARE(v.violations(acceptsNothingLower(Rules)),
                  std::string("A1 accepted ballot 1.2 after promising ballot 2.1\n"));
     }
     void whatIsToldIsOnDisk() {
@@ -63,26 +63,26 @@ private slots:
         v.sends(MessageKind::Promise, ballot(2, 1));
         v.accepted(ballot(2, 1), "tea");
         v.sends(MessageKind::Accepted, ballot(2, 1), {}, "tea");
-        QCOMPARE(v.findings(promisesRise(Rules)), std::string());
-        QCOMPARE(v.findings(acceptsNothingLower(Rules)), std::string());
+        QCOMPARE(v.violations(promisesRise(Rules)), std::string());
+        QCOMPARE(v.violations(acceptsNothingLower(Rules)), std::string());
         v.sends(MessageKind::Promise, ballot(3, 1), ballot(2, 1), "tea");
         v.sends(MessageKind::Accepted, ballot(3, 2), {}, "tea");
-        QCOMPARE(v.findings(promisesRise(Rules)),
+        QCOMPARE(v.violations(promisesRise(Rules)),
                  std::string("A1 sent a message for ballot 3.1 before persisting it\n"));
-        QCOMPARE(v.findings(acceptsNothingLower(Rules)),
+        QCOMPARE(v.violations(acceptsNothingLower(Rules)),
                  std::string("A1 sent a message for ballot 3.2 before persisting it\n"));
     }
     void aPromiseInventsNoVote() {
         Votes v;
         v.sends(MessageKind::Promise, ballot(2, 1), ballot(1, 2), "coffee");
-        QCOMPARE(v.findings(promisesTellAll(Rules)),
+        QCOMPARE(v.violations(promisesTellAll(Rules)),
                  std::string("A1 reported value coffee for ballot 1.2 in a promise, but never accepted it\n"));
     }
     void aPromiseThatHidesAVoteSaysWhich() {
         Votes v;
         v.accepted(ballot(1, 1), "tea");
         v.sends(MessageKind::Promise, ballot(1, 2));
-        QCOMPARE(v.findings(promisesTellAll(Rules)),
+        QCOMPARE(v.violations(promisesTellAll(Rules)),
                  std::string("A1 reported no accepted value in a promise, but had accepted tea in ballot 1.1\n"));
     }
     /// A1 has accepted tea, and promises with A2 a ballot in which P2 proposes coffee.
@@ -97,11 +97,11 @@ private slots:
         coffee.ballot = ballot(1, 2);
         coffee.value = v.text("coffee");
         v.say(2, coffee);
-        QCOMPARE(v.findings(proposalsAreSafe(setting)),
+        QCOMPARE(v.violations(proposalsAreSafe(setting)),
                  std::string("P2 proposed coffee in ballot 1.2, but no quorum of promises allows that value\n"));
         v.say(4, trace::BallotPromised{ballot(1, 2)});
         v.say(2, coffee);
-        QVERIFY(v.findings(proposalsAreSafe(setting))
+        QVERIFY(v.violations(proposalsAreSafe(setting))
                     .ends_with(
                         "\nP2 proposed coffee in ballot 1.2, but A1, which promised that ballot, had accepted tea\n"));
     }
@@ -110,10 +110,10 @@ private slots:
         v.accepted(ballot(1, 1), "tea");
         v.accepted(ballot(2, 2), "coffee");
         v.sends(MessageKind::Promise, ballot(3, 1), ballot(2, 2), "coffee");
-        QCOMPARE(v.findings(promisesTellAll(Rules)), std::string());
+        QCOMPARE(v.violations(promisesTellAll(Rules)), std::string());
         v.sends(MessageKind::Promise, ballot(3, 1), ballot(1, 1), "tea");
         v.sends(MessageKind::Promise, ballot(3, 1), ballot(2, 2), "milk");
-        QCOMPARE(v.findings(promisesTellAll(Rules)),
+        QCOMPARE(v.violations(promisesTellAll(Rules)),
                  std::string("A1 reported ballot 1.1 in a promise, but had accepted ballot 2.2\n"
                              "A1 reported value milk for ballot 2.2 in a promise, but never accepted it\n"));
     }

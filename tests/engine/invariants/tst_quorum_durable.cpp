@@ -8,11 +8,13 @@
 namespace tst_quorum_durable {
 
 using namespace qs;
-using namespace qs::check;
+using namespace qs::checkerId;
 
 class TestQuorumDurable : public QObject {
     Q_OBJECT
-    static trace::Batch judge(const History& h) { return h.judge(commitIsQuorumDurable(Membership::ofSize(3, 1))); }
+    static trace::Batch evaluate(const History& h) {
+        return h.evaluate(commitIsQuorumDurable(Membership::ofSize(3, 1)));
+    }
 
 private slots:
     void holdsWithAQuorumOfDisks() {
@@ -21,8 +23,8 @@ private slots:
         h.durable(3, a);
         h.durable(1, a);
         h.committed(3, a);
-        const auto result = judge(h);
-        QVERIFY(result.findings.empty());
+        const auto result = evaluate(h);
+        QVERIFY(result.violations.empty());
         QCOMPARE(result.checks[0].premiseTrue, 1U);
     }
     void violatedWhenOnlyWritten() {
@@ -31,11 +33,11 @@ private slots:
         h.durable(3, a);
         h.say(1, trace::TxnLogged{a, h.zxid(a)});
         h.committed(3, a);
-        const auto result = judge(h);
-        QCOMPARE(result.findings.size(), 1U);
-        QCOMPARE(result.findings[0].check, std::string("Z-11"));
-        QCOMPARE(result.findings[0].record, 3U);
-        QVERIFY(result.findings[0].text.english.find("but of 3 voters, only node 3 has it on disk") !=
+        const auto result = evaluate(h);
+        QCOMPARE(result.violations.size(), 1U);
+        QCOMPARE(result.violations[0].checkerId, std::string("Z-11"));
+        QCOMPARE(result.violations[0].record, 3U);
+        QVERIFY(result.violations[0].text.english.find("but of 3 voters, only node 3 has it on disk") !=
                 std::string::npos);
     }
     void ackRecordsAreNotBelieved() {
@@ -45,7 +47,7 @@ private slots:
         for (const int n : {1, 2, 3})
             h.say(3, trace::ProposalAcked{node(n), h.zxid(a)});
         h.committed(3, a);
-        QCOMPARE(judge(h).findings.size(), 1U);
+        QCOMPARE(evaluate(h).violations.size(), 1U);
     }
     void observersDoNotCount() {
         History h;
@@ -53,7 +55,7 @@ private slots:
         h.durable(3, a);
         h.durable(4, a);
         h.committed(3, a);
-        QCOMPARE(judge(h).findings.size(), 1U);
+        QCOMPARE(evaluate(h).violations.size(), 1U);
     }
     void anotherContentUnderTheSameZxidDoesNotCount() {
         History h;
@@ -62,7 +64,7 @@ private slots:
         h.durable(3, a);
         h.durable(1, other);
         h.committed(3, a);
-        QCOMPARE(judge(h).findings.size(), 1U);
+        QCOMPARE(evaluate(h).violations.size(), 1U);
     }
     void aCrashTakesNothingThatWasDurable() {
         History h;
@@ -71,7 +73,7 @@ private slots:
         h.durable(1, a);
         h.say(1, trace::NodeKilled{1});
         h.committed(3, a);
-        QVERIFY(judge(h).findings.empty());
+        QVERIFY(evaluate(h).violations.empty());
     }
     void whatWasTruncatedIsGone() {
         History h;
@@ -83,7 +85,7 @@ private slots:
         }
         h.truncated(1, a);
         h.committed(3, b);
-        QCOMPARE(judge(h).findings.size(), 1U);
+        QCOMPARE(evaluate(h).violations.size(), 1U);
     }
     void aSnapshotHoldsItsWholeHistory() {
         History h;
@@ -92,7 +94,7 @@ private slots:
         h.durable(3, a);
         h.snapshot(1, b);
         h.committed(3, a);
-        QVERIFY(judge(h).findings.empty());
+        QVERIFY(evaluate(h).violations.empty());
     }
     void aSnapshotReplacesTheLog() {
         History h;
@@ -104,7 +106,7 @@ private slots:
         h.durable(1, b);
         h.snapshot(1, a);
         h.committed(3, b);
-        QCOMPARE(judge(h).findings.size(), 1U);
+        QCOMPARE(evaluate(h).violations.size(), 1U);
     }
     void aTransactionBehindAHoleDoesNotCount() {
         History h;
@@ -114,7 +116,7 @@ private slots:
         h.durable(3, b);
         h.durable(1, b);
         h.committed(3, b);
-        QCOMPARE(judge(h).findings.size(), 1U);
+        QCOMPARE(evaluate(h).violations.size(), 1U);
     }
     void aTransactionBehindAnothersTailDoesNotCount() {
         History h;
@@ -127,22 +129,22 @@ private slots:
         h.durable(1, tail);
         h.durable(1, next);
         h.committed(3, next);
-        QCOMPARE(judge(h).findings.size(), 1U);
+        QCOMPARE(evaluate(h).violations.size(), 1U);
     }
     void theInitialHistoryOfAnEpochIsJudgedToo() {
         History h;
         const auto a = h.txn(1, 1, {});
         h.durable(3, a);
         h.established(3, 2, a);
-        const auto result = judge(h);
-        QCOMPARE(result.findings.size(), 1U);
-        QVERIFY(result.findings[0].text.english.find("established its epoch at 1:1") != std::string::npos);
+        const auto result = evaluate(h);
+        QCOMPARE(result.violations.size(), 1U);
+        QVERIFY(result.violations[0].text.english.find("established its epoch at 1:1") != std::string::npos);
     }
     void anEmptyInitialHistoryIsNoPremise() {
         History h;
         h.established(3, 1);
-        const auto result = judge(h);
-        QVERIFY(result.findings.empty());
+        const auto result = evaluate(h);
+        QVERIFY(result.violations.empty());
         QCOMPARE(result.checks[0].evaluated, 1U);
         QCOMPARE(result.checks[0].premiseTrue, 0U);
     }

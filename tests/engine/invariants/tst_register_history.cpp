@@ -21,8 +21,8 @@ RegisterOp op(Kind kind, Outcome result, const std::string& value, std::int64_t 
     return {kind, result, value, version, VirtualTime{from}, VirtualTime{to}};
 }
 
-Linearizability judge(const Ops& ops) {
-    return judgeRegister(ops);
+Linearizability evaluate(const Ops& ops) {
+    return checkRegister(ops);
 }
 
 // --- The slow twin ---------------------------------------------------------------------------------------------------
@@ -109,41 +109,42 @@ Ops drawHistory(Rng& rng) {
 class TestRegisterHistory : public QObject {
     Q_OBJECT
 private slots:
-    void nothingIsLinearizable() { QCOMPARE(judge({}), Linearizability::Holds); }
+    void nothingIsLinearizable() { QCOMPARE(evaluate({}), Linearizability::Holds); }
 
     void oneAfterTheOther() {
-        QCOMPARE(judge({op(Kind::Create, Outcome::Ok, "a", 0, 1), op(Kind::Set, Outcome::Ok, "b", 2, 3),
-                        op(Kind::Read, Outcome::Ok, "b", 4, 5, 1)}),
+        QCOMPARE(evaluate({op(Kind::Create, Outcome::Ok, "a", 0, 1), op(Kind::Set, Outcome::Ok, "b", 2, 3),
+                           op(Kind::Read, Outcome::Ok, "b", 4, 5, 1)}),
                  Linearizability::Holds);
     }
 
     void staleRead() {
-        QCOMPARE(judge({op(Kind::Create, Outcome::Ok, "a", 0, 1), op(Kind::Set, Outcome::Ok, "b", 2, 3),
-                        op(Kind::Read, Outcome::Ok, "a", 4, 5)}),
+        QCOMPARE(evaluate({op(Kind::Create, Outcome::Ok, "a", 0, 1), op(Kind::Set, Outcome::Ok, "b", 2, 3),
+                           op(Kind::Read, Outcome::Ok, "a", 4, 5)}),
                  Linearizability::Broken);
     }
 
     void readDuringAWriteMaySeeEither() {
         for (const char* seen : {"a", "b"}) {
-            QCOMPARE(judge({op(Kind::Create, Outcome::Ok, "a", 0, 1), op(Kind::Set, Outcome::Ok, "b", 2, 9),
-                            op(Kind::Read, Outcome::Ok, seen, 4, 5)}),
+            QCOMPARE(evaluate({op(Kind::Create, Outcome::Ok, "a", 0, 1), op(Kind::Set, Outcome::Ok, "b", 2, 9),
+                               op(Kind::Read, Outcome::Ok, seen, 4, 5)}),
                      Linearizability::Holds);
         }
     }
 
     void newThenOld() {
-        QCOMPARE(judge({op(Kind::Create, Outcome::Ok, "a", 0, 1), op(Kind::Set, Outcome::Ok, "b", 2, 9),
-                        op(Kind::Read, Outcome::Ok, "b", 3, 4), op(Kind::Read, Outcome::Ok, "a", 5, 6)}),
+        QCOMPARE(evaluate({op(Kind::Create, Outcome::Ok, "a", 0, 1), op(Kind::Set, Outcome::Ok, "b", 2, 9),
+                           op(Kind::Read, Outcome::Ok, "b", 3, 4), op(Kind::Read, Outcome::Ok, "a", 5, 6)}),
                  Linearizability::Broken);
     }
 
     void oneVersionIsWonOnce() {
         const RegisterOp created = op(Kind::Create, Outcome::Ok, "a", 0, 1);
-        QCOMPARE(judge({created, op(Kind::Set, Outcome::Ok, "b", 2, 5, 0),
-                        op(Kind::Set, Outcome::BadVersion, "c", 2, 5, 0)}),
+        QCOMPARE(evaluate({created, op(Kind::Set, Outcome::Ok, "b", 2, 5, 0),
+                           op(Kind::Set, Outcome::BadVersion, "c", 2, 5, 0)}),
                  Linearizability::Holds);
-        QCOMPARE(judge({created, op(Kind::Set, Outcome::Ok, "b", 2, 5, 0), op(Kind::Set, Outcome::Ok, "c", 2, 5, 0)}),
-                 Linearizability::Broken);
+        QCOMPARE(
+            evaluate({created, op(Kind::Set, Outcome::Ok, "b", 2, 5, 0), op(Kind::Set, Outcome::Ok, "c", 2, 5, 0)}),
+            Linearizability::Broken);
     }
 
     void unknownMayHaveHappenedOrNot() {
@@ -151,14 +152,14 @@ private slots:
         RegisterOp lost = op(Kind::Set, Outcome::Unknown, "b", 2, 0);
         lost.returned = VirtualTime::never();
         for (const char* seen : {"a", "b"}) {
-            QCOMPARE(judge({created, lost, op(Kind::Read, Outcome::Ok, seen, 50, 51)}), Linearizability::Holds);
+            QCOMPARE(evaluate({created, lost, op(Kind::Read, Outcome::Ok, seen, 50, 51)}), Linearizability::Holds);
         }
-        QCOMPARE(judge({created, lost, op(Kind::Read, Outcome::Ok, "c", 50, 51)}), Linearizability::Broken);
-        QCOMPARE(judge({created, op(Kind::Read, Outcome::Ok, "b", 0, 1), lost}), Linearizability::Broken);
+        QCOMPARE(evaluate({created, lost, op(Kind::Read, Outcome::Ok, "c", 50, 51)}), Linearizability::Broken);
+        QCOMPARE(evaluate({created, op(Kind::Read, Outcome::Ok, "b", 0, 1), lost}), Linearizability::Broken);
     }
 
     void touchingIsConcurrent() {
-        QCOMPARE(judge({op(Kind::Create, Outcome::Ok, "a", 0, 2), op(Kind::Read, Outcome::Missing, "", 2, 3)}),
+        QCOMPARE(evaluate({op(Kind::Create, Outcome::Ok, "a", 0, 2), op(Kind::Read, Outcome::Missing, "", 2, 3)}),
                  Linearizability::Holds);
     }
 
@@ -171,7 +172,7 @@ private slots:
             std::vector<bool> placed(ops.size(), false);
             const bool expected = someOrder(ops, placed, {});
             (expected ? holds : broken) += 1;
-            if (judge(ops) != (expected ? Linearizability::Holds : Linearizability::Broken)) {
+            if (evaluate(ops) != (expected ? Linearizability::Holds : Linearizability::Broken)) {
                 QFAIL(qPrintable(QStringLiteral("the brute-force search disagrees on history %1").arg(i)));
             }
         }
@@ -184,18 +185,18 @@ private slots:
         for (int i = 0; i < 40; ++i)
             many.push_back(op(Kind::Set, Outcome::Ok, std::to_string(i), 2, 9));
         many.push_back(op(Kind::Read, Outcome::Ok, "none of these", 10, 11));
-        QCOMPARE(judgeRegister(many, {1000, 200}), Linearizability::Undecided);
-        QCOMPARE(judgeRegister(many, {1000, 10}), Linearizability::Undecided);
+        QCOMPARE(checkRegister(many, {1000, 200}), Linearizability::Undecided);
+        QCOMPARE(checkRegister(many, {1000, 10}), Linearizability::Undecided);
     }
 
     void registersAreJudgedApart() {
         RegisterHistory h;
         h.add("/x", op(Kind::Create, Outcome::Ok, "a", 0, 1));
         h.add("/y", op(Kind::Create, Outcome::Ok, "a", 2, 3));
-        QCOMPARE(h.judge().judged, std::uint64_t{2});
-        QVERIFY(h.judge().broken.empty());
+        QCOMPARE(h.verify().judged, std::uint64_t{2});
+        QVERIFY(h.verify().broken.empty());
         h.add("/y", op(Kind::Read, Outcome::Missing, "", 5, 6));
-        QCOMPARE(h.judge().broken, std::string("/y"));
+        QCOMPARE(h.verify().broken, std::string("/y"));
     }
 };
 

@@ -30,7 +30,7 @@ public:
     Commits& ephemeral(SessionId session, const std::string& path) {
         return txn(session, tree::CreateTxn{path, nullptr, tree::openAcl(), tree::ZnodeKind::Ephemeral, 1});
     }
-    trace::Batch judge(std::unique_ptr<Check> check) const { return m_history.judge(std::move(check)); }
+    trace::Batch evaluate(std::unique_ptr<Checker> check) const { return m_history.evaluate(std::move(check)); }
 
 private:
     History m_history;
@@ -55,7 +55,7 @@ trace::Batch checkResponses(const std::vector<Reply>& all) {
         // Nobody reads what comes on an earlier connection.
         h.say(1, trace::ClientReturn{ConnectionId{77}, each.session, 2, 3, tree::ErrorCode::Ok, Zxid{1}});
     }
-    return h.judge(singleSystemImage());
+    return h.evaluate(singleSystemImage());
 }
 
 Zxid at(std::uint32_t epoch, std::uint32_t counter) {
@@ -68,12 +68,13 @@ class TestSessionChecks : public QObject {
     Q_OBJECT
 private slots:
     void responseZxidsMustNotDecrease() {
-        QVERIFY(checkResponses({{A, {}, at(1, 5)}, {A, at(1, 5), at(1, 5)}, {A, at(1, 5), at(2, 0)}}).findings.empty());
-        QVERIFY(checkResponses({{A, {}, at(1, 5)}, {B, {}, at(1, 4)}}).findings.empty());
+        QVERIFY(
+            checkResponses({{A, {}, at(1, 5)}, {A, at(1, 5), at(1, 5)}, {A, at(1, 5), at(2, 0)}}).violations.empty());
+        QVERIFY(checkResponses({{A, {}, at(1, 5)}, {B, {}, at(1, 4)}}).violations.empty());
         // The first answer was lost on its way.
-        QVERIFY(checkResponses({{A, {}, at(1, 5)}, {A, {}, at(1, 4)}}).findings.empty());
+        QVERIFY(checkResponses({{A, {}, at(1, 5)}, {A, {}, at(1, 4)}}).violations.empty());
         const auto back = checkResponses({{A, {}, at(2, 0)}, {A, at(2, 0), at(1, 5)}});
-        QCOMPARE(back.findings.size(), std::size_t{1});
+        QCOMPARE(back.violations.size(), std::size_t{1});
         QCOMPARE(back.checks.front().premiseTrue, std::uint64_t{1});
         QCOMPARE(checkResponses({{A, {}, at(1, 5)}}).checks.front().premiseTrue, std::uint64_t{0});
     }
@@ -85,19 +86,19 @@ private slots:
                                .txn(A, tree::CloseSessionTxn{{"/a"}})
                                .txn(A, tree::ErrorTxn{tree::ErrorCode::SessionExpired})
                                .txn(B, tree::CreateSessionTxn{4000})
-                               .judge(sessionLifetime());
-        QVERIFY(sound.findings.empty());
+                               .evaluate(sessionLifetime());
+        QVERIFY(sound.violations.empty());
         QCOMPARE(sound.checks.front().premiseTrue, std::uint64_t{1});
-        const auto late = Commits().txn(A, tree::CloseSessionTxn{}).ephemeral(A, "/a").judge(sessionLifetime());
-        QCOMPARE(late.findings.size(), std::size_t{1});
+        const auto late = Commits().txn(A, tree::CloseSessionTxn{}).ephemeral(A, "/a").evaluate(sessionLifetime());
+        QCOMPARE(late.violations.size(), std::size_t{1});
     }
 
     void aSessionBeginsOnce() {
         const auto twice = Commits()
                                .txn(A, tree::CreateSessionTxn{4000})
                                .txn(A, tree::CreateSessionTxn{4000})
-                               .judge(sessionLifetime());
-        QCOMPARE(twice.findings.size(), std::size_t{1});
+                               .evaluate(sessionLifetime());
+        QCOMPARE(twice.violations.size(), std::size_t{1});
     }
 
     void closingTakesExactlyItsOwn() {
@@ -107,15 +108,15 @@ private slots:
                                .ephemeral(B, "/b")
                                .txn(B, tree::DeleteTxn{"/gone"})
                                .txn(A, tree::CloseSessionTxn{{"/a"}})
-                               .judge(ephemeralsEndWithSession());
-        QVERIFY(sound.findings.empty());
+                               .evaluate(ephemeralsEndWithSession());
+        QVERIFY(sound.violations.empty());
         QCOMPARE(sound.checks.front().premiseTrue, std::uint64_t{1});
         const auto left =
-            Commits().ephemeral(A, "/a").txn(A, tree::CloseSessionTxn{}).judge(ephemeralsEndWithSession());
-        QCOMPARE(left.findings.size(), std::size_t{1});
+            Commits().ephemeral(A, "/a").txn(A, tree::CloseSessionTxn{}).evaluate(ephemeralsEndWithSession());
+        QCOMPARE(left.violations.size(), std::size_t{1});
         const auto other =
-            Commits().ephemeral(B, "/b").txn(A, tree::CloseSessionTxn{{"/b"}}).judge(ephemeralsEndWithSession());
-        QCOMPARE(other.findings.size(), std::size_t{1});
+            Commits().ephemeral(B, "/b").txn(A, tree::CloseSessionTxn{{"/b"}}).evaluate(ephemeralsEndWithSession());
+        QCOMPARE(other.violations.size(), std::size_t{1});
     }
 
     void partsOfAMultiCountUnlessItFailed() {
@@ -123,13 +124,13 @@ private slots:
         const auto whole = Commits()
                                .txn(A, tree::MultiTxn{{create}})
                                .txn(A, tree::CloseSessionTxn{})
-                               .judge(ephemeralsEndWithSession());
-        QCOMPARE(whole.findings.size(), std::size_t{1});
+                               .evaluate(ephemeralsEndWithSession());
+        QCOMPARE(whole.violations.size(), std::size_t{1});
         const auto failed = Commits()
                                 .txn(A, tree::MultiTxn{{create, tree::ErrorTxn{tree::ErrorCode::NoNode}}})
                                 .txn(A, tree::CloseSessionTxn{})
-                                .judge(ephemeralsEndWithSession());
-        QVERIFY(failed.findings.empty());
+                                .evaluate(ephemeralsEndWithSession());
+        QVERIFY(failed.violations.empty());
     }
 };
 

@@ -7,7 +7,7 @@
 namespace tst_single_leader_per_epoch {
 
 using namespace qs;
-using namespace qs::check;
+using namespace qs::checkerId;
 
 class TestSingleLeaderPerEpoch : public QObject {
     Q_OBJECT
@@ -17,8 +17,8 @@ private slots:
         h.established(3, 1);
         h.established(2, 2);
         h.established(3, 3);
-        const auto result = h.judge(singleLeaderPerEpoch());
-        QVERIFY(result.findings.empty());
+        const auto result = h.evaluate(singleLeaderPerEpoch());
+        QVERIFY(result.violations.empty());
         QCOMPARE(result.checks[0].violations, 0U);
         QCOMPARE(result.checks[0].evaluated, 3U);
         QCOMPARE(result.checks[0].premiseTrue, 2U);
@@ -29,23 +29,23 @@ private slots:
         h.established(2, 2);
         h.say(3, trace::NodeKilled{1});
         h.established(1, 1);
-        const auto result = h.judge(singleLeaderPerEpoch());
-        QCOMPARE(result.findings.size(), 1U);
-        QCOMPARE(result.findings[0].check, std::string("Z-01"));
-        QCOMPARE(result.findings[0].record, 4U);
-        QCOMPARE(result.findings[0].text.english,
+        const auto result = h.evaluate(singleLeaderPerEpoch());
+        QCOMPARE(result.violations.size(), 1U);
+        QCOMPARE(result.violations[0].checkerId, std::string("Z-01"));
+        QCOMPARE(result.violations[0].record, 4U);
+        QCOMPARE(result.violations[0].text.english,
                  std::string("epoch 1 has two leaders: node 1 and, earlier, node 3 (record 1)"));
     }
     void violatedWhenTheSameNodeEstablishesItsEpochTwice() {
         History h;
         h.established(3, 1);
         h.established(3, 1);
-        QCOMPARE(h.judge(singleLeaderPerEpoch()).checks[0].violations, 1U);
+        QCOMPARE(h.evaluate(singleLeaderPerEpoch()).checks[0].violations, 1U);
     }
     void notExercisedByOneEpoch() {
         History h;
         h.established(3, 1);
-        QCOMPARE(h.judge(singleLeaderPerEpoch()).checks[0].premiseTrue, 0U);
+        QCOMPARE(h.evaluate(singleLeaderPerEpoch()).checks[0].premiseTrue, 0U);
     }
 };
 

@@ -128,11 +128,11 @@ public:
         return h.value();
     }
 
-    std::size_t findings(std::unique_ptr<Check> check) const {
-        return m_history.judge(std::move(check)).findings.size();
+    std::size_t violations(std::unique_ptr<Checker> check) const {
+        return m_history.evaluate(std::move(check)).violations.size();
     }
-    std::uint64_t premise(std::unique_ptr<Check> check) const {
-        return m_history.judge(std::move(check)).checks.front().premiseTrue;
+    std::uint64_t premise(std::unique_ptr<Checker> check) const {
+        return m_history.evaluate(std::move(check)).checks.front().premiseTrue;
     }
 
 private:
@@ -155,11 +155,11 @@ private slots:
     void aSoundRunBreaksNothing() {
         Server s;
         s.create(1, "/a").set(2, "/a").create(3, "/a/b").remove(4, "/a/b").set(5, "/a");
-        QCOMPARE(s.findings(linearizableWrites()), std::size_t{0});
-        QCOMPARE(s.findings(readsOfAPrefix()), std::size_t{0});
-        QCOMPARE(s.findings(reliability()), std::size_t{0});
-        QCOMPARE(s.findings(countersOfZnodes()), std::size_t{0});
-        QCOMPARE(s.findings(accessControl()), std::size_t{0});
+        QCOMPARE(s.violations(linearizableWrites()), std::size_t{0});
+        QCOMPARE(s.violations(readsOfAPrefix()), std::size_t{0});
+        QCOMPARE(s.violations(reliability()), std::size_t{0});
+        QCOMPARE(s.violations(countersOfZnodes()), std::size_t{0});
+        QCOMPARE(s.violations(accessControl()), std::size_t{0});
         QVERIFY(s.premise(linearizableWrites()) > 0);
         QVERIFY(s.premise(countersOfZnodes()) > 0);
     }
@@ -169,14 +169,14 @@ private slots:
     void flagsResponseBeforeCommit() {
         Server s;
         s.call(1, opcode::Create, "/a").respond(1, opcode::Create, ErrorCode::Ok, s.at(1), Server::textOf("/a"));
-        QCOMPARE(s.findings(linearizableWrites()), std::size_t{1});
+        QCOMPARE(s.violations(linearizableWrites()), std::size_t{1});
     }
 
     void flagsResponseWithWrongZxid() {
         Server s;
         s.create(1, "/a").call(2, opcode::Create, "/b").commit(2, s.createTxn("/b"));
         s.respond(2, opcode::Create, ErrorCode::Ok, s.at(1), Server::textOf("/b"));
-        QCOMPARE(s.findings(linearizableWrites()), std::size_t{2});  // the zxid also contradicts real time
+        QCOMPARE(s.violations(linearizableWrites()), std::size_t{2});  // the zxid also contradicts real time
     }
 
     void laterWriteMayNotComeBefore() {
@@ -184,7 +184,7 @@ private slots:
         t.commit(2, t.createTxn("/a")).call(3, opcode::Create, "/b").commit(3, t.createTxn("/b"));
         t.respond(3, opcode::Create, ErrorCode::Ok, t.at(2), Server::textOf("/b"));
         t.call(2, opcode::Create, "/a").respond(2, opcode::Create, ErrorCode::Ok, t.at(1), Server::textOf("/a"));
-        QCOMPARE(t.findings(linearizableWrites()), std::size_t{1});
+        QCOMPARE(t.violations(linearizableWrites()), std::size_t{1});
     }
 
     /// A client that comes back counts its requests from 1 again.
@@ -192,18 +192,18 @@ private slots:
         Server s;
         s.commit(1, s.createTxn("/a")).proposed().call(1, opcode::Create, "/a");
         s.respond(1, opcode::Create, ErrorCode::Ok, s.now(), Server::textOf("/a"));
-        QCOMPARE(s.findings(linearizableWrites()), std::size_t{1});
+        QCOMPARE(s.violations(linearizableWrites()), std::size_t{1});
     }
 
     void responseMustMatchCommittedTxn() {
         Server s;
         s.call(1, opcode::Create, "/a").commit(1, s.createTxn("/a"));
         s.respond(1, opcode::Create, ErrorCode::NodeExists, s.now());
-        QCOMPARE(s.findings(linearizableWrites()), std::size_t{1});
+        QCOMPARE(s.violations(linearizableWrites()), std::size_t{1});
         Server t;
         t.call(1, opcode::Create, "/a").commit(1, t.createTxn("/a"));
         t.respond(1, opcode::Create, ErrorCode::Ok, t.now(), Server::textOf("/b"));
-        QCOMPARE(t.findings(linearizableWrites()), std::size_t{1});
+        QCOMPARE(t.violations(linearizableWrites()), std::size_t{1});
     }
 
     // --- S-03: reads show a prefix ---------------------------------------------------------------------------------
@@ -215,18 +215,18 @@ private slots:
         s.set(2, "/a");
         Server t = s;
         t.call(3, opcode::GetData, "/a").respond(3, opcode::GetData, ErrorCode::Ok, t.now(), t.dataContent("/a"));
-        QCOMPARE(t.findings(readsOfAPrefix()), std::size_t{0});
+        QCOMPARE(t.violations(readsOfAPrefix()), std::size_t{0});
         QCOMPARE(t.premise(readsOfAPrefix()), std::uint64_t{1});
         s.call(3, opcode::GetData, "/a").respond(3, opcode::GetData, ErrorCode::Ok, s.now(), old);
-        QCOMPARE(s.findings(readsOfAPrefix()), std::size_t{1});
+        QCOMPARE(s.violations(readsOfAPrefix()), std::size_t{1});
     }
 
     void syncReachesWhatWasCommitted() {
         Server s;
         s.create(1, "/a").set(2, "/a").call(3, opcode::Sync, "/");
         Server t = s;
-        QCOMPARE(s.respond(3, opcode::Sync, ErrorCode::Ok, s.now()).findings(readsOfAPrefix()), std::size_t{0});
-        QCOMPARE(t.respond(3, opcode::Sync, ErrorCode::Ok, t.at(1)).findings(readsOfAPrefix()), std::size_t{1});
+        QCOMPARE(s.respond(3, opcode::Sync, ErrorCode::Ok, s.now()).violations(readsOfAPrefix()), std::size_t{0});
+        QCOMPARE(t.respond(3, opcode::Sync, ErrorCode::Ok, t.at(1)).violations(readsOfAPrefix()), std::size_t{1});
     }
 
     void readGoesBack() {
@@ -234,14 +234,14 @@ private slots:
         s.create(1, "/a");
         const std::uint64_t old = s.dataContent("/a");
         s.set(2, "/a").call(3, opcode::GetData, "/a").respond(3, opcode::GetData, ErrorCode::Ok, s.at(1), old);
-        QCOMPARE(s.findings(readsOfAPrefix()), std::size_t{1});
+        QCOMPARE(s.violations(readsOfAPrefix()), std::size_t{1});
     }
 
     void readOfNothing() {
         Server s;
         s.create(1, "/a").call(2, opcode::Exists, "/a").respond(2, opcode::Exists, ErrorCode::NoNode, s.now());
         s.call(3, opcode::Exists, "/b").respond(3, opcode::Exists, ErrorCode::NoNode, s.now());
-        QCOMPARE(s.findings(readsOfAPrefix()), std::size_t{1});
+        QCOMPARE(s.violations(readsOfAPrefix()), std::size_t{1});
     }
 
     /// Servers change only /zookeeper and the znodes below it without a transaction.
@@ -250,7 +250,7 @@ private slots:
             Server s;
             s.create(1, "/zookeeper2").call(2, opcode::Exists, path);
             s.respond(2, opcode::Exists, ErrorCode::NoNode, s.now());
-            QCOMPARE(s.findings(readsOfAPrefix()), std::size_t{path == std::string("/zookeeper2")});
+            QCOMPARE(s.violations(readsOfAPrefix()), std::size_t{path == std::string("/zookeeper2")});
         }
     }
 
@@ -259,7 +259,7 @@ private slots:
         s.propose(1, s.createTxn("/a"))
             .call(2, opcode::Exists, "/a")
             .respond(2, opcode::Exists, ErrorCode::NoNode, s.now());
-        QCOMPARE(s.findings(readsOfAPrefix()), std::size_t{1});
+        QCOMPARE(s.violations(readsOfAPrefix()), std::size_t{1});
     }
 
     // --- S-04, S-06, S-09: every replica has the committed tree ------------------------------------------------------
@@ -268,37 +268,37 @@ private slots:
         for (const std::uint64_t wrong : {0, 1}) {
             Server s;
             s.commit(1, tree::MultiTxn{{s.createTxn("/a"), tree::CheckTxn{"/a", 1}}}).apply(wrong);
-            QCOMPARE(s.findings(atomicMulti()), std::size_t{wrong});
+            QCOMPARE(s.violations(atomicMulti()), std::size_t{wrong});
             QCOMPARE(s.premise(atomicMulti()), std::uint64_t{1});
-            QCOMPARE(s.findings(countersOfZnodes()), std::size_t{wrong});
+            QCOMPARE(s.violations(countersOfZnodes()), std::size_t{wrong});
         }
     }
 
     void anothersFaultIsNotTheMultis() {
         Server s;
         s.commit(1, s.createTxn("/a")).apply(1).commit(2, tree::MultiTxn{{s.createTxn("/b")}}).apply(1);
-        QCOMPARE(s.findings(atomicMulti()), std::size_t{0});
-        QCOMPARE(s.findings(countersOfZnodes()), std::size_t{1});  // reported only once
+        QCOMPARE(s.violations(atomicMulti()), std::size_t{0});
+        QCOMPARE(s.violations(countersOfZnodes()), std::size_t{1});  // reported only once
     }
 
     void refusedMultiDoesNothing() {
         Server s;
         s.commit(1, tree::MultiTxn{{s.createTxn("/a"), tree::ErrorTxn{ErrorCode::BadVersion}}}).apply();
-        QCOMPARE(s.findings(atomicMulti()), std::size_t{0});
+        QCOMPARE(s.violations(atomicMulti()), std::size_t{0});
     }
 
     void versionsCountByOne() {
         Server s;
         s.create(1, "/a").commit(2, tree::SetDataTxn{"/a", tree::Data("x"), 2}).apply();
-        QCOMPARE(s.findings(countersOfZnodes()), std::size_t{1});
+        QCOMPARE(s.violations(countersOfZnodes()), std::size_t{1});
         Server t;
         t.create(1, "/a").commit(2, tree::SetAclTxn{"/a", tree::openAcl(), 0});
-        QCOMPARE(t.findings(countersOfZnodes()), std::size_t{1});
+        QCOMPARE(t.violations(countersOfZnodes()), std::size_t{1});
         Server u;
         tree::CreateTxn create = u.createTxn("/a");
         create.parentCversion += 5;
         u.commit(1, create);
-        QCOMPARE(u.findings(countersOfZnodes()), std::size_t{1});
+        QCOMPARE(u.violations(countersOfZnodes()), std::size_t{1});
     }
 
     void closeOnEveryReplica() {
@@ -306,7 +306,7 @@ private slots:
             Server s;
             s.commit(1, tree::CreateTxn{"/e", nullptr, tree::openAcl(), tree::ZnodeKind::Ephemeral, 1}).apply();
             s.commit(2, tree::CloseSessionTxn{{"/e"}}).apply(wrong);
-            QCOMPARE(s.findings(ephemeralsEndWithSession()), std::size_t{wrong});
+            QCOMPARE(s.violations(ephemeralsEndWithSession()), std::size_t{wrong});
         }
     }
 
@@ -316,18 +316,18 @@ private slots:
         Server s;
         s.call(1, opcode::Create, "/a").propose(1, s.createTxn("/a"));
         s.respond(1, opcode::Create, ErrorCode::Ok, s.now(), Server::textOf("/a"));
-        QCOMPARE(s.findings(reliability()), std::size_t{1});
+        QCOMPARE(s.violations(reliability()), std::size_t{1});
     }
 
     void refusedMeansNeverDone() {
         Server s;
         s.call(1, opcode::Create, "/a").respond(1, opcode::Create, ErrorCode::NoNode, s.now());
         s.commit(1, s.createTxn("/a"));
-        QCOMPARE(s.findings(reliability()), std::size_t{1});
+        QCOMPARE(s.violations(reliability()), std::size_t{1});
         Server t;
         t.call(1, opcode::Create, "/a").commit(1, t.createTxn("/a"));
         t.respond(1, opcode::Create, ErrorCode::NoNode, t.now());
-        QCOMPARE(t.findings(reliability()), std::size_t{1});
+        QCOMPARE(t.violations(reliability()), std::size_t{1});
     }
 
     void newEpochMustKeepAcknowledgedWrites() {
@@ -336,20 +336,20 @@ private slots:
         const trace::TxnRef first = s.last();
         Server kept = s;
         s.create(2, "/b").established(first);
-        QCOMPARE(s.findings(reliability()), std::size_t{1});
+        QCOMPARE(s.violations(reliability()), std::size_t{1});
         Server late = s;
         late.established(first, 1);
         // The number of the write's own epoch comes again, without the write.
-        QCOMPARE(late.findings(reliability()), std::size_t{2});
+        QCOMPARE(late.violations(reliability()), std::size_t{2});
         kept.established(first);
-        QCOMPARE(kept.findings(reliability()), std::size_t{0});
+        QCOMPARE(kept.violations(reliability()), std::size_t{0});
     }
 
     void numbersUsedTwiceSayNothing() {
         Server s;
         s.call(1, opcode::Create, "/a").call(1, opcode::Create, "/a").commit(1, s.createTxn("/a"));
         s.respond(1, opcode::Create, ErrorCode::NodeExists, s.now());
-        QCOMPARE(s.findings(reliability()), std::size_t{0});
+        QCOMPARE(s.violations(reliability()), std::size_t{0});
     }
 
     // --- S-07: sequential names ------------------------------------------------------------------------------------
@@ -357,32 +357,32 @@ private slots:
     void sequenceNumbersGrow() {
         Server s;
         s.create(1, "/q0000000003", tree::openAcl(), "/q").create(2, "/q0000000004", tree::openAcl(), "/q");
-        QCOMPARE(s.findings(sequentialNames()), std::size_t{0});
+        QCOMPARE(s.violations(sequentialNames()), std::size_t{0});
         QCOMPARE(s.premise(sequentialNames()), std::uint64_t{1});
         s.create(3, "/p0000000004", tree::openAcl(), "/p");  // another prefix, the same parent
-        QCOMPARE(s.findings(sequentialNames()), std::size_t{1});
+        QCOMPARE(s.violations(sequentialNames()), std::size_t{1});
     }
 
     void sequenceNumbersHaveTenPlaces() {
         Server s;
         s.create(1, "/q3", tree::openAcl(), "/q");
-        QCOMPARE(s.findings(sequentialNames()), std::size_t{1});
+        QCOMPARE(s.violations(sequentialNames()), std::size_t{1});
     }
 
     void sequenceGoesOnFromTheNegativeEnd() {
         Server s;
         s.create(1, "/q2147483647", tree::openAcl(), "/q").create(2, "/q-2147483648", tree::openAcl(), "/q");
         s.create(3, "/q-2147483647", tree::openAcl(), "/q");
-        QCOMPARE(s.findings(sequentialNames()), std::size_t{0});
+        QCOMPARE(s.violations(sequentialNames()), std::size_t{0});
         s.create(4, "/q2147483646", tree::openAcl(), "/q");
-        QCOMPARE(s.findings(sequentialNames()), std::size_t{1});
+        QCOMPARE(s.violations(sequentialNames()), std::size_t{1});
     }
 
     void newParentNewNumbers() {
         Server s;
         s.create(1, "/p").create(2, "/p/q0000000009", tree::openAcl(), "/p/q").remove(3, "/p/q0000000009");
         s.remove(4, "/p").create(5, "/p").create(6, "/p/q0000000000", tree::openAcl(), "/p/q");
-        QCOMPARE(s.findings(sequentialNames()), std::size_t{0});
+        QCOMPARE(s.violations(sequentialNames()), std::size_t{0});
     }
 
     // --- S-14: no event lost ---------------------------------------------------------------------------------------
@@ -392,13 +392,13 @@ private slots:
         s.create(1, "/a").set(2, "/a").call(-8, opcode::SetWatches).restored(WatchKind::DataWatch, "/a", s.at(1));
         Server told = s;
         told.fire(WatchEventType::NodeDataChanged, "/a").respond(-8, opcode::SetWatches, ErrorCode::Ok, told.now());
-        QCOMPARE(told.findings(noEventLost()), std::size_t{0});
+        QCOMPARE(told.violations(noEventLost()), std::size_t{0});
         QCOMPARE(told.premise(noEventLost()), std::uint64_t{1});
         Server setAgain = s;
         setAgain.watch(WatchKind::DataWatch, "/a").respond(-8, opcode::SetWatches, ErrorCode::Ok, s.now());
-        QCOMPARE(setAgain.findings(noEventLost()), std::size_t{1});
+        QCOMPARE(setAgain.violations(noEventLost()), std::size_t{1});
         s.respond(-8, opcode::SetWatches, ErrorCode::Ok, s.now());
-        QCOMPARE(s.findings(noEventLost()), std::size_t{1});  // SetWatches gave neither an event nor a new watch
+        QCOMPARE(s.violations(noEventLost()), std::size_t{1});  // SetWatches gave neither an event nor a new watch
     }
 
     void replayOfChildrenAndOfMissing() {
@@ -410,14 +410,14 @@ private slots:
         s.restored(WatchKind::ExistsWatch, "/a/b", s.at(1)).watch(WatchKind::ExistsWatch, "/a/b");
         s.restored(WatchKind::PersistentRecursive, "/a", s.at(1)).watch(WatchKind::PersistentRecursive, "/a");
         s.respond(-8, opcode::SetWatches, ErrorCode::Ok, s.now());
-        QCOMPARE(s.findings(noEventLost()), std::size_t{2});
+        QCOMPARE(s.violations(noEventLost()), std::size_t{2});
     }
 
     void withheldForLackOfRead() {
         Server s;
         s.create(1, "/a", only("b:x")).set(2, "/a").call(-8, opcode::SetWatches);
         s.restored(WatchKind::DataWatch, "/a", s.at(1)).respond(-8, opcode::SetWatches, ErrorCode::Ok, s.now());
-        QCOMPARE(s.findings(noEventLost()), std::size_t{0});
+        QCOMPARE(s.violations(noEventLost()), std::size_t{0});
     }
 
     // --- S-16: events need READ ------------------------------------------------------------------------------------
@@ -427,16 +427,16 @@ private slots:
         s.create(1, "/a", only("a:x"));
         Server friendly = s;
         friendly.proved("a:x").set(2, "/a").fire(WatchEventType::NodeDataChanged, "/a");
-        QCOMPARE(friendly.findings(eventsNeedRead()), std::size_t{0});
+        QCOMPARE(friendly.violations(eventsNeedRead()), std::size_t{0});
         QCOMPARE(friendly.premise(eventsNeedRead()), std::uint64_t{1});
         s.set(2, "/a").fire(WatchEventType::NodeDataChanged, "/a");
-        QCOMPARE(s.findings(eventsNeedRead()), std::size_t{1});
+        QCOMPARE(s.violations(eventsNeedRead()), std::size_t{1});
     }
 
     void goneZnodeIsJudgedByWhatItHad() {
         Server s;
         s.create(1, "/a", only("a:x")).remove(2, "/a").fire(WatchEventType::NodeDeleted, "/a");
-        QCOMPARE(s.findings(eventsNeedRead()), std::size_t{1});
+        QCOMPARE(s.violations(eventsNeedRead()), std::size_t{1});
     }
 
     // --- S-18: access control --------------------------------------------------------------------------------------
@@ -446,17 +446,17 @@ private slots:
         s.create(1, "/a", only("a:x"));
         Server owner = s;
         owner.proved("a:x").set(2, "/a").create(3, "/a/b").remove(4, "/a/b");
-        QCOMPARE(owner.findings(accessControl()), std::size_t{0});
+        QCOMPARE(owner.violations(accessControl()), std::size_t{0});
         QCOMPARE(owner.premise(accessControl()), std::uint64_t{3});
         s.set(2, "/a").create(3, "/a/b").remove(4, "/a/b").call(5, opcode::Multi);
         s.commit(5, tree::MultiTxn{{tree::CheckTxn{"/a", 2}}});
-        QCOMPARE(s.findings(accessControl()), std::size_t{4});
+        QCOMPARE(s.violations(accessControl()), std::size_t{4});
     }
 
     void refusalsNeedAReason() {
         Server s;
         s.create(1, "/a").call(2, opcode::SetData, "/a").commit(2, tree::ErrorTxn{ErrorCode::NoAuth});
-        QCOMPARE(s.findings(accessControl()), std::size_t{1});
+        QCOMPARE(s.violations(accessControl()), std::size_t{1});
     }
 
     void readsNeedPermission() {
@@ -464,13 +464,13 @@ private slots:
         s.create(1, "/a", only("a:x")).call(2, opcode::GetData, "/a");
         Server refused = s;
         refused.respond(2, opcode::GetData, ErrorCode::NoAuth, s.now());
-        QCOMPARE(refused.findings(accessControl()), std::size_t{0});
-        QCOMPARE(refused.findings(readsOfAPrefix()), std::size_t{0});
+        QCOMPARE(refused.violations(accessControl()), std::size_t{0});
+        QCOMPARE(refused.violations(readsOfAPrefix()), std::size_t{0});
         s.respond(2, opcode::GetData, ErrorCode::Ok, s.now(), s.dataContent("/a"));
-        QCOMPARE(s.findings(accessControl()), std::size_t{1});
+        QCOMPARE(s.violations(accessControl()), std::size_t{1});
         Server open;
         open.create(1, "/a").call(2, opcode::GetData, "/a").respond(2, opcode::GetData, ErrorCode::NoAuth, open.now());
-        QCOMPARE(open.findings(accessControl()), std::size_t{1});
+        QCOMPARE(open.violations(accessControl()), std::size_t{1});
     }
 
     void hashesAreForAdministrators() {
@@ -481,7 +481,7 @@ private slots:
             s.create(1, "/a", tree::makeAcl(whole)).call(2, opcode::GetAcl, "/a");
             if (admin) s.proved("a:hash");
             s.respond(2, opcode::GetAcl, ErrorCode::Ok, s.now(), s.aclContent("/a", shown));
-            return s.findings(accessControl());
+            return s.violations(accessControl());
         };
         QCOMPARE(ask(true, whole), std::size_t{0});
         QCOMPARE(ask(false, masked), std::size_t{0});
@@ -495,10 +495,10 @@ private slots:
         Server refused = s;
         s.set(2, "/a").fire(WatchEventType::NodeDataChanged, "/a").call(3, opcode::GetData, "/a");
         s.respond(3, opcode::GetData, ErrorCode::Ok, s.now(), s.dataContent("/a"));
-        QCOMPARE(s.findings(accessControl()), std::size_t{0});
-        QCOMPARE(s.findings(eventsNeedRead()), std::size_t{0});
+        QCOMPARE(s.violations(accessControl()), std::size_t{0});
+        QCOMPARE(s.violations(eventsNeedRead()), std::size_t{0});
         refused.call(2, opcode::SetData, "/a").commit(2, tree::ErrorTxn{ErrorCode::NoAuth});
-        QCOMPARE(refused.findings(accessControl()), std::size_t{1});
+        QCOMPARE(refused.violations(accessControl()), std::size_t{1});
     }
 
     /// An ACL entry for an address may grant or refuse. A trace holds no addresses, so the checks accept both.
@@ -508,18 +508,18 @@ private slots:
         Server refused = s;
         s.set(2, "/a").fire(WatchEventType::NodeDataChanged, "/a").call(3, opcode::GetData, "/a");
         s.respond(3, opcode::GetData, ErrorCode::Ok, s.now(), s.dataContent("/a"));
-        QCOMPARE(s.findings(accessControl()), std::size_t{0});
-        QCOMPARE(s.findings(eventsNeedRead()), std::size_t{0});
+        QCOMPARE(s.violations(accessControl()), std::size_t{0});
+        QCOMPARE(s.violations(eventsNeedRead()), std::size_t{0});
         refused.call(2, opcode::SetData, "/a").commit(2, tree::ErrorTxn{ErrorCode::NoAuth});
         refused.call(3, opcode::GetData, "/a").respond(3, opcode::GetData, ErrorCode::NoAuth, refused.now());
         refused.call(-8, opcode::SetWatches).restored(WatchKind::DataWatch, "/a", refused.at(1));
         refused.respond(-8, opcode::SetWatches, ErrorCode::Ok, refused.now());
-        QCOMPARE(refused.findings(accessControl()), std::size_t{0});
-        QCOMPARE(refused.findings(noEventLost()), std::size_t{0});
+        QCOMPARE(refused.violations(accessControl()), std::size_t{0});
+        QCOMPARE(refused.violations(noEventLost()), std::size_t{0});
         // Another entry grants this without regard to the address.
         refused.proved("a:x").call(4, opcode::GetData, "/a");
         refused.respond(4, opcode::GetData, ErrorCode::NoAuth, refused.now());
-        QCOMPARE(refused.findings(accessControl()), std::size_t{1});
+        QCOMPARE(refused.violations(accessControl()), std::size_t{1});
     }
 
     // --- Sharing the tree ------------------------------------------------------------------------------------------
@@ -529,9 +529,9 @@ private slots:
         s.create(1, "/a").set(2, "/a").call(3, opcode::GetData, "/a");
         s.respond(3, opcode::GetData, ErrorCode::Ok, s.now(), s.dataContent("/a")).remove(4, "/a");
         const SharedTree tree = ownTree();
-        QCOMPARE(s.findings(linearizableWrites(tree)), std::size_t{0});  // applies the whole trace to the tree
-        QCOMPARE(s.findings(readsOfAPrefix(tree)), std::size_t{0});
-        QCOMPARE(s.findings(countersOfZnodes(tree)), std::size_t{0});
+        QCOMPARE(s.violations(linearizableWrites(tree)), std::size_t{0});  // applies the whole trace to the tree
+        QCOMPARE(s.violations(readsOfAPrefix(tree)), std::size_t{0});
+        QCOMPARE(s.violations(countersOfZnodes(tree)), std::size_t{0});
     }
 };
 

@@ -52,12 +52,12 @@ public:
         m_history.say(1, trace::ClientCall{Client, Session, 1, opcode, {}});
         return *this;
     }
-    std::size_t findings(std::unique_ptr<Check> check) const {
-        return m_history.judge(std::move(check)).findings.size();
+    std::size_t violations(std::unique_ptr<Checker> check) const {
+        return m_history.evaluate(std::move(check)).violations.size();
     }
     /// Numbers of findings of S-10, S-11 and S-13, in this order.
     std::vector<std::size_t> all() const {
-        return {findings(watchesFireOnce()), findings(eventsBeforeResponses()), findings(noEventWithoutCause())};
+        return {violations(watchesFireOnce()), violations(eventsBeforeResponses()), violations(noEventWithoutCause())};
     }
 
 private:
@@ -118,9 +118,9 @@ private slots:
         s.watch(WatchKind::Persistent, "/x").watch(WatchKind::DataWatch, "/y").set("/x").set("/y");
         Server sound = s;
         sound.fire(WatchEventType::NodeDataChanged, "/x").fire(WatchEventType::NodeDataChanged, "/y").respond();
-        QCOMPARE(sound.findings(eventsInOrder()), std::size_t{0});
+        QCOMPARE(sound.violations(eventsInOrder()), std::size_t{0});
         s.fire(WatchEventType::NodeDataChanged, "/y").fire(WatchEventType::NodeDataChanged, "/x").respond();
-        QCOMPARE(s.findings(eventsInOrder()), std::size_t{1});
+        QCOMPARE(s.violations(eventsInOrder()), std::size_t{1});
         QCOMPARE(s.all(), (Counts{0, 0, 0}));
     }
 
@@ -136,7 +136,7 @@ private slots:
                     s.fire(WatchEventType::NodeDataChanged, "/x");
             }
             const std::clock_t start = std::clock();
-            s.findings(eventsInOrder());
+            s.violations(eventsInOrder());
             return std::clock() - start;
         };
         QVERIFY(cpuTime(20'000) < 20 * cpuTime(1));

@@ -25,8 +25,8 @@ void epochs(History& h, int n, std::uint32_t accepted, std::uint32_t current) {
     h.say(n, trace::Persisted{trace::DurableKind::AcceptedEpoch, Epoch{accepted}, {}, {}});
     h.say(n, trace::Persisted{trace::DurableKind::CurrentEpoch, Epoch{current}, {}, {}});
 }
-std::size_t findings(const History& h, std::unique_ptr<Check> check) {
-    return h.judge(std::move(check)).findings.size();
+std::size_t violations(const History& h, std::unique_ptr<Checker> check) {
+    return h.evaluate(std::move(check)).violations.size();
 }
 const Membership Three = Membership::ofSize(3, 0);
 
@@ -40,9 +40,9 @@ private slots:
         const auto a = h.txn(1, 1, {});
         proposed(h, 1, a);
         h.applied(2, a);
-        QCOMPARE(findings(h, integrity()), std::size_t{0});
+        QCOMPARE(violations(h, integrity()), std::size_t{0});
         h.applied(3, h.txn(1, 1, {}, "/other"));  // the same zxid, another content
-        QCOMPARE(findings(h, integrity()), std::size_t{1});
+        QCOMPARE(violations(h, integrity()), std::size_t{1});
     }
 
     void aProposalIsSkipped() {
@@ -54,10 +54,10 @@ private slots:
         h.applied(1, b);
         h.say(2, trace::TreeReset{b, h.zxid(b)});
         h.applied(2, c);
-        QCOMPARE(findings(h, localPrimaryOrder()), std::size_t{0});
+        QCOMPARE(violations(h, localPrimaryOrder()), std::size_t{0});
         h.applied(3, a);
         h.applied(3, c);
-        QCOMPARE(findings(h, localPrimaryOrder()), std::size_t{1});
+        QCOMPARE(violations(h, localPrimaryOrder()), std::size_t{1});
     }
 
     void anOlderEpochAfterANewer() {
@@ -68,10 +68,10 @@ private slots:
         h.applied(1, b);
         h.say(1, trace::TreeReset{});
         h.applied(1, a);
-        QCOMPARE(findings(h, globalPrimaryOrder()), std::size_t{0});
+        QCOMPARE(violations(h, globalPrimaryOrder()), std::size_t{0});
         h.applied(2, b);
         h.applied(2, a);
-        QCOMPARE(findings(h, globalPrimaryOrder()), std::size_t{1});
+        QCOMPARE(violations(h, globalPrimaryOrder()), std::size_t{1});
     }
 
     void acksSpeakForTheDisk() {
@@ -81,15 +81,15 @@ private slots:
         ack(h, 2, Zxid::of(Epoch{1}, 0));
         h.durable(2, a);
         ack(h, 2, h.zxid(a));
-        QCOMPARE(findings(h, ackImpliesDurable(Three)), std::size_t{0});
+        QCOMPARE(violations(h, ackImpliesDurable(Three)), std::size_t{0});
         ack(h, 3, h.zxid(a));
-        QCOMPARE(findings(h, ackImpliesDurable(Three)), std::size_t{1});
+        QCOMPARE(violations(h, ackImpliesDurable(Three)), std::size_t{1});
         ack(h, 3, Zxid::of(Epoch{1}, 0));
-        QCOMPARE(findings(h, ackImpliesDurable(Three)), std::size_t{2});
+        QCOMPARE(violations(h, ackImpliesDurable(Three)), std::size_t{2});
         h.say(1, trace::ProposalAcked{node(1), h.zxid(a)});
-        QCOMPARE(findings(h, ackImpliesDurable(Three)), std::size_t{3});
+        QCOMPARE(violations(h, ackImpliesDurable(Three)), std::size_t{3});
         ack(h, 4, h.zxid(a));  // node 4 is no voter, so its ack is not judged
-        QCOMPARE(findings(h, ackImpliesDurable(Three)), std::size_t{3});
+        QCOMPARE(violations(h, ackImpliesDurable(Three)), std::size_t{3});
     }
 
     void historyComesBeforeItsEpoch() {  // ZOOKEEPER-4643
@@ -97,7 +97,7 @@ private slots:
         const auto a = h.txn(1, 1, {});
         epochs(h, 2, 2, 2);
         h.durable(2, a);
-        QCOMPARE(findings(h, ackImpliesDurable(Three)), std::size_t{1});
+        QCOMPARE(violations(h, ackImpliesDurable(Three)), std::size_t{1});
         // This order is legal: node 2 joins the leader of epoch 4, which has a transaction that the leader of epoch 2
         // lacked. Epoch 2 was never established.
         History later;
@@ -105,7 +105,7 @@ private slots:
         epochs(later, 2, 2, 2);
         epochs(later, 2, 4, 2);
         later.durable(2, b);
-        QCOMPARE(findings(later, ackImpliesDurable(Three)), std::size_t{0});
+        QCOMPARE(violations(later, ackImpliesDurable(Three)), std::size_t{0});
     }
 
     /// Losing a log is a fault outside the fault model (verification.md 3). After this fault the trace reports again,
@@ -121,8 +121,8 @@ private slots:
         h.say(1, trace::DiskLost{});
         h.durable(1, a);
         h.truncated(1, a);
-        QCOMPARE(findings(h, noHole()), std::size_t{0});
-        QCOMPARE(findings(h, committedStays(Membership::ofSize(3, 0))), std::size_t{0});
+        QCOMPARE(violations(h, noHole()), std::size_t{0});
+        QCOMPARE(violations(h, committedStays(Membership::ofSize(3, 0))), std::size_t{0});
     }
 
     void promisesOnlyGrow() {
@@ -130,22 +130,22 @@ private slots:
         epochs(h, 1, 1, 1);
         epochs(h, 1, 2, 2);
         h.durable(1, h.txn(2, 1, {}));
-        QCOMPARE(findings(h, durablePromises()), std::size_t{0});
+        QCOMPARE(violations(h, durablePromises()), std::size_t{0});
         History back;
         epochs(back, 1, 2, 1);
         back.say(1, trace::Persisted{trace::DurableKind::AcceptedEpoch, Epoch{1}, {}, {}});
-        QCOMPARE(findings(back, durablePromises()), std::size_t{1});
+        QCOMPARE(violations(back, durablePromises()), std::size_t{1});
         History current;
         epochs(current, 1, 2, 2);
         current.say(1, trace::Persisted{trace::DurableKind::CurrentEpoch, Epoch{1}, {}, {}});
-        QCOMPARE(findings(current, durablePromises()), std::size_t{1});
+        QCOMPARE(violations(current, durablePromises()), std::size_t{1});
         History ahead;
         epochs(ahead, 1, 1, 2);
-        QCOMPARE(findings(ahead, durablePromises()), std::size_t{1});
+        QCOMPARE(violations(ahead, durablePromises()), std::size_t{1});
         History logged;
         epochs(logged, 1, 1, 1);
         logged.durable(1, logged.txn(2, 1, {}));
-        QCOMPARE(findings(logged, durablePromises()), std::size_t{1});
+        QCOMPARE(violations(logged, durablePromises()), std::size_t{1});
     }
 
     void cutBeforeItWasCommitted() {
@@ -164,7 +164,7 @@ private slots:
             h.committed(1, b);
             if (!orderedBefore) h.say(1, trunc);
             h.truncated(3, a);
-            return findings(h, committedStays(Membership::ofSize(3, 0)));
+            return violations(h, committedStays(Membership::ofSize(3, 0)));
         };
         QCOMPARE(cut(true, 2), std::size_t{0});
         QCOMPARE(cut(true, 1), std::size_t{1});  // without the copy on node 3, no quorum holds `b`
@@ -178,15 +178,15 @@ private slots:
         h.durable(1, b);
         h.committed(1, a);
         h.truncated(1, a);
-        QCOMPARE(findings(h, committedStays(Membership::ofSize(3, 0))), std::size_t{0});
+        QCOMPARE(violations(h, committedStays(Membership::ofSize(3, 0))), std::size_t{0});
         h.truncated(1, {});
-        QCOMPARE(findings(h, committedStays(Membership::ofSize(3, 0))), std::size_t{1});
+        QCOMPARE(violations(h, committedStays(Membership::ofSize(3, 0))), std::size_t{1});
         History snap;
         const auto c = snap.txn(1, 1, {});
         snap.durable(2, c);
         snap.committed(1, c);
         snap.snapshot(2, snap.txn(2, 1, {}));
-        QCOMPARE(findings(snap, committedStays(Membership::ofSize(3, 0))), std::size_t{1});
+        QCOMPARE(violations(snap, committedStays(Membership::ofSize(3, 0))), std::size_t{1});
     }
 
     void zxidsWithAHoleOrTwice() {
@@ -195,22 +195,22 @@ private slots:
         proposed(h, 1, a);
         proposed(h, 1, h.txn(1, 2, a));
         proposed(h, 2, h.txn(2, 1, a));
-        QCOMPARE(findings(h, zxidDiscipline()), std::size_t{0});
+        QCOMPARE(violations(h, zxidDiscipline()), std::size_t{0});
         proposed(h, 3, h.txn(2, 1, a, "/other"));
-        QCOMPARE(findings(h, zxidDiscipline()), std::size_t{1});
+        QCOMPARE(violations(h, zxidDiscipline()), std::size_t{1});
         History hole;
         proposed(hole, 1, hole.txn(1, 2, {}));
-        QCOMPARE(findings(hole, zxidDiscipline()), std::size_t{1});
+        QCOMPARE(violations(hole, zxidDiscipline()), std::size_t{1});
     }
 
     void zxidsThatBeginLateOrEndTooLate() {
         History h;
         const auto first = h.txn(1, UINT32_MAX - 1, {});
         proposed(h, 1, first);
-        QCOMPARE(findings(h, zxidDiscipline(UINT32_MAX - 2)), std::size_t{0});
-        QCOMPARE(findings(h, zxidDiscipline()), std::size_t{1});
+        QCOMPARE(violations(h, zxidDiscipline(UINT32_MAX - 2)), std::size_t{0});
+        QCOMPARE(violations(h, zxidDiscipline()), std::size_t{1});
         proposed(h, 1, h.txn(1, UINT32_MAX, first));
-        QCOMPARE(findings(h, zxidDiscipline(UINT32_MAX - 2)), std::size_t{1});
+        QCOMPARE(violations(h, zxidDiscipline(UINT32_MAX - 2)), std::size_t{1});
     }
 };
 

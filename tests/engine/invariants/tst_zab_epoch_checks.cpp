@@ -22,11 +22,11 @@ void newLeaderAck(History& h, int n, std::uint32_t epoch) {
     sent.content = trace::SentPacket{Zxid::of(Epoch{epoch}, 0), {}, 0, {}};
     h.say(n, sent);
 }
-std::size_t findings(const History& h, std::unique_ptr<Check> check) {
-    return h.judge(std::move(check)).findings.size();
+std::size_t violations(const History& h, std::unique_ptr<Checker> check) {
+    return h.evaluate(std::move(check)).violations.size();
 }
-std::uint64_t premises(const History& h, std::unique_ptr<Check> check) {
-    return h.judge(std::move(check)).checks.front().premiseTrue;
+std::uint64_t premises(const History& h, std::unique_ptr<Checker> check) {
+    return h.evaluate(std::move(check)).checks.front().premiseTrue;
 }
 const Membership Three = Membership::ofSize(3, 0);
 
@@ -57,10 +57,10 @@ private slots:
         h.committed(1, a);
         h.established(2, 2, b);
         h.committed(1, b);  // a late commit by the deposed leader; its successor has the transaction
-        QCOMPARE(findings(h, leaderCompleteness()), std::size_t{0});
+        QCOMPARE(violations(h, leaderCompleteness()), std::size_t{0});
         QVERIFY(premises(h, leaderCompleteness()) > 0);
         h.established(3, 3, a);
-        QVERIFY(findings(h, leaderCompleteness()) > 0);
+        QVERIFY(violations(h, leaderCompleteness()) > 0);
     }
 
     void aDeposedLeaderCommitsWhatItsSuccessorLacks() {
@@ -68,9 +68,9 @@ private slots:
         const auto a = h.txn(1, 1, {});
         h.established(1, 1);
         h.established(2, 2);
-        QCOMPARE(findings(h, leaderCompleteness()), std::size_t{0});
+        QCOMPARE(violations(h, leaderCompleteness()), std::size_t{0});
         h.committed(1, a);
-        QCOMPARE(findings(h, leaderCompleteness()), std::size_t{1});
+        QCOMPARE(violations(h, leaderCompleteness()), std::size_t{1});
     }
 
     void initialHistoriesContinueEachOther() {
@@ -78,7 +78,7 @@ private slots:
         const auto a = h.txn(1, 1, {});
         h.established(1, 2, a);
         h.established(2, 3, h.txn(1, 1, {}, "/other"));
-        QCOMPARE(findings(h, leaderCompleteness()), std::size_t{1});
+        QCOMPARE(violations(h, leaderCompleteness()), std::size_t{1});
     }
 
     void whoServesHasTheInitialHistory() {
@@ -88,10 +88,10 @@ private slots:
         h.established(1, 1, a);
         h.serving(1, a);
         h.serving(2, b);
-        QCOMPARE(findings(h, commitConsistency()), std::size_t{0});
+        QCOMPARE(violations(h, commitConsistency()), std::size_t{0});
         QCOMPARE(premises(h, commitConsistency()), std::uint64_t{2});
         h.serving(3);
-        QCOMPARE(findings(h, commitConsistency()), std::size_t{1});
+        QCOMPARE(violations(h, commitConsistency()), std::size_t{1});
     }
 
     void appliedOnlyWhatWasLogged() {
@@ -100,10 +100,10 @@ private slots:
         h.say(1, trace::TxnLogged{a, h.zxid(a)});
         h.applied(1, a);
         h.applied(4, a);  // node 4 is no voter, so it is not judged
-        QCOMPARE(findings(h, acceptedCoversCommit(Three)), std::size_t{0});
+        QCOMPARE(violations(h, acceptedCoversCommit(Three)), std::size_t{0});
         QCOMPARE(premises(h, acceptedCoversCommit(Three)), std::uint64_t{1});
         h.applied(2, a);
-        QCOMPARE(findings(h, acceptedCoversCommit(Three)), std::size_t{1});
+        QCOMPARE(violations(h, acceptedCoversCommit(Three)), std::size_t{1});
     }
 
     void aHoleIsReportedOnce() {
@@ -118,12 +118,12 @@ private slots:
         h.durable(2, c);
         h.truncated(2, a);
         h.durable(2, b);
-        QCOMPARE(findings(h, noHole()), std::size_t{0});
+        QCOMPARE(violations(h, noHole()), std::size_t{0});
         QCOMPARE(premises(h, noHole()), std::uint64_t{3});
         h.durable(3, a);
         h.durable(3, c);
         h.durable(3, d);
-        QCOMPARE(findings(h, noHole()), std::size_t{1});
+        QCOMPARE(violations(h, noHole()), std::size_t{1});
     }
 
     void aQuorumBeforeTheService() {
@@ -132,17 +132,17 @@ private slots:
         newLeaderAck(h, 2, 1);
         h.serving(1);
         h.serving(2);
-        QCOMPARE(findings(h, serveAfterQuorum(Three)), std::size_t{0});
+        QCOMPARE(violations(h, serveAfterQuorum(Three)), std::size_t{0});
         QCOMPARE(premises(h, serveAfterQuorum(Three)), std::uint64_t{2});
         History alone;
         currentEpoch(alone, 1, 1);
         newLeaderAck(alone, 4, 1);  // node 4 is no voter, so its ack does not count
         alone.serving(1);
-        QCOMPARE(findings(alone, serveAfterQuorum(Three)), std::size_t{1});
+        QCOMPARE(violations(alone, serveAfterQuorum(Three)), std::size_t{1});
         History early;  // only one follower's ack: the leader's own disk is not ready
         newLeaderAck(early, 2, 1);
         early.serving(1);
-        QCOMPARE(findings(early, serveAfterQuorum(Three)), std::size_t{1});
+        QCOMPARE(violations(early, serveAfterQuorum(Three)), std::size_t{1});
     }
 
     void aVoteIsWhatTheDiskHolds() {
@@ -152,12 +152,12 @@ private slots:
         h.durable(1, a);
         h.say(1, trace::VoteChanged{node(1), h.zxid(a), Epoch{1}, 1});
         h.say(1, trace::VoteChanged{node(2), Zxid::of(Epoch{7}, 1), Epoch{7}, 1});  // an adopted vote for another node
-        QCOMPARE(findings(h, elections(Membership::ofSize(3, 0), {})), std::size_t{0});
+        QCOMPARE(violations(h, elections(Membership::ofSize(3, 0), {})), std::size_t{0});
         QCOMPARE(premises(h, elections(Membership::ofSize(3, 0), {})), std::uint64_t{2});
         h.say(1, trace::VoteChanged{node(1), {}, Epoch{1}, 2});
-        QCOMPARE(findings(h, elections(Membership::ofSize(3, 0), {})), std::size_t{1});
+        QCOMPARE(violations(h, elections(Membership::ofSize(3, 0), {})), std::size_t{1});
         h.say(1, trace::VoteChanged{node(1), h.zxid(a), Epoch{}, 3});
-        QCOMPARE(findings(h, elections(Membership::ofSize(3, 0), {})), std::size_t{2});
+        QCOMPARE(violations(h, elections(Membership::ofSize(3, 0), {})), std::size_t{2});
     }
 };
 

@@ -101,7 +101,7 @@ void DataEdit::unsettle() {
     m_isAsideValid = false;
 }
 
-DataEdit::Checked DataEdit::check(const QString& text, DataView view) {
+DataEdit::Checked DataEdit::validateText(const QString& text, DataView view) {
     const auto mistake = mistakeIn(text, view);
     return {mistake, view.format == DataFormat::Xml && !mistake ? formattedXml(text) : QString()};
 }
@@ -110,7 +110,7 @@ void DataEdit::convertSoon(int pauseMs) {
     if (document()->characterCount() > Long) return m_pause.start(pauseMs);
     m_pause.stop();
     settle();
-    m_checked = check(m_settled.text, view());
+    m_checked = validateText(m_settled.text, view());
 }
 
 void DataEdit::convertAside() {
@@ -118,7 +118,7 @@ void DataEdit::convertAside() {
     m_aside.setFuture(
         runAside([isSettled = m_isSettled, text = m_isSettled ? m_settled.text : text(), from = origin()] {
             const auto bytes = isSettled ? std::nullopt : bytesOfText(text, from.view, from.bytes);
-            return std::pair(Settled{text, bytes}, check(text, from.view));
+            return std::pair(Settled{text, bytes}, validateText(text, from.view));
         }));
 }
 

@@ -63,7 +63,7 @@ private:
         std::optional<FormatProblem> mistake;
         QString formatted;
     };
-    static Checked check(const QString& text, DataView view);
+    static Checked validateText(const QString& text, DataView view);
     /// Converts and checks short text at once, and long text after `pauseMs`.
     void convertSoon(int pauseMs);
     void convertAside();

@@ -40,7 +40,7 @@ private slots:
                 for (int i = 0; i < 100; ++i)
                     command("client a: set /x hello");
                 run.runUntil(run.simulator().now() + VirtualTime::ofMs(100));
-                QVERIFY(run.takeBatch().findings.empty());
+                QVERIFY(run.takeBatch().violations.empty());
                 for (const client::NamedResponse& answer : run.takeResponses())
                     answered += answer.error == tree::ErrorCode::Ok ? 1 : 0;
             }
@@ -72,7 +72,7 @@ private slots:
                 // The server may have ended the connection already.
                 (void)run.execute(command::ConnectionClose{connection}, trace::CommandSource::ExternalClient, false);
                 run.runUntil(run.simulator().now() + VirtualTime::ofMs(60));
-                QVERIFY(run.takeBatch().findings.empty());
+                QVERIFY(run.takeBatch().violations.empty());
                 run.simulator().takeClientOutput();
             }
         };

@@ -570,7 +570,7 @@ private slots:
     void anotherPaceGivesTheGoalUp() {
         Consumer consumer(paused());
         RunGoal goal;
-        goal.what = RunGoal::What::Finding;  // no check has a finding in this run
+        goal.what = RunGoal::What::Violation;  // no check has a finding in this run
         goal.flatOut = false;
         consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime{}, WaitTimeoutMs);

@@ -6,7 +6,7 @@
 #include <QXmlStreamReader>
 
 #include "app/model/store/text.h"
-#include "engine/invariants/check.h"
+#include "engine/invariants/checker.h"
 
 namespace tst_checker_text {
 
@@ -38,11 +38,11 @@ class TstCheckerText : public QObject {
     Q_OBJECT
 
 private slots:
-    void everyCheckIsForTranslators() {
+    void everyInvariantIsTranslatable() {
         const QSet<QString> known = textsOfChecks();
         const auto statuses = check::Suite(trace::Setting{Membership::ofSize(3, 0)}).statuses();
         QVERIFY(statuses.size() > 30);
-        for (const trace::CheckStatus& status : statuses) {
+        for (const trace::CheckerStatus& status : statuses) {
             QVERIFY2(known.contains(spelt(status.name)), status.name.data());
             QVERIFY2(known.contains(spelt(status.description)), status.description.data());
         }

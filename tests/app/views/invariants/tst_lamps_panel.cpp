@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-trace::CheckStatus status(std::uint64_t evaluated, std::uint64_t premise, std::uint64_t violations) {
+trace::CheckerStatus status(std::uint64_t evaluated, std::uint64_t premise, std::uint64_t violations) {
     return {"Z-03", "Agreement", "No two replicas deliver different transactions.", evaluated, premise, violations};
 }
 
@@ -52,7 +52,7 @@ private slots:
         Bench b;
         QSignalSpy jumps(&b.panel, &LampsPanel::jumpRequested);
         b.panel.setChecks({status(500, 20, 2)});
-        b.panel.addFindings({{"Z-03", 41, "2 delivered 1:5 twice"}, {"Z-03", 99, "a later one"}});
+        b.panel.addViolations({{"Z-03", 41, "2 delivered 1:5 twice"}, {"Z-03", 99, "a later one"}});
         QCOMPARE(b.stateText(), u"violated"_s);
         QCOMPARE(b.sentence(), u"2 delivered 1:5 twice"_s);
         QTest::mouseClick(b.panel.findChild<QPushButton*>(u"invariantJump"_s), Qt::LeftButton);
@@ -62,7 +62,7 @@ private slots:
 
     void broken_promises_come_first_and_are_counted() {
         Bench b;
-        trace::CheckStatus other = status(9, 0, 0);
+        trace::CheckerStatus other = status(9, 0, 0);
         other.id = "Z-01";
         b.panel.setChecks({other, status(9, 9, 0)});
         const auto summary = [&] {
@@ -70,7 +70,7 @@ private slots:
                 .toPlainText();
         };
         QCOMPARE(summary(), u"1 hold · 1 not tested yet"_s);
-        b.panel.addFindings({{"Z-03", 41, "2 delivered 1:5 twice"}});
+        b.panel.addViolations({{"Z-03", 41, "2 delivered 1:5 twice"}});
         QCOMPARE(summary(), u"1 violated · 0 hold · 1 not tested yet"_s);
         QTest::mouseClick(b.panel.findChild<QToolButton*>(u"invariantsUntested"_s), Qt::LeftButton);
         QApplication::processEvents();
@@ -90,7 +90,7 @@ private slots:
         Bench b;
         b.panel.follow(index);
         QCOMPARE(b.stateText(), u"holds"_s);
-        batch.findings = {{"Z-03", 41, "2 delivered 1:5 twice"}};
+        batch.violations = {{"Z-03", 41, "2 delivered 1:5 twice"}};
         index.append(batch);
         QCOMPARE(b.stateText(), u"violated"_s);
         QCOMPARE(b.sentence(), u"2 delivered 1:5 twice"_s);
@@ -98,7 +98,7 @@ private slots:
 
     void what_is_not_tested_yet_is_folded() {
         Bench b;
-        trace::CheckStatus other = status(9, 0, 0);
+        trace::CheckerStatus other = status(9, 0, 0);
         other.id = "Z-01";
         b.panel.setChecks({other, status(9, 9, 0)});
         const auto shown = [&b] {
@@ -126,7 +126,7 @@ private slots:
         QCOMPARE(summary(), u"1 hold"_s);
     }
 
-    void one_row_a_check() {
+    void hasOneRowPerInvariant() {
         Bench b;
         b.panel.setChecks({status(1, 1, 0)});
         b.panel.setChecks({status(2, 2, 0)});

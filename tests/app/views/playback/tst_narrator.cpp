@@ -262,7 +262,7 @@ private slots:
         Bench b;
         trace::Batch found;
         found.upTo = VirtualTime::ofMs(20'500);
-        found.findings.push_back({"Z-01", 5, "two leaders in one epoch"});
+        found.violations.push_back({"Z-01", 5, "two leaders in one epoch"});
         b.run.append(found);
         b.narrator->refreshNow();
         QVERIFY(b.narrator->captionText().why.contains(u"two leaders"_s));
@@ -350,7 +350,7 @@ private slots:
             simulator.runUntil(simulator.now() + VirtualTime::ofMs(3000));
         }
         trace::Batch batch = simulator.takeBatch();
-        batch.findings.push_back({"P-06", 1, "P2 proposes coffee"});
+        batch.violations.push_back({"P-06", 1, "P2 proposes coffee"});
         run.append(batch);
         const Narrator narrator(Context{run, sink, live});
         const QString why = narrator.captionText().why;

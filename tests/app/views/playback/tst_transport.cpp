@@ -406,7 +406,7 @@ private slots:
         const auto goal = [&](int i) { return b.goals.at(i).first().value<RunGoal>(); };
         QVERIFY(goal(0).metBy({1, {}, 0, NodeId{1}, trace::EpochEstablished{}}));
         QVERIFY(!goal(0).metBy({1, {}, 0, NodeId{1}, trace::Committed{}}));
-        QCOMPARE(goal(5).what, RunGoal::What::Finding);
+        QCOMPARE(goal(5).what, RunGoal::What::Violation);
         QCOMPARE(goal(7).moment.ms(), 10'000);
         b.time.showStopped();
         QVERIFY(b.time.pace().paused);

@@ -115,9 +115,9 @@ private slots:
             QTRY_VERIFY(table.text(u"challengeHint"_s).contains(moves < 14 ? u"more move(s)."_s : u"the last move."_s));
             QVERIFY(!table.box.findChild<QLabel*>(u"challengeHint"_s)->isHidden());
             if (moves == 1) QCOMPARE(table.text(u"challengeHint"_s), u"Have P1 propose tea. Then 13 more move(s)."_s);
-            ChallengeJudge judge(table.run.index, Challenge::Kind::BreakIt);
-            judge.follow();
-            const std::string advised = judge.coach().way().front().command;
+            ChallengeEvaluator evaluator(table.run.index, Challenge::Kind::BreakIt);
+            evaluator.follow();
+            const std::string advised = evaluator.coach().way().front().command;
             QCOMPARE(table.live.hintedStep().toStdString(), advised);  // the primary button does that step
             table.submit(command::parse(advised).value());
             QCOMPARE(table.live.hintedStep(), QString());
@@ -134,9 +134,9 @@ private slots:
         Table table(breaking(ProtocolVariant::Half));
         table.play({"propose P1 tea", "PREPARE P1->A1", "PREPARE P1->A2", "PREPARE P1->A3", "PROMISE A1->P1",
                     "PROMISE A2->P1", "ACCEPT P1->A1", "ACCEPT P1->A2", "ACCEPT P1->A3"});
-        ChallengeJudge judge(table.run.index, Challenge::Kind::BreakIt);
-        judge.follow();
-        QCOMPARE(judge.verdict(), ChallengeJudge::Verdict::Doubtful);
+        ChallengeEvaluator evaluator(table.run.index, Challenge::Kind::BreakIt);
+        evaluator.follow();
+        QCOMPARE(evaluator.verdict(), ChallengeEvaluator::Verdict::Doubtful);
         QVERIFY(table.button(u"challengeHelp"_s).isEnabled());
         QTRY_VERIFY_WITH_TIMEOUT(table.text(u"challengeState"_s).contains(u"can no longer succeed"_s), 60'000);
         QVERIFY(!table.button(u"challengeHelp"_s).isEnabled());

@@ -55,7 +55,7 @@ private slots:
         m_comparison->runUntil(plan.end);
         for (const System& system : m_comparison->systems()) {
             QVERIFY(system.refusals().empty());
-            for (const trace::CheckStatus& check : system.checks())
+            for (const trace::CheckerStatus& check : system.checks())
                 QVERIFY2(check.violations == 0, check.id.data());
         }
     }
@@ -337,7 +337,8 @@ private slots:
         Comparison comparison(plan);
         comparison.runUntil(plan.end);
         System& system = comparison.systems()[1];
-        QVERIFY2(!system.firstFinding(), system.firstFinding() ? system.firstFinding()->text.english.c_str() : "");
+        QVERIFY2(!system.firstViolation(),
+                 system.firstViolation() ? system.firstViolation()->text.english.c_str() : "");
         QVERIFY(system.refusals().empty());
         const VirtualTime isReadOnly = CutAt + VirtualTime::ofMs(5000);
         int reads = 0;
@@ -431,7 +432,7 @@ private slots:
         const System& system = comparison.systems()[1];
         QVERIFY(system.atRisk() > 0);
         comparison.runUntil(VirtualTime::ofMs(14000));
-        QVERIFY(!system.firstFinding());
+        QVERIFY(!system.firstViolation());
         int refused = 0;
         for (const Operation& op : system.history()) {
             if (op.asked >= VirtualTime::ofMs(8000) && op.asked < VirtualTime::ofMs(9000)) continue;  // some wait still
@@ -452,7 +453,8 @@ private slots:
         Comparison comparison(*read);
         comparison.runUntil(read->end);
         System& system = comparison.systems()[1];
-        QVERIFY2(!system.firstFinding(), system.firstFinding() ? system.firstFinding()->text.english.c_str() : "");
+        QVERIFY2(!system.firstViolation(),
+                 system.firstViolation() ? system.firstViolation()->text.english.c_str() : "");
         QVERIFY(system.refusals().empty());
         const Availability all = availabilityOf(system.history(), read->load.deadline, {}, HealedAt);
         QCOMPARE(all.together.succeeded, all.together.due);

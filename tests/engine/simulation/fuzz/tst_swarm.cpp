@@ -36,7 +36,7 @@ private slots:
         const SwarmResult r = runSwarm({31, 33, 3, {}});
         QCOMPARE(r.traceHashes.size(), std::size_t{1});
         QCOMPARE(r.traceHashes.begin()->first, std::uint64_t{31});
-        for (const trace::CheckStatus& c : r.meta.statuses()) {
+        for (const trace::CheckerStatus& c : r.meta.statuses()) {
             QCOMPARE(c.premiseTrue, std::uint64_t{1});
             QCOMPARE(c.violations, std::uint64_t{0});
         }

@@ -7,7 +7,7 @@
 
 namespace qs::app {
 
-class ChallengeJudge final : private Projection {
+class ChallengeEvaluator final : private Projection {
 public:
     enum class Verdict : std::uint8_t {
         Open,
@@ -18,7 +18,7 @@ public:
     };
 
     /// Requires: the index follows an ensemble of Paxos in which each node has one role.
-    ChallengeJudge(const TraceIndex& index, Challenge::Kind kind);
+    ChallengeEvaluator(const TraceIndex& index, Challenge::Kind kind);
 
     /// Takes in the new records of the run. Returns whether there were any.
     bool follow();
@@ -37,7 +37,7 @@ public:
 
 private:
     void apply(const trace::Record& r) override;
-    Verdict judge();
+    Verdict evaluate();
     Challenge::Defeat defeatNow() const;
 
     const TraceIndex& m_index;

@@ -1,4 +1,4 @@
-#include "engine/invariants/check.h"
+#include "engine/invariants/checker.h"
 
 #include <algorithm>
 
@@ -30,26 +30,26 @@ Shared Shared::copy() const {
     return out;
 }
 
-Check::Check(std::string_view id, std::string_view name, std::string_view description, const trace::Kinds& kinds)
+Checker::Checker(std::string_view id, std::string_view name, std::string_view description, const trace::Kinds& kinds)
     : m_status{id, name, description}, m_kinds(kinds) {}
 
-void Check::evaluated(bool premise) {
+void Checker::evaluated(bool premise) {
     ++m_status.evaluated;
     if (premise) ++m_status.premiseTrue;
 }
 
-void Check::violated(const trace::Record& record, Text text) {
+void Checker::violated(const trace::Record& record, Text text) {
     ++m_status.violations;
-    m_findings.push_back({std::string(m_status.id), record.seq, std::move(text)});
+    m_violations.push_back({std::string(m_status.id), record.seq, std::move(text)});
 }
 
-std::vector<trace::Finding> Check::takeFindings() {
-    return std::exchange(m_findings, {});
+std::vector<trace::Violation> Checker::takeViolations() {
+    return std::exchange(m_violations, {});
 }
 
 namespace {
 
-using Checks = std::vector<std::unique_ptr<Check>>;
+using Checks = std::vector<std::unique_ptr<Checker>>;
 
 void addZabChecks(const trace::Setting& setting, Checks& out) {
     const Membership& membership = setting.membership;
@@ -123,7 +123,7 @@ void addServiceChecks(const SharedTree& tree, Checks& out) {
 
 }  // namespace
 
-std::vector<std::unique_ptr<Check>> checksFor(const trace::Setting& setting, const Shared& shared) {
+std::vector<std::unique_ptr<Checker>> checksFor(const trace::Setting& setting, const Shared& shared) {
     Checks out;
     switch (setting.protocol) {
         case Protocol::Zab:
@@ -142,7 +142,7 @@ std::vector<std::unique_ptr<Check>> checksFor(const trace::Setting& setting, con
     return out;
 }
 
-std::vector<trace::CheckStatus> checksOf(Protocol protocol) {
+std::vector<trace::CheckerStatus> checksOf(Protocol protocol) {
     trace::Setting setting{Membership::ofSize(3, 0)};
     setting.protocol = protocol;
     return Suite(setting).statuses();
@@ -165,7 +165,7 @@ Suite::Suite(const Suite& other)
     }
 }
 
-void Suite::add(std::unique_ptr<Check> check) {
+void Suite::add(std::unique_ptr<Checker> check) {
     for (std::size_t kind = 0; kind < trace::Kinds::Count; ++kind)
         if (check->kinds().contains(kind)) m_wanting[kind].push_back(m_checks.size());
     m_checks.push_back(std::move(check));
@@ -197,20 +197,20 @@ void Suite::observe(trace::Batch& batch, const trace::Tables& tables) {
     }
     m_shared.tree->forgetBefore(m_served.zxid());
     for (const auto& check : m_checks) {
-        for (auto& finding : check->takeFindings()) {
-            if (!m_outOfModelFault.empty() && finding.record > m_outOfModelSeq)
-                finding.text = say<Phrase::AfterFault>(finding.text, m_outOfModelFault);
-            batch.findings.push_back(std::move(finding));
+        for (auto& violation : check->takeViolations()) {
+            if (!m_outOfModelFault.empty() && violation.record > m_outOfModelSeq)
+                violation.text = say<Phrase::AfterFault>(violation.text, m_outOfModelFault);
+            batch.violations.push_back(std::move(violation));
         }
     }
     // The earliest violation comes first. Findings of the same record stay in the order of the checks.
-    std::stable_sort(batch.findings.begin(), batch.findings.end(),
-                     [](const trace::Finding& a, const trace::Finding& b) { return a.record < b.record; });
+    std::stable_sort(batch.violations.begin(), batch.violations.end(),
+                     [](const trace::Violation& a, const trace::Violation& b) { return a.record < b.record; });
     batch.checks = statuses();
 }
 
-std::vector<trace::CheckStatus> Suite::statuses() const {
-    std::vector<trace::CheckStatus> out;
+std::vector<trace::CheckerStatus> Suite::statuses() const {
+    std::vector<trace::CheckerStatus> out;
     for (const auto& check : m_checks) {
         out.push_back(check->status());
         if (m_partial) out.back().evaluated = out.back().premiseTrue = 0;

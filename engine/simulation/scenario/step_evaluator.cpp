@@ -1,4 +1,4 @@
-#include "engine/simulation/scenario/judge.h"
+#include "engine/simulation/scenario/step_evaluator.h"
 
 #include <algorithm>
 #include <concepts>
@@ -28,33 +28,33 @@ std::string responseText(const client::NamedResponse& a) {
 
 }  // namespace
 
-void Judge::take(const std::vector<trace::Record>& records, const trace::Tables& tables) {
+void StepEvaluator::take(const std::vector<trace::Record>& records, const trace::Tables& tables) {
     m_observed.take(records, tables);
     m_fresh = records;
 }
 
-std::vector<NodeId> Judge::nodesOf(const std::string& selector, const Witness& witness) const {
+std::vector<NodeId> StepEvaluator::nodesOf(const std::string& selector, const Witness& witness) const {
     const auto selection = command::parseSelection(selector, m_names);
     return selection ? witness.nodes(*selection) : std::vector<NodeId>();
 }
 
-void Judge::noteNodesBefore(const On* on, const Witness& witness) {
+void StepEvaluator::noteNodesBefore(const On* on, const Witness& witness) {
     m_nodesBefore = on ? nodesOf(on->node, witness) : std::vector<NodeId>();
 }
 
-std::uint64_t Judge::violations(const std::vector<trace::CheckStatus>& checks) const {
+std::uint64_t StepEvaluator::violations(const std::vector<trace::CheckerStatus>& checks) const {
     std::uint64_t out = 0;
-    for (const trace::CheckStatus& c : checks) {
+    for (const trace::CheckerStatus& c : checks) {
         if (!m_expected.contains(c.id)) out += c.violations;
     }
     return out;
 }
 
 /// One look at a step.
-class Judge::Trial {
+class StepEvaluator::Trial {
 public:
-    Trial(Judge& judge, const Witness& witness, const std::vector<trace::CheckStatus>& checks)
-        : m_judge(judge), m_witness(witness), m_checks(checks) {}
+    Trial(StepEvaluator& evaluator, const Witness& witness, const std::vector<trace::CheckerStatus>& checks)
+        : m_evaluator(evaluator), m_witness(witness), m_checks(checks) {}
 
     Result<bool> operator()(const WaitClient& s) { return m_witness.hasClient(s.client); }
     Result<bool> operator()(const Deed auto&) {
@@ -70,7 +70,7 @@ public:
 
     bool matches(const On& s, const trace::Record& r) const {
         auto nodes = nodesOf(s.node);
-        nodes.insert(nodes.end(), m_judge.m_nodesBefore.begin(), m_judge.m_nodesBefore.end());
+        nodes.insert(nodes.end(), m_evaluator.m_nodesBefore.begin(), m_evaluator.m_nodesBefore.end());
         const auto about = [&](On::What what, NodeId node, trace::TxnRef txn) {
             if (s.what != what || !txn || std::find(nodes.begin(), nodes.end(), node) == nodes.end()) return false;
             return isAbout(s.path, txn) && (!s.zxid || m_witness.tables().zxid(txn) == *s.zxid);
@@ -87,13 +87,13 @@ public:
         }
         // A leader forgets a proposal once it is committed, and writes no ProposalAcked for an ACK that comes later.
         if (const auto* e = trace::as<trace::MessageReceived>(r)) {
-            const Observed& observed = m_judge.m_observed;
+            const Observed& observed = m_evaluator.m_observed;
             return e->kind == MessageKind::Ack &&
                    about(On::What::Acked, e->from, observed.proposed(observed.ack(e->sent)));
         }
         // The leader writes this record; `by` is the node that acknowledged.
         if (const auto* e = trace::as<trace::ProposalAcked>(r)) {
-            return about(On::What::Acked, e->by, m_judge.m_observed.proposed(e->zxid));
+            return about(On::What::Acked, e->by, m_evaluator.m_observed.proposed(e->zxid));
         }
         return false;
     }
@@ -110,7 +110,7 @@ public:
             if (s.zxid && *s.zxid != e->zxid()) return false;
             if (s.path.empty()) return true;
             const bool namesTxn = isAboutTxn(e->kind) && !tellsPath(e->kind);
-            return isAbout(s.path, namesTxn ? m_judge.m_observed.proposed(e->zxid()) : e->txn());
+            return isAbout(s.path, namesTxn ? m_evaluator.m_observed.proposed(e->zxid()) : e->txn());
         }
         if (const auto* e = trace::as<trace::MessageReceived>(r))
             return s.what == Received && (!s.kind || *s.kind == e->kind) && isPeer(e->from);
@@ -147,8 +147,8 @@ public:
 
     Result<bool> operator()(const On& s) {
         if (std::string why = whyNever(s); !why.empty()) return failed(std::move(why));
-        if (std::ranges::none_of(m_judge.m_fresh, [&](const auto& r) { return matches(s, r); })) return false;
-        m_judge.m_fresh.clear();  // one event completes only one `on` step
+        if (std::ranges::none_of(m_evaluator.m_fresh, [&](const auto& r) { return matches(s, r); })) return false;
+        m_evaluator.m_fresh.clear();  // one event completes only one `on` step
         return true;
     }
 
@@ -163,14 +163,14 @@ public:
             if (excluded.empty()) return failed("not " + s.except + ": no such nodes");
             if (std::find(excluded.begin(), excluded.end(), leader) != excluded.end()) return false;
         }
-        if (!s.as.empty()) m_judge.m_names.insert_or_assign(s.as, leader);
+        if (!s.as.empty()) m_evaluator.m_names.insert_or_assign(s.as, leader);
         return true;
     }
 
-    Result<bool> operator()(const ExpectCommitted& s) { return m_judge.m_observed.committed(s.path); }
+    Result<bool> operator()(const ExpectCommitted& s) { return m_evaluator.m_observed.committed(s.path); }
 
     Result<bool> operator()(const ExpectResponse& s) {
-        auto& responses = m_judge.m_observed.responses(s.client);
+        auto& responses = m_evaluator.m_observed.responses(s.client);
         if (responses.empty()) return false;
         const client::NamedResponse response = responses.front();
         responses.pop_front();
@@ -185,13 +185,14 @@ public:
     }
 
     Result<bool> operator()(const ExpectResponses& s) {
-        if (!m_judge.m_observed.hasAsked(s.client)) return failed("client " + s.client + " has not sent any requests");
-        auto& responses = m_judge.m_observed.responses(s.client);
+        if (!m_evaluator.m_observed.hasAsked(s.client))
+            return failed("client " + s.client + " has not sent any requests");
+        auto& responses = m_evaluator.m_observed.responses(s.client);
         for (; !responses.empty(); responses.pop_front()) {
             if (resultName(responses.front()) != s.result)
                 return failed(responseText(responses.front()) + ", expected " + s.result);
         }
-        return m_judge.m_observed.pending(s.client) == 0;
+        return m_evaluator.m_observed.pending(s.client) == 0;
     }
 
     Result<bool> operator()(const ExpectRole& s) {
@@ -212,21 +213,21 @@ public:
     }
 
     Result<bool> operator()(const ExpectSync& s) {
-        return holdsForAll(s.node, [&](NodeId n) { return m_judge.m_observed.sync(n) == s.mode; });
+        return holdsForAll(s.node, [&](NodeId n) { return m_evaluator.m_observed.sync(n) == s.mode; });
     }
 
-    Result<bool> operator()(const ExpectFired& s) { return m_judge.m_observed.fired(s.path) == s.times; }
+    Result<bool> operator()(const ExpectFired& s) { return m_evaluator.m_observed.fired(s.path) == s.times; }
 
     Result<bool> operator()(const ExpectConverged&) { return m_witness.converged(); }
 
     Result<bool> operator()(const ExpectEpoch& s) {
         const NodeId leader = m_witness.leader();
-        return leader && m_witness.serving(leader) && m_judge.m_observed.epoch(leader) == Epoch{s.epoch};
+        return leader && m_witness.serving(leader) && m_evaluator.m_observed.epoch(leader) == Epoch{s.epoch};
     }
 
     Result<bool> operator()(const ExpectChosen& s) {
-        if (!s.value.empty()) return m_judge.m_observed.isChosen(s.value);
-        if (m_judge.m_observed.isAnyChosen()) return failed("a value was chosen");
+        if (!s.value.empty()) return m_evaluator.m_observed.isChosen(s.value);
+        if (m_evaluator.m_observed.isAnyChosen()) return failed("a value was chosen");
         return true;
     }
 
@@ -235,22 +236,22 @@ public:
         for (const NodeId n : nodesOf(s.node))
             if (!rules.proposers.contains(n) && !rules.learners.contains(n))
                 return failed(onlyAccepts(rules.nameOf(n)));
-        return holdsForAll(s.node, [&](NodeId n) { return m_judge.m_observed.knows(n, s.value); });
+        return holdsForAll(s.node, [&](NodeId n) { return m_evaluator.m_observed.knows(n, s.value); });
     }
 
-    Result<bool> operator()(const ExpectBallots& s) { return m_judge.m_observed.ballots() >= s.min; }
+    Result<bool> operator()(const ExpectBallots& s) { return m_evaluator.m_observed.ballots() >= s.min; }
 
     Result<bool> operator()(const ExpectViolation& s) {
-        for (const trace::CheckStatus& c : m_checks) {
-            if (c.id == s.check && c.violations > 0) m_judge.m_expected.insert(s.check);
+        for (const trace::CheckerStatus& c : m_checks) {
+            if (c.id == s.check && c.violations > 0) m_evaluator.m_expected.insert(s.check);
         }
-        return m_judge.m_expected.contains(s.check);
+        return m_evaluator.m_expected.contains(s.check);
     }
 
     Result<bool> operator()(const Verify& s) {
-        for (const trace::CheckStatus& c : m_checks) {
+        for (const trace::CheckerStatus& c : m_checks) {
             const bool asked = s.checks.empty() || std::find(s.checks.begin(), s.checks.end(), c.id) != s.checks.end();
-            if (asked && c.violations > 0 && !m_judge.m_expected.contains(c.id))
+            if (asked && c.violations > 0 && !m_evaluator.m_expected.contains(c.id))
                 return failed(std::string(c.id) + " was violated");
         }
         return true;
@@ -259,7 +260,7 @@ public:
 private:
     static Error failed(std::string text) { return {{}, std::move(text)}; }
     /// The nodes that a selection means at this moment; with `any`, all nodes of the set.
-    std::vector<NodeId> nodesOf(const std::string& selector) const { return m_judge.nodesOf(selector, m_witness); }
+    std::vector<NodeId> nodesOf(const std::string& selector) const { return m_evaluator.nodesOf(selector, m_witness); }
     /// Returns false if the selection is empty.
     template <class Predicate>
     bool holdsForAll(const std::string& selection, Predicate holds) const {
@@ -267,17 +268,17 @@ private:
         return !nodes.empty() && std::ranges::all_of(nodes, holds);
     }
 
-    Judge& m_judge;
+    StepEvaluator& m_evaluator;
     const Witness& m_witness;
-    const std::vector<trace::CheckStatus>& m_checks;
+    const std::vector<trace::CheckerStatus>& m_checks;
 };
 
-Result<bool> Judge::isDone(const Action& action, const Witness& witness,
-                           const std::vector<trace::CheckStatus>& checks) {
+Result<bool> StepEvaluator::isDone(const Action& action, const Witness& witness,
+                                   const std::vector<trace::CheckerStatus>& checks) {
     return std::visit(Trial(*this, witness, checks), action);
 }
 
-bool Judge::decides(const Action& action) {
+bool StepEvaluator::decides(const Action& action) {
     return std::visit([]<class S>(const S&) { return !Deed<S>; }, action);
 }
 
@@ -290,7 +291,7 @@ VirtualTime timeoutOf(const Action& action) {
         action);
 }
 
-std::string Judge::missing(const Action& action, const Witness& witness) const {
+std::string StepEvaluator::missing(const Action& action, const Witness& witness) const {
     const auto expectation = overload{
         [](const Deed auto&) { return std::string(); },
         [](const Verify&) { return std::string(); },

@@ -1,19 +1,19 @@
 // Base class of the checks that use the durable logs. The checks of one Suite share them.
 #pragma once
 
-#include "engine/invariants/check.h"
+#include "engine/invariants/checker.h"
 #include "engine/invariants/durable_logs.h"
 
 namespace qs::check {
 
-class LogCheck : public Check {
+class LogChecker : public Checker {
 public:
     void share(const Shared& shared) override { m_disks = shared.logs; }
 
 protected:
     /// `kinds`: the event types that the check reads in addition to those of the durable logs.
-    LogCheck(std::string_view id, std::string_view name, std::string_view description, const trace::Kinds& kinds)
-        : Check(id, name, description, kinds | DurableLogs::kinds()) {}
+    LogChecker(std::string_view id, std::string_view name, std::string_view description, const trace::Kinds& kinds)
+        : Checker(id, name, description, kinds | DurableLogs::kinds()) {}
 
     std::shared_ptr<DurableLogs> m_disks = std::make_shared<DurableLogs>();
 };

@@ -34,51 +34,51 @@ std::string txnName(const tree::TxnBody& body);
 /// The same for the transaction that `txn` names; "txn" if the tables have forgotten it.
 std::string txnName(trace::TxnRef txn, const trace::Tables& tables);
 
-class Check {
+class Checker {
 public:
-    virtual ~Check() = default;
+    virtual ~Checker() = default;
     /// Judges one record. The caller may leave out records whose event type is not in kinds().
     virtual void observe(const trace::Record& record, const trace::Tables& tables) = 0;
-    /// Implemented by makeCheck().
-    virtual std::unique_ptr<Check> clone() const = 0;
+    /// Implemented by makeChecker().
+    virtual std::unique_ptr<Checker> clone() const = 0;
     /// Sets the ghost state that this check shares with other checks of its Suite; does nothing in a check that uses
     /// none of it. Every clone needs this call: until then the clone shares the state of its original.
     virtual void share(const Shared&) {}
-    const trace::CheckStatus& status() const { return m_status; }
+    const trace::CheckerStatus& status() const { return m_status; }
     const trace::Kinds& kinds() const { return m_kinds; }
     /// Findings since the last call.
-    std::vector<trace::Finding> takeFindings();
+    std::vector<trace::Violation> takeViolations();
 
 protected:
-    /// Requires: the texts are literals in the call, because CheckStatus keeps only views of them, and
+    /// Requires: the texts are literals in the call, because CheckerStatus keeps only views of them, and
     /// tests/tidy/translations.py reads them there.
-    Check(std::string_view id, std::string_view name, std::string_view description,
-          const trace::Kinds& kinds = trace::Kinds::all());
+    Checker(std::string_view id, std::string_view name, std::string_view description,
+            const trace::Kinds& kinds = trace::Kinds::all());
     void evaluated(bool premise);
     void violated(const trace::Record& record, Text text);
 
 private:
-    trace::CheckStatus m_status;
+    trace::CheckerStatus m_status;
     trace::Kinds m_kinds;
-    std::vector<trace::Finding> m_findings;
+    std::vector<trace::Violation> m_violations;
 };
 
 /// Creates a check of type C, and adds the implementation of clone() to it.
 template <class C, class... Arguments>
-std::unique_ptr<Check> makeCheck(Arguments&&... arguments) {
+std::unique_ptr<Checker> makeChecker(Arguments&&... arguments) {
     struct Cloneable final : C {
         using C::C;
-        std::unique_ptr<Check> clone() const override { return std::unique_ptr<Check>(new Cloneable(*this)); }
+        std::unique_ptr<Checker> clone() const override { return std::unique_ptr<Checker>(new Cloneable(*this)); }
     };
-    return std::unique_ptr<Check>(new Cloneable(std::forward<Arguments>(arguments)...));
+    return std::unique_ptr<Checker>(new Cloneable(std::forward<Arguments>(arguments)...));
 }
 
 /// The checks for an ensemble with this setting, in the order of their ids: those of its protocol, then those of the
 /// service, which judge every protocol that tells Committed, Applied, and the calls and answers of clients.
-std::vector<std::unique_ptr<Check>> checksFor(const trace::Setting& setting, const Shared& shared);
+std::vector<std::unique_ptr<Checker>> checksFor(const trace::Setting& setting, const Shared& shared);
 
 /// The checks of a protocol in an ensemble of three, before they have judged anything.
-std::vector<trace::CheckStatus> checksOf(Protocol protocol);
+std::vector<trace::CheckerStatus> checksOf(Protocol protocol);
 
 /// Several checks, applied to the trace of one ensemble.
 class Suite {
@@ -93,21 +93,21 @@ public:
     /// after a fault outside the model (verification.md 3) says so in its text. Once isPartial() is true, no record is
     /// judged.
     void observe(trace::Batch& batch, const trace::Tables& tables);
-    /// Status of every check. If isPartial() is true, CheckStatus::evaluated and CheckStatus::premiseTrue are 0;
+    /// Status of every check. If isPartial() is true, CheckerStatus::evaluated and CheckerStatus::premiseTrue are 0;
     /// violations found earlier are kept.
-    std::vector<trace::CheckStatus> statuses() const;
+    std::vector<trace::CheckerStatus> statuses() const;
     /// True if the trace lacks the first part of the ensemble's history: the trace began later, and a node had that
     /// part only as a snapshot.
     bool isPartial() const { return m_partial; }
     std::uint64_t violations() const;
 
 private:
-    void add(std::unique_ptr<Check> check);
+    void add(std::unique_ptr<Checker> check);
     void noteFault(const trace::Record& record, const trace::Tables& tables);
 
     Shared m_shared;
     OldestServed m_served;
-    std::vector<std::unique_ptr<Check>> m_checks;
+    std::vector<std::unique_ptr<Checker>> m_checks;
     /// The checks that read each event type, as indices in m_checks. The array index is that of the type in
     /// trace::Event.
     std::array<std::vector<std::size_t>, trace::Kinds::Count> m_wanting;

@@ -13,7 +13,7 @@
 
 namespace qs::scenario {
 
-class Judge {
+class StepEvaluator {
 public:
     /// Takes the records of the last event or command. An `on` looks for its event among them.
     void take(const std::vector<trace::Record>& records, const trace::Tables& tables);
@@ -29,7 +29,7 @@ public:
     void noteNodesBefore(const On* on, const Witness& witness);
 
     /// Whether the step is done. Errors: it has failed. Requires: decides(action).
-    Result<bool> isDone(const Action& action, const Witness& witness, const std::vector<trace::CheckStatus>& checks);
+    Result<bool> isDone(const Action& action, const Witness& witness, const std::vector<trace::CheckerStatus>& checks);
     static bool decides(const Action& action);
     /// Text for a step whose time limit is over: what it waited for, and the state of all nodes.
     std::string missing(const Action& action, const Witness& witness) const;
@@ -37,7 +37,7 @@ public:
     /// Nodes that the scenario has bound to names.
     const command::Bindings& names() const { return m_names; }
     /// Number of violations that the scenario did not expect.
-    std::uint64_t violations(const std::vector<trace::CheckStatus>& checks) const;
+    std::uint64_t violations(const std::vector<trace::CheckerStatus>& checks) const;
 
 private:
     class Trial;

@@ -1,20 +1,20 @@
-#include "app/workspaces/explore/challenge_judge.h"
+#include "app/workspaces/explore/challenge_evaluator.h"
 
 namespace qs::app {
 
-ChallengeJudge::ChallengeJudge(const TraceIndex& index, Challenge::Kind kind)
+ChallengeEvaluator::ChallengeEvaluator(const TraceIndex& index, Challenge::Kind kind)
     : m_index(index), m_kind(kind), m_coach(index.setting().paxos) {}
 
-bool ChallengeJudge::follow() {
+bool ChallengeEvaluator::follow() {
     const std::uint64_t before = m_read;
     while (m_read < m_index.records().size())
         apply(m_index.records().at(++m_read));
     if (m_read == before) return false;
-    m_verdict = judge();
+    m_verdict = evaluate();
     return true;
 }
 
-void ChallengeJudge::apply(const trace::Record& r) {
+void ChallengeEvaluator::apply(const trace::Record& r) {
     m_coach.follow(r, m_index.tables());
     if (trace::as<trace::NodeKilled>(r) || trace::as<trace::NodeFrozen>(r)) m_down.insert(r.node);
     if (trace::as<trace::NodeStarted>(r) || trace::as<trace::NodeThawed>(r)) m_down.erase(r.node);
@@ -27,7 +27,7 @@ void ChallengeJudge::apply(const trace::Record& r) {
     if (trace::as<trace::MessageReceived>(r) && !m_isChosen) ++m_messages;
 }
 
-ChallengeJudge::Verdict ChallengeJudge::judge() {
+ChallengeEvaluator::Verdict ChallengeEvaluator::evaluate() {
     const PaxosState& paxos = m_index.live().paxos();
     const bool isSound = m_index.setting().variant == ProtocolVariant::None;
     if (m_kind == Challenge::Kind::StallIt) {
@@ -43,7 +43,7 @@ ChallengeJudge::Verdict ChallengeJudge::judge() {
 }
 
 /// No second value can be chosen as soon as a single one can still win.
-Challenge::Defeat ChallengeJudge::defeatNow() const {
+Challenge::Defeat ChallengeEvaluator::defeatNow() const {
     const PaxosState& paxos = m_index.live().paxos();
     const PaxosOutlook outlook = paxos.outlook(m_index.tables());
     if (!outlook.isKnown || outlook.any || outlook.values.size() != 1) return {};

@@ -2,20 +2,20 @@
 // most of their work.
 #pragma once
 
-#include "engine/invariants/check.h"
+#include "engine/invariants/checker.h"
 #include "engine/invariants/committed_tree.h"
 
 namespace qs::check {
 
-class TreeCheck : public Check {
+class TreeChecker : public Checker {
 public:
     void share(const Shared& shared) override { m_tree = shared.tree; }
 
 protected:
     /// `kinds`: the event types that the check reads in addition to those of the committed tree.
-    TreeCheck(std::string_view id, std::string_view name, std::string_view description, SharedTree tree,
-              const trace::Kinds& kinds)
-        : Check(id, name, description, kinds | CommittedTree::kinds()), m_tree(std::move(tree)) {}
+    TreeChecker(std::string_view id, std::string_view name, std::string_view description, SharedTree tree,
+                const trace::Kinds& kinds)
+        : Checker(id, name, description, kinds | CommittedTree::kinds()), m_tree(std::move(tree)) {}
 
     /// Calls f(step) for each transaction committed by `record` or earlier that this check has not visited yet.
     template <class F>
