@@ -95,8 +95,8 @@ std::string ServerPlay::problemOf(const scenario::Scenario& scenario) {
     for (const Step& step : scenario.steps) {
         const std::string place = scenario.file + ":" + std::to_string(step.line) + ": ";
         if (const auto* leader = std::get_if<ExpectLeader>(&step.action)) names.emplace(leader->as, NodeId{1});
-        if (const auto* deed = std::get_if<Do>(&step.action)) {
-            const auto command = command::parse(deed->text, names);
+        if (const auto* doStep = std::get_if<Do>(&step.action)) {
+            const auto command = command::parse(doStep->text, names);
             if (const Text why = command ? localRefusal(*command) : Text(); !why.empty()) return place + why.english;
         }
         const Action& action = step.action;
@@ -194,7 +194,7 @@ ServerPlay::Progress ServerPlay::attempt(const scenario::Action& action) {
         const VirtualTime due = delay->absolute ? delay->time : m_stepStart + delay->time;
         return m_now >= due ? Progress::Done : Progress::Waiting;
     }
-    if (const auto* deed = std::get_if<Do>(&action)) return execute(*deed);
+    if (const auto* doStep = std::get_if<Do>(&action)) return execute(*doStep);
     if (const auto* by = std::get_if<By>(&action)) m_source = by->source;
     if (!StepEvaluator::decides(action)) return Progress::Done;
     const auto done = m_evaluator.isDone(action, Servers(*this), m_checks);

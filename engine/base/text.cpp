@@ -12,18 +12,18 @@ namespace {
 
 /// Whether the places of the phrase are %1, %2 ... in this order. A text is then never longer than its phrases and
 /// parts.
-constexpr bool isInOrder(Phrase phrase) {
+constexpr bool hasOrderedPlaceholders(Phrase phrase) {
     char next = '1';
     for (const char* c = englishOf(phrase); *c != 0; ++c)
         if (*c == '%' && *++c != next++) return false;
     return true;
 }
-constexpr bool areInOrder() {
+constexpr bool allPlaceholdersOrdered() {
     for (std::size_t i = 0; i < std::size(Phrases); ++i)
-        if (!isInOrder(static_cast<Phrase>(i))) return false;
+        if (!hasOrderedPlaceholders(static_cast<Phrase>(i))) return false;
     return true;
 }
-static_assert(areInOrder());
+static_assert(allPlaceholdersOrdered());
 
 }  // namespace
 

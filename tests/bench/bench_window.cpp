@@ -75,7 +75,7 @@ struct Turns {
 };
 
 /// Measures `deed` as the first turn, and further ones until `isDone`.
-Turns turnsOf(const std::function<void()>& deed, const std::function<bool()>& isDone) {
+Turns turnsOf(const std::function<void()>& action, const std::function<bool()>& isDone) {
     Turns out;
     const auto measure = [&out](const std::function<void()>& turn) {
         const auto before = test::allocated;
@@ -85,7 +85,7 @@ Turns turnsOf(const std::function<void()>& deed, const std::function<bool()>& is
         out = {std::max(out.longestMs, ms),
                std::max(out.maxBytes, static_cast<double>((test::allocated - before).bytes))};
     };
-    measure(deed);
+    measure(action);
     for (const QDeadlineTimer end(60'000); !isDone() && !end.hasExpired(); QThread::msleep(1))
         measure([] { QCoreApplication::processEvents(); });
     return out;

@@ -96,15 +96,15 @@ public:
     /// Presses the keys one after the other. A key that is a character is typed.
     void press(const char* title, QWidget* widget, const std::vector<int>& keys, Qt::KeyboardModifiers modifiers = {}) {
         widget->setFocus();
-        m_deed = m_between = {};
+        m_action = m_between = {};
         for (const int key : keys)
             step([&] { send(widget, key, modifiers); });
         finish(title);
     }
     /// Does the deed, and waits until the window has `isDone`.
-    void act(const char* title, const std::function<void()>& deed, const std::function<bool()>& isDone = {}) {
-        m_deed = m_between = {};
-        step(deed);
+    void act(const char* title, const std::function<void()>& action, const std::function<bool()>& isDone = {}) {
+        m_action = m_between = {};
+        step(action);
         for (const QDeadlineTimer end(120'000); isDone && !isDone(); wait(KeyMs, false)) {
             if (end.hasExpired()) qFatal("timed out: %s", title);
             if (m_bench) write();
@@ -142,9 +142,9 @@ private:
         return ms;
     }
 
-    void step(const std::function<void()>& deed) {
-        measure(m_deed, [&] {
-            deed();
+    void step(const std::function<void()>& action) {
+        measure(m_action, [&] {
+            action();
             QCoreApplication::sendPostedEvents();
         });
         if (m_bench) write();
@@ -154,9 +154,9 @@ private:
     void finish(const char* title) {
         wait(pauseMs);
         qInfo("%-38s action %6.1f (%6.1f) ms, %7llu allocations; afterward %6.1f (%6.1f) ms, %7llu allocations", title,
-              m_deed.ms, m_deed.wallMs, static_cast<unsigned long long>(m_deed.blocks), m_between.ms, m_between.wallMs,
-              static_cast<unsigned long long>(m_between.blocks));
-        m_maxBlocks = std::max({m_maxBlocks, m_deed.blocks, m_between.blocks});
+              m_action.ms, m_action.wallMs, static_cast<unsigned long long>(m_action.blocks), m_between.ms,
+              m_between.wallMs, static_cast<unsigned long long>(m_between.blocks));
+        m_maxBlocks = std::max({m_maxBlocks, m_action.blocks, m_between.blocks});
     }
 
     /// `isIdle`: the time counts from the last work of the window.
@@ -182,7 +182,7 @@ private:
 
     Bench* m_bench;
     const DataEdit* m_text;
-    Peak m_deed;
+    Peak m_action;
     Peak m_between;
     Peak m_records;
     std::uint64_t m_maxBlocks = 0;
@@ -312,12 +312,12 @@ private slots:
         QTRY_VERIFY(model->indexOf("/folder").isValid());
         const QPersistentModelIndex folder = model->indexOf("/folder");
         view->setCurrentIndex(folder);
-        const auto list = [&](const char* title, std::vector<std::string> names, const std::function<void()>& deed) {
+        const auto list = [&](const char* title, std::vector<std::string> names, const std::function<void()>& action) {
             bool isRead = false;
             const QObject scope;
             connect(model, &ZnodeTreeModel::fetchFinished, &scope, [&isRead] { isRead = true; });
             server.setNames(names);
-            typist.act(title, deed, [&isRead] { return isRead; });
+            typist.act(title, action, [&isRead] { return isRead; });
             std::ranges::sort(names);
             QCOMPARE(model->rowCount(folder), static_cast<int>(names.size()));
             for (int row = 0; const std::string& name : names)
@@ -458,9 +458,9 @@ private slots:
     }
 
     /// Each deed opens its dialogs, which run event loops of their own, so a timer measures the turns.
-    void deedsOnThreeHundredThousandChildren() {
+    void subtreeActionsOnManyChildren() {
         Bench b(300'000, "订单-");
-        const auto measure = [&b](const char* title, const char* field, const std::function<void()>& deed) {
+        const auto measure = [&b](const char* title, const char* field, const std::function<void()>& action) {
             double last = test::cpuMs();
             double longest = 0;
             auto blocks = test::allocated;
@@ -482,7 +482,7 @@ private slots:
                 if (std::ranges::none_of(dialog->findChildren<QLabel*>(), isWorking)) dialog->close();
             });
             turns.start(1);
-            deed();
+            action();
             note();
             qInfo("%-12s longest iteration %.1f ms, %llu allocations", title, longest,
                   static_cast<unsigned long long>(peak));
@@ -512,11 +512,11 @@ private slots:
         const TraceZnodeSource* source = &b.panel.findChild<TreePage*>()->source();
         const auto choose = [&](const char* title, const QString& name, int node) {
             auto* box = b.panel.findChild<QComboBox*>(name);
-            const auto deed = [box, node] {
+            const auto action = [box, node] {
                 box->setCurrentIndex(box->findData(node));
                 emit box->activated(box->currentIndex());
             };
-            typist.act(title, deed, [source] { return !source->comparing() || source->comparison().isKnown(); });
+            typist.act(title, action, [source] { return !source->comparing() || source->comparison().isKnown(); });
         };
         typist.press("expanding the znode", b.view, {Key_Right});
         choose("comparing with a lagging node", u"znodeOther"_s, 2);

@@ -133,7 +133,7 @@ private slots:
                         const command::Command meant = scenario::withNumbers(*command, runner.simulator());
                         QVERIFY(runner.simulator().execute(*command, trace::CommandSource::User).ok());
                         runner.collect();
-                        runner.noteDeed(meant);
+                        runner.onUserCommand(meant);
                     }
                     QVERIFY2(runner.place().stage == Stage::Playing, "task completion was not detected");
                 }

@@ -19,7 +19,7 @@ struct RecipeBench {
         if (!command) qFatal("%s: %s", line.c_str(), command.error().message().c_str());
         return simulator.execute(*command, trace::CommandSource::User);
     }
-    void order(const std::string& line) {
+    void executeCommand(const std::string& line) {
         const auto response = tryTo(line);
         if (!response) qFatal("%s: %s", line.c_str(), response.error().message().c_str());
     }

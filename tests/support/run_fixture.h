@@ -22,7 +22,7 @@ struct RunFixture : CommandSink {
         out.voters = voters;
         return out;
     }
-    void order(const std::string& text) {
+    void executeCommand(const std::string& text) {
         QVERIFY(simulator.execute(command::parse(text).value(), trace::CommandSource::User).ok());
     }
     void submit(const command::Command& command) override {

@@ -24,7 +24,7 @@ public:
         if (!response) refusals.append(QString::fromStdString(response.error().message()));
         observe();
     }
-    void order(const char* text) {
+    void executeCommand(const char* text) {
         submit(command::parse(text).value());
         lines.clear();
     }
@@ -42,7 +42,7 @@ public:
     sim::Simulator simulator;
     TraceIndex index;
     ViewState view;
-    QStringList lines;     ///< texts of the commands submitted since the last order()
+    QStringList lines;     ///< texts of the commands submitted since the last executeCommand()
     QStringList refusals;  ///< error messages of the commands that the Lab refused
 
 private:

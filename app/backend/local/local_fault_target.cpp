@@ -35,7 +35,7 @@ executor::NodeInfo LocalFaultTarget::node(NodeId id) const {
 }
 
 Text LocalFaultTarget::start(NodeId id) {
-    std::vector<control::Order> faults;
+    std::vector<control::ControlCommand> faults;
     for (const auto& [from, to] : m_cuts) {
         if (from == id) faults.emplace_back(control::CutLink{to, false, true});
         if (to == id) faults.emplace_back(control::CutLink{from, true, true});

@@ -19,7 +19,7 @@ public:
     explicit ResponseQueue(std::chrono::milliseconds timeout) : m_timeout(timeout) {}
 
     /// Makes the next answer wait until `process` has carried out its orders up to number `order`.
-    void ordered(NodeId process, std::uint64_t order) { m_ordered[process] = order; }
+    void ordered(NodeId process, std::uint64_t sequence) { m_ordered[process] = sequence; }
     /// Calls `say` once all earlier answers are given and every process that was named to ordered() since the last call
     /// of say() has carried out its orders. If the patience expires first, calls `sayLate` instead; `late` is a process
     /// that has not carried them out. `sayLate` may be left out if no process was named.

@@ -65,7 +65,7 @@ ServerProcess::~ServerProcess() {
     kill();
 }
 
-QString ServerProcess::start(const std::vector<control::Order>& orders) {
+QString ServerProcess::start(const std::vector<control::ControlCommand>& orders) {
     m_channel = std::make_unique<Channel>();
     if (!m_channel->ok())
         return u"cannot create the control channel: %1"_s.arg(QString::fromLocal8Bit(std::strerror(errno)));
@@ -73,8 +73,8 @@ QString ServerProcess::start(const std::vector<control::Order>& orders) {
     environment.insert(QString::fromLatin1(control::DescriptorVariable), QString::number(m_channel->theirs()));
     environment.insert(QString::fromLatin1(control::TraceVariable), u"protocol"_s);
     QStringList lines;
-    for (const control::Order& order : orders)
-        lines << QString::fromStdString(control::lineOf(order));
+    for (const control::ControlCommand& each : orders)
+        lines << QString::fromStdString(control::lineOf(each));
     environment.insert(QString::fromLatin1(control::OrdersVariable), lines.join(u';'));
     m_process.setProcessEnvironment(environment);
     // Runs in the child between fork and exec, where nothing may allocate.
@@ -111,8 +111,8 @@ void ServerProcess::setListening(bool on) {
 }
 
 /// An order is lost if the channel is full, as it may be with a frozen child.
-std::uint64_t ServerProcess::order(const control::Order& order) {
-    const std::string line = control::lineOf(order) + '\n';
+std::uint64_t ServerProcess::sendCommand(const control::ControlCommand& controlCommand) {
+    const std::string line = control::lineOf(controlCommand) + '\n';
     if (::send(m_channel->ours(), line.data(), line.size(), MSG_DONTWAIT | MSG_NOSIGNAL) > 0) ++m_orders;
     return m_orders;
 }

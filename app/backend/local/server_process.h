@@ -9,7 +9,7 @@
 
 #include "engine/base/text.h"
 #include "engine/server/control/channel.h"
-#include "engine/server/control/order.h"
+#include "engine/server/control/control_command.h"
 #include "engine/trace/record/level.h"
 
 namespace qs::app {
@@ -29,14 +29,14 @@ public:
 
     /// Starts the child. `orders`: the faults in force from its first moment on. Returns an empty string, or why the
     /// child could not be started. Requires: !alive().
-    QString start(const std::vector<control::Order>& orders);
+    QString start(const std::vector<control::ControlCommand>& orders);
     /// Empties a log that has become too long, after copying it to a second file. To be called regularly.
     void capLog();
     /// False: leaves the child's reports unread. The child waits once too many are unread.
     void setListening(bool on);
     /// Sends an order; a frozen child obeys once it is thawed. The order is lost if the channel is full. Returns the
     /// number of orders sent since the child's start. Requires: alive().
-    std::uint64_t order(const control::Order& order);
+    std::uint64_t sendCommand(const control::ControlCommand& controlCommand);
     /// Sends SIGKILL. The child is dead when this returns.
     void kill();
     /// Requires: alive().

@@ -82,7 +82,7 @@ std::string ServerSupervisor::status() const {
     return out;
 }
 
-Text ServerSupervisor::start(NodeId server, const std::vector<control::Order>& faults) {
+Text ServerSupervisor::start(NodeId server, const std::vector<control::ControlCommand>& faults) {
     Server& s = m_servers.at(server);
     s.ports.release();
     m_trace.onServerStarting(server);
@@ -110,10 +110,10 @@ void ServerSupervisor::thaw(NodeId server) {
     m_trace.write(server, {trace::NodeThawed{}});
 }
 
-void ServerSupervisor::send(NodeId server, const control::Order& order) {
+void ServerSupervisor::send(NodeId server, const control::ControlCommand& controlCommand) {
     ServerProcess& child = *m_servers.at(server).process;
     if (!child.alive()) return;
-    const std::uint64_t number = child.order(order);
+    const std::uint64_t number = child.sendCommand(controlCommand);
     if (!child.frozen()) m_responses.ordered(server, number);
 }
 

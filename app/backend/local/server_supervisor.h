@@ -40,12 +40,12 @@ public:
     std::string status() const;
 
     /// Starts a server with these faults. Returns an error message, or an empty text on success.
-    Text start(NodeId server, const std::vector<control::Order>& faults = {});
+    Text start(NodeId server, const std::vector<control::ControlCommand>& faults = {});
     void kill(NodeId server);
     void freeze(NodeId server);
     void thaw(NodeId server);
     /// Does nothing if the server is dead.
-    void send(NodeId server, const control::Order& order);
+    void send(NodeId server, const control::ControlCommand& controlCommand);
     /// Pauses or resumes reading from each server, depending on the backlog of its trace records.
     void applyBackpressure();
     void announceEndpoints();

@@ -180,7 +180,7 @@ Result<Text> SimulatorRun::execute(const command::Command& command, trace::Comma
     if (!m_runner) return response;
     m_runner->collect();
     if (!response) return response;
-    m_runner->noteDeed(meant);
+    m_runner->onUserCommand(meant);
     if (source != trace::CommandSource::User) return response;
     m_hasGuest = true;
     if (isOfClient(command) || m_isTaught) return response;

@@ -280,7 +280,7 @@ private:
     }
 
     /// The command by which the user caused the record directly; null: it has another cause.
-    const trace::CommandIssued* deed() const {
+    const trace::CommandIssued* userCommand() const {
         if (!m_context.records.contains(m_r.cause)) return nullptr;
         const auto* issued = trace::as<trace::CommandIssued>(m_context.records.at(m_r.cause));
         return issued && issued->source == trace::CommandSource::User ? issued : nullptr;
@@ -290,8 +290,8 @@ private:
     /// and a client that was sent away comes back again and again.
     std::optional<Caption> placed() const {
         const trace::Tables& tables = m_context.records.tables();
-        const trace::CommandIssued* deed = this->deed();
-        const auto command = deed ? command::parse(tables.text(deed->text)) : command::Command();
+        const trace::CommandIssued* userCommand = this->userCommand();
+        const auto command = userCommand ? command::parse(tables.text(userCommand->text)) : command::Command();
         const auto* start = command ? std::get_if<command::ClientStart>(&*command) : nullptr;
         if (!start) return none();
         for (std::uint64_t seq = m_r.seq - 1; seq > m_r.cause; --seq) {
@@ -301,7 +301,7 @@ private:
             if (isAsked || (earlier.cause == m_r.cause && trace::as<trace::ClientConnected>(earlier))) return none();
         }
         std::optional<Caption> out = plain(CaptionKind::ClientPlaced);
-        out->text = deed->text;
+        out->text = userCommand->text;
         return out;
     }
 
@@ -335,8 +335,8 @@ private:
         std::optional<Caption> out = plain(CaptionKind::ResponsesLost);
         out->unanswered = m_context.clients.pendingWritesOf(e.connection);
         if (out->unanswered > 0) return out;
-        const trace::CommandIssued* deed = this->deed();
-        const std::string text = deed ? m_context.records.tables().text(deed->text) : std::string();
+        const trace::CommandIssued* userCommand = this->userCommand();
+        const std::string text = userCommand ? m_context.records.tables().text(userCommand->text) : std::string();
         const bool isReset = text.starts_with("reset client ") || text.starts_with("conn ");
         return isReset && e.session ? ofClient(CaptionKind::ClientReset, e.session) : none();
     }

@@ -156,7 +156,7 @@ void CaptionLog::apply(const trace::Record& r) {
     m_undecided.apply(r);
     const auto* issued = trace::as<trace::CommandIssued>(r);
     const bool users = issued && issued->source == trace::CommandSource::User;
-    if (users || (issued && issued->source == trace::CommandSource::Scenario)) m_deeds.push_back({r.seq, users});
+    if (users || (issued && issued->source == trace::CommandSource::Scenario)) m_commands.push_back({r.seq, users});
     if (found && found->kind == CaptionKind::FirstProposal) m_lastProposal = r.at;
     if (trace::as<trace::DiskFailed>(r)) m_lastDiskEnd = r.seq;
     if (tells) joinAndAdd(std::move(*found));
@@ -209,17 +209,17 @@ const trace::Saying* CaptionLog::saidBy(std::uint64_t seq) const {
 const trace::Saying* CaptionLog::saying(std::uint64_t seq) const {
     const trace::Saying* last = saidBy(seq);
     if (!last) return nullptr;
-    const auto first = std::ranges::upper_bound(m_deeds, last->after, {}, &Deed::seq);
-    const auto end = std::ranges::upper_bound(m_deeds, seq, {}, &Deed::seq);
+    const auto first = std::ranges::upper_bound(m_commands, last->after, {}, &CommandEntry::seq);
+    const auto end = std::ranges::upper_bound(m_commands, seq, {}, &CommandEntry::seq);
     if (first >= end) return last;
     const Caption* caption = at(seq);
-    const bool over = std::any_of(first, end, [](const Deed& deed) { return deed.users; });
+    const bool over = std::any_of(first, end, [](const CommandEntry& entry) { return entry.users; });
     return over || (caption && caption->record.seq > first->seq) ? nullptr : last;
 }
 
 bool CaptionLog::isUsersTurn(std::uint64_t seq) const {
-    const auto next = std::ranges::upper_bound(m_deeds, seq, {}, &Deed::seq);
-    return next != m_deeds.begin() && std::prev(next)->users;
+    const auto next = std::ranges::upper_bound(m_commands, seq, {}, &CommandEntry::seq);
+    return next != m_commands.begin() && std::prev(next)->users;
 }
 
 std::optional<Cursor> CaptionLog::lastStop(std::uint64_t seq) const {

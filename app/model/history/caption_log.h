@@ -67,11 +67,11 @@ private:
     VirtualTime m_lastProposal = VirtualTime::ofMs(-1'000'000);
     std::uint64_t m_lastDiskEnd = 0;  ///< seq of the last DiskFailed record; 0: none
     UndecidedProposals m_undecided;
-    struct Deed {
+    struct CommandEntry {
         std::uint64_t seq = 0;  ///< the record of the command
         bool users = false;     ///< the user's command, not the scenario's
     };
-    std::vector<Deed> m_deeds;
+    std::vector<CommandEntry> m_commands;
 };
 
 }  // namespace qs::app

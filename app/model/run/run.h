@@ -23,7 +23,8 @@ struct Run {
         log.follow();
         state.selectClient(clients.requests.presentName(state.selectedClient(), before));
         index.tell();  // last, so that views find the clients as they stand after the batch
-        m_unsaved = m_unsaved || std::ranges::any_of(batch.records, [this](const auto& each) { return isDeed(each); });
+        m_unsaved =
+            m_unsaved || std::ranges::any_of(batch.records, [this](const auto& each) { return isUnsavedChange(each); });
     }
 
     /// True: since the run began or was saved, the user gave a command, or a program outside wrote something.
@@ -47,7 +48,7 @@ struct Run {
 
 private:
     /// Programs outside connect and ping by themselves; only what they write is worth a question.
-    bool isDeed(const trace::Record& record) const {
+    bool isUnsavedChange(const trace::Record& record) const {
         if (const auto* issued = trace::as<trace::CommandIssued>(record)) {
             const bool given =
                 issued->source == trace::CommandSource::User || issued->source == trace::CommandSource::Campaign;

@@ -42,10 +42,10 @@ public:
                 return linksHealed();
             case CaptionKind::Held:
                 return {tr("Messages are held"), tr("Messages on %1 wait until released.").arg(linkText()),
-                        onlyOrder()};
+                        orderingNote()};
             case CaptionKind::HoldEnded:
                 if (!disturbed().empty()) return oneOfSeveral();
-                return {tr("Hold released"), tr("Messages on %1 are no longer held.").arg(linkText()), inOrder()};
+                return {tr("Hold released"), tr("Messages on %1 are no longer held.").arg(linkText()), deliveryNote()};
             case CaptionKind::MessageLost:
             case CaptionKind::MessageRepeated:
                 return tampered();
@@ -77,8 +77,8 @@ private:
     QString node() const { return nameOf(m_c.node, m_index.tables()); }
     QString standing() const { return standingSentence(m_index); }
     bool isLeaderless() const { return m_index.shown().isLeaderless(); }
-    static QString onlyOrder() { return tr("A connection guarantees message order, but not delivery time."); }
-    static QString inOrder() { return tr("Queued messages arrive in order unless their connection was closed."); }
+    static QString orderingNote() { return tr("A connection guarantees message order, but not delivery time."); }
+    static QString deliveryNote() { return tr("Queued messages arrive in order unless their connection was closed."); }
 
     int linkCount() const { return countLinks(m_c.links); }
     QString linkText() const { return listLinks(m_c.links, m_index.tables()); }

@@ -87,7 +87,7 @@ void SessionModel::place(std::vector<Session>& sessions) const {
         const std::string program = programOf(requests.nameOf(each.id));
         each.first = program.empty() ? each.id : std::get<SessionId>(firsts.at(program));
     }
-    std::ranges::sort(sessions, {}, &Session::order);
+    std::ranges::sort(sessions, {}, &Session::sortKey);
 }
 
 void SessionModel::refresh(NodeId replica) {
@@ -106,10 +106,10 @@ void SessionModel::refresh(NodeId replica) {
     m_open = static_cast<int>(fresh.size());
     addCutOff(fresh);
     place(fresh);
-    if (!std::ranges::equal(m_sessions, fresh, {}, &Session::order, &Session::order)) {
+    if (!std::ranges::equal(m_sessions, fresh, {}, &Session::sortKey, &Session::sortKey)) {
         // Rows are removed and inserted one by one, so that the others stay expanded.
         for (std::size_t i = m_sessions.size(); i-- > 0;) {
-            if (std::ranges::binary_search(fresh, m_sessions[i].order(), {}, &Session::order)) continue;
+            if (std::ranges::binary_search(fresh, m_sessions[i].sortKey(), {}, &Session::sortKey)) continue;
             beginRemoveRows({}, static_cast<int>(i), static_cast<int>(i));
             m_firsts.erase(m_sessions[i].id);
             m_sessions.erase(m_sessions.begin() + static_cast<std::ptrdiff_t>(i));
@@ -178,7 +178,7 @@ const SessionDetail* SessionModel::detailAt(const QModelIndex& index) const {
 std::size_t SessionModel::rowOf(SessionId session) const {
     const auto first = m_firsts.find(session);
     if (first == m_firsts.end()) return m_sessions.size();
-    const auto row = std::ranges::lower_bound(m_sessions, std::pair(first->second, session), {}, &Session::order);
+    const auto row = std::ranges::lower_bound(m_sessions, std::pair(first->second, session), {}, &Session::sortKey);
     return static_cast<std::size_t>(row - m_sessions.begin());
 }
 

@@ -77,7 +77,7 @@ private:
         std::vector<SessionDetail> details;
         SessionId first = {};  ///< the first session of its client, which gives the row its place
 
-        std::pair<SessionId, SessionId> order() const { return {first, id}; }
+        std::pair<SessionId, SessionId> sortKey() const { return {first, id}; }
     };
     using Connections = std::multimap<SessionId, SessionDetail>;
 
@@ -97,7 +97,7 @@ private:
 
     const TraceIndex& m_index;
     const ClientInfo& m_clientState;
-    std::vector<Session> m_sessions;          ///< all sessions, sorted by order()
+    std::vector<Session> m_sessions;          ///< all sessions, sorted by sortKey()
     std::map<SessionId, SessionId> m_firsts;  ///< Session::first of each of m_sessions
     int m_open = 0;                           ///< see openSessions()
 };

@@ -14,7 +14,7 @@
 
 #include "app/common/plain_text.h"
 #include "app/ui/widgets/builders.h"
-#include "app/views/common/client_deeds.h"
+#include "app/views/common/client_actions.h"
 
 namespace qs::app {
 
@@ -243,14 +243,15 @@ void SessionView::openMenu(QPoint where) {
     QMenu menu(this);
     menu.setToolTipsVisible(true);
     menu.addActions(m_view->actions());
-    const auto deeds = clientDeeds(nameChosen(), m_model->externalConnectionOf(currentSession()), m_index.live());
+    const auto clientItems =
+        clientActions(nameChosen(), m_model->externalConnectionOf(currentSession()), m_index.live());
     menu.addSeparator();
-    for (const ClientDeed& deed : deeds) {
+    for (const ClientAction& item : clientItems) {
         // The menu has these two already, and for a session without a client, too.
-        if (std::holds_alternative<command::ExpireSession>(deed.command) || &deed == &deeds.front()) continue;
-        QAction* action = menu.addAction(deed.text, this, [this, deed] { m_client.submit(deed.command); });
+        if (std::holds_alternative<command::ExpireSession>(item.command) || &item == &clientItems.front()) continue;
+        QAction* action = menu.addAction(item.text, this, [this, item] { m_client.submit(item.command); });
         action->setEnabled(m_readOnly.isEmpty());
-        action->setToolTip(m_readOnly.isEmpty() ? commandText(deed.command) : m_readOnly);
+        action->setToolTip(m_readOnly.isEmpty() ? commandText(item.command) : m_readOnly);
     }
     addPaths(menu);
     menu.exec(m_view->viewport()->mapToGlobal(where));

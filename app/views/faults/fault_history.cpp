@@ -24,7 +24,7 @@ bool endsProcesses(trace::DiskState fault) {
 }  // namespace
 
 QString commandLabel(const QString& command) {
-    static constexpr std::pair<const char*, const char*> Deeds[] = {
+    static constexpr std::pair<const char*, const char*> ActionNames[] = {
         {"kill", QT_TRANSLATE_NOOP("FaultHistory", "crash")},
         {"poweroff", QT_TRANSLATE_NOOP("FaultHistory", "power off")},
         {"freeze", QT_TRANSLATE_NOOP("FaultHistory", "freeze")},
@@ -37,11 +37,12 @@ QString commandLabel(const QString& command) {
         {"thaw", QT_TRANSLATE_NOOP("FaultHistory", "thaw")},
         {"heal", QT_TRANSLATE_NOOP("FaultHistory", "heal")}};
     const QString verb = command.section(u' ', 0, 0);
-    const auto deed = std::ranges::find_if(Deeds, [&verb](const auto& each) { return verb == latin(each.first); });
-    if (deed == std::end(Deeds)) return command;
+    const auto action =
+        std::ranges::find_if(ActionNames, [&verb](const auto& each) { return verb == latin(each.first); });
+    if (action == std::end(ActionNames)) return command;
     //: %1: the deed, %2: the command
     return QCoreApplication::translate("FaultHistory", "%1 (%2)")
-        .arg(QCoreApplication::translate("FaultHistory", deed->second), command);
+        .arg(QCoreApplication::translate("FaultHistory", action->second), command);
 }
 
 FaultHistory::FaultHistory(CommandSink& sink, const RecordStore& records, const RequestTracker& requests,

@@ -236,11 +236,11 @@ bool MessageList::viewportEvent(QEvent* event) {
     const InboxItem& item = *m_model.itemAt(row);
     const bool isDrop = buttonsIn(visualRect(row)).drop.contains(help->pos());
     const Offer offer = isDrop ? lossOf(item, m_context) : deliveryOf(item, m_context);
-    const QString deed = isDrop           ? tr("Drop the message so that it never arrives.")
-                         : item.isTimer() ? tr("Fire the timer now.")
-                                          : tr("Deliver only this message now.");
-    QToolTip::showText(help->globalPos(), m_model.data(row).toString() + u'\n' + (offer.command ? deed : offer.why),
-                       this);
+    const QString description = isDrop           ? tr("Drop the message so that it never arrives.")
+                                : item.isTimer() ? tr("Fire the timer now.")
+                                                 : tr("Deliver only this message now.");
+    QToolTip::showText(help->globalPos(),
+                       m_model.data(row).toString() + u'\n' + (offer.command ? description : offer.why), this);
     return true;
 }
 

@@ -30,7 +30,7 @@ constexpr int MinEventMs = 800;
 constexpr int EventSignMs = 30;
 constexpr int HanziMs = 90;
 constexpr int MaxEventMs = 8000;
-constexpr int SameDeedMs = 500;  ///< answers to commands that were given together arrive within this time
+constexpr int SameActionMs = 500;  ///< answers to commands that were given together arrive within this time
 
 }  // namespace
 
@@ -59,7 +59,7 @@ Narrator::Narrator(const Context& context, QObject* parent)
     connect(&m_index, &TraceIndex::updated, this, &Narrator::refreshLater);
     connect(&m_index, &TraceIndex::momentChanged, this, &Narrator::refreshNow);
     connect(&context.live, &LiveStatus::noticed, this, &Narrator::takeNotice);
-    connect(&context.live, &LiveStatus::commandFinished, this, &Narrator::dropByDeed);
+    connect(&context.live, &LiveStatus::commandFinished, this, &Narrator::onCommandFinished);
     connect(&context.live, &LiveStatus::timeChanged, this, &Narrator::dropWithPause);
     connect(&context.live, &LiveStatus::timeChanged, this, &Narrator::refreshForward);
     connect(&context.live, &LiveStatus::failed, this, &Narrator::refreshNow);
@@ -223,13 +223,13 @@ void Narrator::dropNotice() {
 }
 
 /// A command that was given together with the refused one does not take its refusal away.
-void Narrator::dropByDeed() {
+void Narrator::onCommandFinished() {
     m_said.invalidate();
     dropOlderNotice();
 }
 
 void Narrator::dropOlderNotice() {
-    if (m_noticeTimer.interval() - m_noticeTimer.remainingTime() > SameDeedMs) dropNotice();
+    if (m_noticeTimer.interval() - m_noticeTimer.remainingTime() > SameActionMs) dropNotice();
 }
 
 /// A notice ends when the user pauses or continues, having read it.

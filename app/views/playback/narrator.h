@@ -65,7 +65,7 @@ private:
     /// Seq of the record that caused the shown event; 0: there is none.
     quint64 causeShown() const;
     void takeNotice(const QString& notice);
-    void dropByDeed();
+    void onCommandFinished();
     void dropWithPause();
     void go(const Cursor& moment);
     void goBack();

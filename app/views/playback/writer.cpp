@@ -12,7 +12,7 @@
 
 #include "app/model/store/text.h"
 #include "app/ui/style/icons.h"
-#include "app/views/common/client_deeds.h"
+#include "app/views/common/client_actions.h"
 
 namespace qs::app {
 
@@ -205,8 +205,8 @@ void Writer::fillClientMenu(QMenu& menu, const ChosenClient& client) {
         offer(Icon::Watch, tr("Read"), read);
         menu.addSeparator();
     }
-    for (const ClientDeed& deed : clientDeeds(client.name, client.externalConnection, m_context.run.index.live()))
-        offer(deed.icon, deed.text, deed.command);
+    for (const ClientAction& item : clientActions(client.name, client.externalConnection, m_context.run.index.live()))
+        offer(item.icon, item.text, item.command);
     if (client.externalConnection) return;
     const auto& clients = m_context.run.index.live().recipes().clients();
     const auto known = clients.find(client.name);

@@ -155,7 +155,7 @@ void ComparePage::makeActions() {
 }
 
 void ComparePage::execute(const QStringList& commands) {
-    std::vector<compare::Order> orders;
+    std::vector<compare::TimedCommand> orders;
     for (const QString& each : commands)
         orders.push_back({{}, each.toStdString()});
     showPresent();

@@ -248,7 +248,7 @@ private:
         // In one language the lines are short enough for a sheet of paper.
         plan.name = {inWindowLanguage(plan.name).toStdString()};
         plan.question = {inWindowLanguage(plan.question).toStdString()};
-        std::erase_if(plan.script, [&plan](const compare::Order& order) { return order.at > plan.end; });
+        std::erase_if(plan.script, [&plan](const compare::TimedCommand& order) { return order.at > plan.end; });
         const QString command = u"quorumscope-sim compare FILE"_s;
         return paragraph(tr("To get exactly the same results, save these lines to a file and run %1.").arg(command)) +
                u"<pre class=\"recipe\">%1</pre>\n"_s.arg(QString::fromStdString(compare::format(plan)).toHtmlEscaped());

@@ -250,7 +250,7 @@ const compare::Cut* ComparedMoment::cut() const {
 }
 
 VirtualTime ComparedMoment::nextCommand() const {
-    const auto next = std::ranges::upper_bound(plan.script, now, {}, &compare::Order::at);
+    const auto next = std::ranges::upper_bound(plan.script, now, {}, &compare::TimedCommand::at);
     return next == plan.script.end() ? VirtualTime::never() : next->at;
 }
 

@@ -35,12 +35,12 @@ ComparisonThread::ComparisonThread(compare::Plan plan)
 }
 
 ComparisonThread::~ComparisonThread() {
-    order([](Orders& orders) { orders.ends = true; });
+    post([](Orders& orders) { orders.ends = true; });
     m_thread.join();
 }
 
 template <class F>
-void ComparisonThread::order(F&& change) {
+void ComparisonThread::post(F&& change) {
     {
         const std::lock_guard lock(m_mutex);
         change(m_orders);
@@ -54,7 +54,7 @@ void ComparisonThread::beginAnew() {
 
 void ComparisonThread::begin(compare::Plan plan, const ComparedMomentPtr& like) {
     m_plan = std::make_shared<const compare::Plan>(std::move(plan));
-    order([this, &like](Orders& orders) {
+    post([this, &like](Orders& orders) {
         orders.beginsAnew = true;
         orders.plan = m_plan;
         orders.like = like;
@@ -65,7 +65,7 @@ void ComparisonThread::begin(compare::Plan plan, const ComparedMomentPtr& like) 
 }
 
 void ComparisonThread::setRunning(bool on) {
-    order([on](Orders& orders) {
+    post([on](Orders& orders) {
         orders.looks = orders.looks || orders.runs != on;  // what is shown is where time stands
         orders.runs = on;
         if (on) orders.past.reset();
@@ -73,18 +73,18 @@ void ComparisonThread::setRunning(bool on) {
 }
 
 void ComparisonThread::setSpeed(double speed) {
-    order([speed](Orders& orders) { orders.speed = speed; });
+    post([speed](Orders& orders) { orders.speed = speed; });
 }
 
-void ComparisonThread::execute(const std::vector<compare::Order>& given) {
-    order([&given](Orders& orders) {
+void ComparisonThread::execute(const std::vector<compare::TimedCommand>& given) {
+    post([&given](Orders& orders) {
         orders.commands.insert(orders.commands.end(), given.begin(), given.end());
         orders.past.reset();
     });
 }
 
 void ComparisonThread::show(std::optional<PastMoment> past) {
-    order([past](Orders& orders) {
+    post([past](Orders& orders) {
         orders.past = past;
         orders.looks = true;
     });

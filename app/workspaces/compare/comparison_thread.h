@@ -34,7 +34,7 @@ public:
     void setSpeed(double speed);
     /// Gives all systems these commands, also while time stands. Their times count from the present moment. Earlier
     /// commands that are not due yet are taken back.
-    void execute(const std::vector<compare::Order>& orders);
+    void execute(const std::vector<compare::TimedCommand>& orders);
     /// Makes a moment of the past, in the present language; nullopt: the present one.
     void show(std::optional<PastMoment> past);
     /// Null: the systems have not started yet.
@@ -54,7 +54,7 @@ private:
         bool beginsAnew = true;
         std::shared_ptr<const compare::Plan> plan;
         ComparedMomentPtr like;  ///< with beginsAnew: see begin()
-        std::vector<compare::Order> commands;
+        std::vector<compare::TimedCommand> commands;
         bool runs = false;
         double speed = 1;
         bool looks = false;  ///< a moment is wanted at once
@@ -65,7 +65,7 @@ private:
     Orders takeOrders();
     /// Changes the orders, and wakes the thread.
     template <class F>
-    void order(F&& change);
+    void post(F&& change);
 
     std::shared_ptr<const compare::Plan> m_plan;  ///< the same as in m_orders
     mutable std::mutex m_mutex;  ///< guards the three members that follow, and is held for no longer than a copy takes

@@ -51,10 +51,10 @@ void FollowedRun::collectTraces() {
     }
 }
 
-void FollowedRun::execute(const std::vector<compare::Order>& orders) {
+void FollowedRun::execute(const std::vector<compare::TimedCommand>& orders) {
     m_comparison.dropLater();
-    for (const compare::Order& order : orders)
-        m_comparison.add({m_comparison.now() + order.at, order.command});
+    for (const compare::TimedCommand& timed : orders)
+        m_comparison.add({m_comparison.now() + timed.at, timed.command});
 }
 
 void FollowedRun::reach(VirtualTime moment) {
@@ -93,7 +93,7 @@ std::vector<ComparedFault> FollowedRun::story() {
         m_story.clear();
         m_told = 0;
     }
-    const std::vector<compare::Order>& script = m_comparison.plan().script;
+    const std::vector<compare::TimedCommand>& script = m_comparison.plan().script;
     const compare::System& system = m_comparison.systems().front();
     for (; m_told < script.size() && script[m_told].at <= m_comparison.now(); ++m_told) {
         const VirtualTime at = script[m_told].at;

@@ -28,7 +28,7 @@ public:
     void reach(VirtualTime moment);
     /// Gives all systems the commands in place of earlier ones that are not due yet. Their times count from the
     /// present.
-    void execute(const std::vector<compare::Order>& orders);
+    void execute(const std::vector<compare::TimedCommand>& orders);
     /// `past`: the moment to be shown; nullopt: the present one.
     ComparedMomentPtr moment(std::optional<PastMoment> past = {});
     /// The run of one system, up to the present moment or to an earlier one.

@@ -56,8 +56,8 @@ std::vector<NodeSet> sidesOf(Preset preset, const Places& at) {
     return {};
 }
 
-std::vector<compare::Order> cutInto(const std::vector<NodeSet>& sides) {
-    std::vector<compare::Order> out;
+std::vector<compare::TimedCommand> cutInto(const std::vector<NodeSet>& sides) {
+    std::vector<compare::TimedCommand> out;
     NodeSet rest;
     for (const NodeSet& side : sides)
         rest = rest.unite(side);
@@ -69,10 +69,10 @@ std::vector<compare::Order> cutInto(const std::vector<NodeSet>& sides) {
 }
 
 /// The link is away for longer than the leader waits for a follower.
-std::vector<compare::Order> flapping(const Places& at) {
+std::vector<compare::TimedCommand> flapping(const Places& at) {
     constexpr VirtualTime Away = VirtualTime::ofMs(3000);
     const std::string link = selectionOf(at.leader) + "<->" + toString(at.others.nodes().front());
-    std::vector<compare::Order> out;
+    std::vector<compare::TimedCommand> out;
     VirtualTime next;
     for (int time = 0; time < 3; ++time) {
         out.push_back({next, "cut " + link});
@@ -87,9 +87,9 @@ std::string delay(const std::string& link, int oneWayMs) {
 }
 
 /// Steps long enough for some requests at each node.
-std::vector<compare::Order> movingApart() {
+std::vector<compare::TimedCommand> movingApart() {
     constexpr VirtualTime Step = VirtualTime::ofMs(5000);
-    std::vector<compare::Order> out;
+    std::vector<compare::TimedCommand> out;
     for (const int oneWayMs : {20, 50, 100, 150})
         out.push_back({VirtualTime{Step.us * std::ssize(out)}, delay("all<->all", oneWayMs)});
     return out;
@@ -114,12 +114,12 @@ std::vector<std::pair<Preset, QString>> presetMenu() {
             {Preset::Apart, PresetText::tr("No partition: nodes &move apart")}};
 }
 
-std::vector<compare::Order> ordersOf(Preset preset, const ComparedMoment& moment) {
+std::vector<compare::TimedCommand> ordersOf(Preset preset, const ComparedMoment& moment) {
     const Places places = placesIn(moment);
     const std::vector<NodeSet> sides = sidesOf(preset, places);
     const compare::Cut* cut = moment.cut();
     if (cut && std::ranges::is_permutation(sides, cut->sides)) return {};
-    std::vector<compare::Order> out = cutInto(sides);
+    std::vector<compare::TimedCommand> out = cutInto(sides);
     if (preset == Preset::FlappingLink) out = flapping(places);
     if (preset == Preset::TwoFar)
         out = {{{},

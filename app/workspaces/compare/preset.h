@@ -25,6 +25,6 @@ NodeId leaderIn(const ComparedMoment& moment);
 std::vector<std::pair<Preset, QString>> presetMenu();
 /// The commands that make the fault, and heal the one before it; none if the servers are cut like that already. Their
 /// times count from the present.
-std::vector<compare::Order> ordersOf(Preset preset, const ComparedMoment& moment);
+std::vector<compare::TimedCommand> ordersOf(Preset preset, const ComparedMoment& moment);
 
 }  // namespace qs::app

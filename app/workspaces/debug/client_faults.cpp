@@ -8,7 +8,7 @@
 #include "app/ui/widgets/elided_label.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/page_button.h"
-#include "app/views/common/client_deeds.h"
+#include "app/views/common/client_actions.h"
 #include "app/views/faults/fault_panel.h"
 
 namespace qs::app {
@@ -66,18 +66,18 @@ void ClientFaults::press(Place place) {
     if (m_commands[place]) m_context.sink.submit(*m_commands[place]);
 }
 
-void ClientFaults::offer(Place place, const ClientDeed& deed, const QString& whyNot) {
+void ClientFaults::offer(Place place, const ClientAction& action, const QString& whyNot) {
     PageButton& button = *m_buttons.at(place);
-    button.setPlainText(deed.text);
-    button.setLineIcon(deed.icon);
+    button.setPlainText(action.text);
+    button.setLineIcon(action.icon);
     // A note gives way to the words. A blank one keeps them at the left, below those of the other buttons.
     constexpr int BesideTexts = 66;  // padding, icon and gaps of a button
-    const int needed = scaled(BesideTexts) + QFontMetrics(typeFont(Type::Text)).horizontalAdvance(deed.text) +
-                       QFontMetrics(typeFont(Type::Small)).horizontalAdvance(deed.note);
-    button.setNote(needed <= button.width() ? deed.note : u" "_s);
+    const int needed = scaled(BesideTexts) + QFontMetrics(typeFont(Type::Text)).horizontalAdvance(action.text) +
+                       QFontMetrics(typeFont(Type::Small)).horizontalAdvance(action.note);
+    button.setNote(needed <= button.width() ? action.note : u" "_s);
     button.setEnabled(whyNot.isEmpty());
-    button.setToolTip(whyNot.isEmpty() ? commandText(deed.command) : whyNot);
-    m_commands[place] = whyNot.isEmpty() ? std::optional(deed.command) : std::nullopt;
+    button.setToolTip(whyNot.isEmpty() ? commandText(action.command) : whyNot);
+    m_commands[place] = whyNot.isEmpty() ? std::optional(action.command) : std::nullopt;
 }
 
 void ClientFaults::showClient(const PlacedClient* client) {
@@ -99,26 +99,26 @@ void ClientFaults::showClient(const PlacedClient* client) {
         const QString never = m_context.sink.whyNot(command);
         return never.isEmpty() ? other : never;
     };
-    for (ClientDeed deed : clientDeeds(name, externalConnection, now)) {
-        if (std::holds_alternative<command::ExpireSession>(deed.command)) {
+    for (ClientAction action : clientActions(name, externalConnection, now)) {
+        if (std::holds_alternative<command::ExpireSession>(action.command)) {
             const auto its = now.clients().find(client ? client->connection : ConnectionId());
             if (isNameless && its != now.clients().end())
-                deed.command = command::ExpireSession{{}, its->second.session};
-            offer(Expire, deed, whyNot(deed.command, ended));
+                action.command = command::ExpireSession{{}, its->second.session};
+            offer(Expire, action, whyNot(action.command, ended));
         }
-        if (std::holds_alternative<command::DelayClient>(deed.command))
-            offer(Delay, deed, whyNot(deed.command, isNameless ? nameless : nobody));
-        if (deed.icon == Icon::Split && !std::holds_alternative<command::CutClient>(deed.command)) {
-            if (isNameless) deed.command = breakingOf(client->name, externalConnection);
-            offer(Break, deed, whyNot(deed.command, away));
+        if (std::holds_alternative<command::DelayClient>(action.command))
+            offer(Delay, action, whyNot(action.command, isNameless ? nameless : nobody));
+        if (action.icon == Icon::Split && !std::holds_alternative<command::CutClient>(action.command)) {
+            if (isNameless) action.command = breakingOf(client->name, externalConnection);
+            offer(Break, action, whyNot(action.command, away));
         }
     }
     const NodeId node = client ? client->node : now.nodes().begin()->first;
-    const ClientDeed cut = cutFromNode(name, node, now);
+    const ClientAction cut = cutFromNode(name, node, now);
     const bool isCut = std::holds_alternative<command::HealClient>(cut.command);
     const QString alone = isCutFromAll(name, now) ? tr("This client is isolated from all servers.") : away;
     offer(Cut, cut, whyNot(cut.command, isNameless ? nameless : isCut ? nobody : alone));
-    const ClientDeed all = cutFromAll(name, now);
+    const ClientAction all = cutFromAll(name, now);
     const bool heals = std::holds_alternative<command::HealClient>(all.command);
     offer(CutAll, all, whyNot(all.command, isNameless ? nameless : heals ? QString() : nobody));
 }

@@ -13,7 +13,7 @@ class QVBoxLayout;
 namespace qs::app {
 
 class PageButton;
-struct ClientDeed;
+struct ClientAction;
 
 class ClientFaults : public QWidget {
     Q_OBJECT
@@ -30,7 +30,7 @@ protected:
 private:
     enum Place { Break, Expire, Delay, Cut, CutAll, Crash, Heal, PlaceCount };
 
-    void offer(Place place, const ClientDeed& deed, const QString& whyNot);
+    void offer(Place place, const ClientAction& action, const QString& whyNot);
     void showClient(const PlacedClient* client);
     void showEnsemble();
     void press(Place place);

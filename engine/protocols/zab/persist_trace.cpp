@@ -26,7 +26,7 @@ void PersistTrace::learn(NodeId node, const DurableState& found, bool damaged, t
     m_ordered = m_known.txn();
 }
 
-void PersistTrace::order(NodeId node, const Persist& persist, trace::Journal& journal) {
+void PersistTrace::recordSubmitted(NodeId node, const Persist& persist, trace::Journal& journal) {
     if (std::holds_alternative<SaveEnsembleId>(persist.op)) return;  // a trace shows one ensemble
     trace::Persisted record{};
     std::visit(overload{

@@ -16,7 +16,7 @@ public:
     void learn(NodeId node, const DurableState& found, bool damaged, trace::Journal& journal);
     /// The last transaction of the log once all operations ordered so far are done.
     trace::TxnRef ordered() const { return m_ordered; }
-    void order(NodeId node, const Persist& persist, trace::Journal& journal);
+    void recordSubmitted(NodeId node, const Persist& persist, trace::Journal& journal);
     /// Records that the operations up to and including `id` are durable. Events written next have the same cause as the
     /// last of these operations.
     void durable(NodeId node, std::uint64_t id, trace::Journal& journal);

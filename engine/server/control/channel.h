@@ -1,9 +1,9 @@
 // The control channel of a replica: the bytes that it sends to its supervisor, the process that started it.
 //   channel = (status '\n' | "DONE" SPACE count '\n' | "TRACE" SPACE length '\n' bytes)*
-// A status is described in status.h. The count is the number of orders (order.h) that the replica has handled since its
-// start, including malformed ones. The bytes are sections of a trace stream (engine/trace/stream/stream_writer.h);
-// sections with the stream's header begin a new stream. The records of such a stream differ from those of an ensemble's
-// trace:
+// A status is described in status.h. The count is the number of orders (control_command.h) that the replica has handled
+// since its start, including malformed ones. The bytes are sections of a trace stream
+// (engine/trace/stream/stream_writer.h); sections with the stream's header begin a new stream. The records of such a
+// stream differ from those of an ensemble's trace:
 // - Times are those of the computer's monotonic clock.
 // - NodeStarted has no incarnation. It is the cause of everything that the process does before its first input.
 // - Connections between servers have their LinkName, and MessageReceived names a message by its MessageName.

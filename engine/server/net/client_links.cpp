@@ -136,35 +136,35 @@ void ClientLinks::drop(SessionId session) {
     m_onInput(node::ClientClosed{connection});
 }
 
-void ClientLinks::heed(const control::ChangeClient& order) {
-    Fault& fault = m_faults[order.session];
-    fault.order = order;
-    const ConnectionId connection = m_replica.connectionOf(order.session);
+void ClientLinks::heed(const control::ChangeClient& command) {
+    Fault& fault = m_faults[command.session];
+    fault.command = command;
+    const ConnectionId connection = m_replica.connectionOf(command.session);
     if (const auto it = m_links.find(connection); it != m_links.end()) join(it->second, fault);
     std::erase_if(fault.streams, [](const auto& each) { return each.expired(); });
     for (const auto& each : fault.streams)
-        if (const StreamPtr stream = each.lock()) apply(order, *stream);
+        if (const StreamPtr stream = each.lock()) apply(command, *stream);
     for (auto& [id, link] : m_links) {
         const auto isIts = [&stream = link.stream](const auto& each) { return each.lock() == stream; };
         if (std::ranges::none_of(fault.streams, isIts)) continue;
-        link.isCut = order.cut;
+        link.isCut = command.cut;
         resumeLater(id);
     }
-    if (!order.cut && order.by.us == 0) m_faults.erase(order.session);
+    if (!command.cut && command.by.us == 0) m_faults.erase(command.session);
 }
 
-void ClientLinks::apply(const control::ChangeClient& order, Stream& stream) {
-    stream.delay(std::chrono::microseconds(order.by.us));
-    stream.delayWriting(std::chrono::microseconds(order.by.us));
-    stream.cut(order.cut);
+void ClientLinks::apply(const control::ChangeClient& command, Stream& stream) {
+    stream.delay(std::chrono::microseconds(command.by.us));
+    stream.delayWriting(std::chrono::microseconds(command.by.us));
+    stream.cut(command.cut);
 }
 
 void ClientLinks::join(Link& link, Fault& fault) {
     const auto isIts = [&](const auto& each) { return each.lock() == link.stream; };
     if (std::ranges::any_of(fault.streams, isIts)) return;
     fault.streams.push_back(link.stream);
-    apply(fault.order, *link.stream);
-    link.isCut = fault.order.cut;
+    apply(fault.command, *link.stream);
+    link.isCut = fault.command.cut;
 }
 
 /// Finds out by the connect request whether a client with a fault comes back, before the replica hears of it.
@@ -179,7 +179,7 @@ bool ClientLinks::recognize(Link& link, std::string_view bytes) {
     const auto fault = m_faults.find(session);
     if (fault == m_faults.end()) return false;
     join(link, fault->second);
-    return fault->second.order.by.us > 0;
+    return fault->second.command.by.us > 0;
 }
 
 void ClientLinks::hear(ConnectionId connection, std::string_view bytes) {

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "engine/base/fair_queue.h"
-#include "engine/server/control/order.h"
+#include "engine/server/control/control_command.h"
 #include "engine/server/net/stream.h"
 #include "engine/server/replica/replica.h"
 #include "engine/zookeeper/config/zoo_config.h"
@@ -39,7 +39,7 @@ public:
     /// Breaks the connection of the session, if there is one.
     void drop(SessionId session);
     /// Simulates a fault between the session's client and this server.
-    void heed(const control::ChangeClient& order);
+    void heed(const control::ChangeClient& command);
     /// Numbers of connections since the start or the last forgetCounts().
     struct Counts {
         std::uint64_t refused = 0;      ///< beyond maxClientCnxns, or beyond the open files of the process
@@ -84,14 +84,14 @@ private:
     /// A fault between a client and this server, and the connections that it concerns. A connection that was given up
     /// stays among them, because its end must not pass a cut.
     struct Fault {
-        control::ChangeClient order;
+        control::ChangeClient command;
         std::vector<std::weak_ptr<Stream>> streams;
     };
 
     static bool takesLastFiles(Stream& client);
     bool recognize(Link& link, std::string_view bytes);
     static void join(Link& link, Fault& fault);
-    static void apply(const control::ChangeClient& order, Stream& stream);
+    static void apply(const control::ChangeClient& command, Stream& stream);
     void onAccepted(const StreamPtr& stream);
     void refuse(Stream& stream, const std::string& why);
     void onEnd(ConnectionId connection);

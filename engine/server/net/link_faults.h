@@ -5,21 +5,21 @@
 #include <map>
 #include <set>
 
-#include "engine/server/control/order.h"
+#include "engine/server/control/control_command.h"
 
 namespace qs::host {
 
 class LinkFaults {
 public:
-    void note(const control::CutLink& order) {
-        std::set<NodeId>& cut = order.incoming ? m_in : m_out;
-        if (order.cut) {
-            cut.insert(order.peer);
+    void note(const control::CutLink& command) {
+        std::set<NodeId>& cut = command.incoming ? m_in : m_out;
+        if (command.cut) {
+            cut.insert(command.peer);
         } else {
-            cut.erase(order.peer);
+            cut.erase(command.peer);
         }
     }
-    void note(const control::DelayLink& order) { m_late[order.peer] = std::chrono::microseconds(order.by.us); }
+    void note(const control::DelayLink& command) { m_late[command.peer] = std::chrono::microseconds(command.by.us); }
 
     /// Whether everything that `peer` sends is held back.
     bool isDeafTo(NodeId peer) const { return m_in.contains(peer); }

@@ -51,10 +51,10 @@ void ControlLink::listen() {
 void ControlLink::hear(std::string_view bytes) {
     m_line += bytes;
     for (std::size_t end = m_line.find('\n'); end != std::string::npos; end = m_line.find('\n')) {
-        const auto order = control::parseOrder(std::string_view(m_line).substr(0, end));
+        const auto command = control::parseControlCommand(std::string_view(m_line).substr(0, end));
         m_line.erase(0, end + 1);
-        if (!order) logLine(Level::Warn, "control channel: " + order.error().message());
-        if (order && m_onOrder) m_onOrder(*order);
+        if (!command) logLine(Level::Warn, "control channel: " + command.error().message());
+        if (command && m_onCommand) m_onCommand(*command);
         ++m_heardOrders;
         m_saysDone = true;
     }
@@ -62,14 +62,14 @@ void ControlLink::hear(std::string_view bytes) {
     if (m_line.size() > MaxLineBytes) m_line.clear();
 }
 
-Result<std::vector<control::Order>> ControlLink::firstOrders() {
-    std::vector<control::Order> out;
+Result<std::vector<control::ControlCommand>> ControlLink::firstOrders() {
+    std::vector<control::ControlCommand> out;
     const char* named = std::getenv(control::OrdersVariable);
     std::istringstream lines{std::string(named ? named : "")};
     for (std::string line; std::getline(lines, line, ';');) {
-        const auto order = control::parseOrder(line);
-        if (!order) return Error{control::OrdersVariable, order.error().message()};
-        out.push_back(*order);
+        const auto command = control::parseControlCommand(line);
+        if (!command) return Error{control::OrdersVariable, command.error().message()};
+        out.push_back(*command);
     }
     return out;
 }

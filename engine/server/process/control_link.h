@@ -15,7 +15,7 @@
 
 #include "engine/base/result.h"
 #include "engine/server/control/channel.h"
-#include "engine/server/control/order.h"
+#include "engine/server/control/control_command.h"
 #include "engine/trace/record/level.h"
 
 namespace qs::host {
@@ -26,15 +26,17 @@ public:
     /// Returns null if the variable is not set. `onEnd` is called when the supervisor's end is closed. Errors: the
     /// variable holds no number of an open descriptor.
     static Result<std::unique_ptr<ControlLink>> open(asio::io_context& loop, std::function<void()> onEnd);
-    /// Sets the function that carries out orders. An order counts as carried out when `onOrder` returns.
-    void whenOrdered(std::function<void(const control::Order&)> onOrder) { m_onOrder = std::move(onOrder); }
+    /// Sets the function that carries out orders. An order counts as carried out when `onCommand` returns.
+    void whenOrdered(std::function<void(const control::ControlCommand&)> onCommand) {
+        m_onCommand = std::move(onCommand);
+    }
 
     /// The trace level in the environment variable control::TraceVariable; Off if it is not set. Errors name the
     /// variable.
     static Result<trace::Level> wantedTrace();
     /// The orders in the environment variable control::OrdersVariable, which are in force from the start; none if it is
     /// not set. Errors name the variable.
-    static Result<std::vector<control::Order>> firstOrders();
+    static Result<std::vector<control::ControlCommand>> firstOrders();
 
     /// Sends a status without blocking. If the supervisor reads slowly, the newest status replaces one that has not
     /// left yet.
@@ -53,7 +55,7 @@ private:
 
     asio::posix::stream_descriptor m_descriptor;
     std::function<void()> m_onEnd;
-    std::function<void(const control::Order&)> m_onOrder;
+    std::function<void(const control::ControlCommand&)> m_onCommand;
     std::array<char, 256> m_heard{};
     std::string m_line;
     std::uint64_t m_heardOrders = 0;  ///< number of orders received, including malformed ones

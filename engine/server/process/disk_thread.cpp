@@ -16,7 +16,7 @@ namespace {
 /// Shortest duration assumed for a sync when a Slow disk is simulated: some disks report success at once.
 constexpr std::chrono::steady_clock::duration UsualSync = std::chrono::milliseconds(1);
 
-constexpr std::size_t MaxInlineTxns = 4;  ///< most transactions that order() writes itself
+constexpr std::size_t MaxInlineTxns = 4;  ///< most transactions that submit() writes itself
 
 using Time = std::chrono::steady_clock::time_point;
 
@@ -48,7 +48,7 @@ DiskThread::~DiskThread() {
     m_thread.join();
 }
 
-void DiskThread::order(std::vector<zab::Persist>& persists) {
+void DiskThread::submit(std::vector<zab::Persist>& persists) {
     {
         const std::lock_guard lock(m_mutex);
         if (!m_writing && !m_failed && m_waiting.empty() && isSoonDone(persists)) {
@@ -66,7 +66,7 @@ void DiskThread::order(std::vector<zab::Persist>& persists) {
     m_wake.notify_one();
 }
 
-/// Whether order() should write these operations itself. Requires: the disk thread is not writing, and m_mutex is
+/// Whether submit() should write these operations itself. Requires: the disk thread is not writing, and m_mutex is
 /// locked.
 bool DiskThread::isSoonDone(const std::vector<zab::Persist>& persists) const {
     return !m_directory.syncsLogs() && !m_faults.load().any() && m_store.isOpen() && persists.size() <= MaxInlineTxns &&

@@ -1,6 +1,6 @@
 // The thread that writes to the disk. Carries out the replica's zab::Persist operations in order, and reports the last
 // one that is durable. Operations that wait while the disk is busy share one sync (group commit); Gathering decides how
-// long a sync waits for more operations. If logs are not synced, order() itself writes a few transactions, which is
+// long a sync waits for more operations. If logs are not synced, submit() itself writes a few transactions, which is
 // faster than waking the thread.
 #pragma once
 
@@ -22,7 +22,7 @@ namespace qs::host {
 
 class DiskThread {
 public:
-    /// Functions called on the disk thread or within order(). They must not call order().
+    /// Functions called on the disk thread or within submit(). They must not call submit().
     struct Reports {
         std::function<void(std::uint64_t id)> durable;       ///< persists up to and including `id` are durable
         std::function<void(const std::string& why)> failed;  ///< the disk has failed; nothing more is written
@@ -33,7 +33,7 @@ public:
     ~DiskThread();
 
     /// Passes the operations to the disk, to be written in this order, and empties the vector.
-    void order(std::vector<zab::Persist>& persists);
+    void submit(std::vector<zab::Persist>& persists);
     /// Writes a snapshot on a thread of its own, so that operations ordered meanwhile do not wait for it. Does nothing
     /// while another snapshot is being written. Requires: the last transaction of `snapshot` was ordered before.
     void saveSnapshot(zab::SnapshotPtr snapshot);
@@ -74,7 +74,7 @@ private:
     std::size_t m_enough = 1;     ///< guarded; number of waiting operations that wakes the thread
     bool m_urgent = false;        ///< guarded; an operation other than AppendTxn waits
     bool m_writing = false;       ///< guarded; the thread is writing, or has given up after an error
-    bool m_failed = false;        ///< guarded; a write within order() has failed
+    bool m_failed = false;        ///< guarded; a write within submit() has failed
     bool m_ends = false;          ///< guarded; the thread must end once nothing waits
     bool m_snapshotting = false;  ///< guarded; a snapshot is being written, or still has its temporary name
     /// The history was truncated or replaced while a snapshot of it was being written, so the snapshot must be dropped.

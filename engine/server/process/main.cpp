@@ -114,7 +114,7 @@ End serve(const config::ZooConfig& config, NodeId self, const std::string& input
     }
     auto server = host::Server::start(loop, config, self, past, std::move(supervisor));
     if (!server) return refuse(server.error());
-    if (*control) (*control)->whenOrdered([&](const control::Order& order) { (*server)->obey(order); });
+    if (*control) (*control)->whenOrdered([&](const control::ControlCommand& command) { (*server)->obey(command); });
     try {
         loop.run();
     } catch (const CheckFailed& broken) {

@@ -104,7 +104,7 @@ void Recorder::voteLost(std::uint64_t vote, trace::DropReason why) {
 }
 
 void Recorder::ordered(const zab::Persist& persist) {
-    m_persists.order(m_self, persist, m_journal);
+    m_persists.recordSubmitted(m_self, persist, m_journal);
 }
 
 void Recorder::timerSet(const zab::SetTimer& set) {

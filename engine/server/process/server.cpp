@@ -199,7 +199,7 @@ void Server::follow(const zab::EnsembleChanged& ensemble) {
     logLine(Level::Info, line);
 }
 
-void Server::obey(const control::Order& order) {
+void Server::obey(const control::ControlCommand& command) {
     std::visit(overload{
                    [&](const node::OneOf<control::CutLink, control::DelayLink> auto& o) {
                        m_faults.note(o);
@@ -214,7 +214,7 @@ void Server::obey(const control::Order& order) {
                    [&](const control::ChangeClient& o) { m_clients.heed(o); },
                    [&](const control::ChangeDisk& o) { m_disk->change(o.what); },
                },
-               order);
+               command);
 }
 
 void Server::begin(DataDirectory files, storage::Store store) {
@@ -222,8 +222,8 @@ void Server::begin(DataDirectory files, storage::Store store) {
     reports.durable = [this](std::uint64_t id) { asio::post(m_loop, [this, id] { onDurable(id); }); };
     reports.failed = [this](const std::string& why) { asio::post(m_loop, [this, why] { fail(why); }); };
     m_disk = std::make_unique<DiskThread>(std::move(files), std::move(store), std::move(reports));
-    for (const control::Order& order : m_supervisor.orders)
-        obey(order);
+    for (const control::ControlCommand& command : m_supervisor.orders)
+        obey(command);
     node::Effects effects;
     m_replica.start(effects);
     if (const auto beginning = std::exchange(m_beginning, nullptr)) {
@@ -293,7 +293,7 @@ void Server::carryOut(node::Effect& effect) {
     std::visit(
         overload{
             [&](zab::Send& e) { m_outbox.send(std::move(e), [this](const zab::Send& send) { transmit(send); }); },
-            [&](zab::Persist& e) { order(std::move(e)); },
+            [&](zab::Persist& e) { submit(std::move(e)); },
             [&](zab::SetTimer& e) {
                 if (m_recorder) m_recorder->timerSet(e);
                 m_timers.set(e.timer, now() + e.delay);
@@ -351,7 +351,7 @@ void Server::transmit(const zab::Send& send) {
     }
 }
 
-void Server::order(zab::Persist&& persist) {
+void Server::submit(zab::Persist&& persist) {
     if (std::holds_alternative<zab::AppendTxn>(persist.op)) ++m_sinceSnapshot;
     m_stops.note(persist, m_replica);
     if (m_recorder) m_recorder->ordered(persist);
@@ -388,7 +388,7 @@ bool Server::doChores() {
 void Server::saveSnapshotWhenDue() {
     if (!m_replica.serving() || m_sinceSnapshot < m_config.snapCount) return;
     m_sinceSnapshot = 0;
-    m_disk->order(m_ordered);
+    m_disk->submit(m_ordered);
     const zab::SnapshotPtr snapshot = m_replica.peer().core().snapshotNow();
     if (m_recorder) m_recorder->snapshotBegun(snapshot->zxid());
     m_disk->saveSnapshot(snapshot);
@@ -465,7 +465,7 @@ void Server::flushTrace() {
 
 void Server::flush() {
     flushTrace();
-    if (!m_ordered.empty()) m_disk->order(m_ordered);
+    if (!m_ordered.empty()) m_disk->submit(m_ordered);
     if (m_quorum) m_quorum->flush();
     m_clients.flush();
     m_turns.endRound();

@@ -36,7 +36,7 @@ public:
         /// they record leave the process. May be empty if `level` is Off.
         std::function<void(const std::string&)> trace = {};
         trace::Level level = trace::Level::Off;
-        std::vector<control::Order> orders = {};  ///< orders in force from the start
+        std::vector<control::ControlCommand> orders = {};  ///< orders in force from the start
         /// Receives each input of the replica, as a frame of engine/server/replay/input_log.h. May be empty.
         std::function<void(const std::string&)> inputs = {};
     };
@@ -55,7 +55,7 @@ public:
     Server& operator=(const Server&) = delete;
 
     /// Carries out an order of the supervisor.
-    void obey(const control::Order& order);
+    void obey(const control::ControlCommand& command);
 
     /// The reason why the server has failed and stopped the loop; empty: it has not failed.
     const std::string& failure() const { return m_failure; }
@@ -78,7 +78,7 @@ private:
     void carryOut(node::Effect& effect);
     void tellSurroundings(const node::AskSurroundings& asked);
     void transmit(const zab::Send& send);
-    void order(zab::Persist&& persist);
+    void submit(zab::Persist&& persist);
     void onDurable(std::uint64_t id);
     bool reportDurable();
     bool doChores();

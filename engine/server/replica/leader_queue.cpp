@@ -15,7 +15,7 @@ const Op* asksFor(const LeaderQueue::Entry& entry) {
     return request ? std::get_if<Op>(&request->op) : nullptr;
 }
 
-bool keepOrder(const LeaderQueue::Entry& a, const LeaderQueue::Entry& b) {
+bool mustStayOrdered(const LeaderQueue::Entry& a, const LeaderQueue::Entry& b) {
     if (sessionOf(a) == sessionOf(b)) return true;
     return a.from == b.from && asksFor<zab::SyncRequest>(a) && asksFor<zab::SyncRequest>(b);
 }
@@ -27,7 +27,7 @@ void LeaderQueue::push(Entry next) {
     auto place = m_entries.end();
     for (auto it = place; it != m_entries.begin() && !next.isLong;) {
         --it;
-        if (keepOrder(*it, next)) break;
+        if (mustStayOrdered(*it, next)) break;
         if (!it->isLong) continue;
         if (++it->overtaken > MaxOvertaken) break;
         place = it;

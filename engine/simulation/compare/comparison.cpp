@@ -105,29 +105,29 @@ std::string System::readerNow(NodeId node, const std::string& reader) {
 }
 
 /// A write waits for a read of its own if siblings are kept: it replaces only what its client has read.
-void System::execute(const Order& order) {
-    const auto parsed = command::parse(order.command);
+void System::execute(const TimedCommand& entry) {
+    const auto parsed = command::parse(entry.command);
     if (!parsed) {
-        m_refusals.push_back({m_simulator.now(), order.command, parsed.error().text});
+        m_refusals.push_back({m_simulator.now(), entry.command, parsed.error().text});
         return;
     }
     command::Command command = *parsed;
-    std::string text = order.command;
+    std::string text = entry.command;
     auto* request = std::get_if<command::ClientRequest>(&command);
-    const bool begins = request && order.begins;
-    const bool isRead = begins && !order.begins->isWrite;
-    const bool readsFirst = begins && order.begins->isWrite && m_lineage.keepsSiblings();
+    const bool begins = request && entry.begins;
+    const bool isRead = begins && !entry.begins->isWrite;
+    const bool readsFirst = begins && entry.begins->isWrite && m_lineage.keepsSiblings();
     if (isRead && m_plan.config.readOnly) {
-        request->client = readerNow(order.begins->node, request->client);
+        request->client = readerNow(entry.begins->node, request->client);
         text = command::format(command);
     }
     if (isRead && m_plan.syncsReads) ask(command::ClientVerb::Sync, *request);
     if (!(readsFirst ? ask(command::ClientVerb::Get, *request) : give(command, text))) return;
     noteSides();
-    if (readsFirst) m_prepared[m_history.size()] = order.command;
+    if (readsFirst) m_prepared[m_history.size()] = entry.command;
     if (begins) {
         m_open[{request->client, m_asked[request->client]}] = m_history.size();
-        m_history.push_back(*order.begins);
+        m_history.push_back(*entry.begins);
         m_history.back().asked = m_simulator.now();
     }
     noteStops();
@@ -258,18 +258,18 @@ scenario::Scenario System::alone(VirtualTime until) const {
 
 Comparison::Comparison(const Plan& plan) : m_plan(plan), m_systems(plan.systems.begin(), plan.systems.end()) {
     const sim::SimulatorConfig& first = plan.systems.front().config;
-    for (Order& order : ordersOf(plan.load, first.membership().all().size(), first.seed, plan.end))
-        m_orders.emplace(order.at, std::move(order));
-    for (const Order& order : plan.script)
-        m_orders.emplace(order.at, order);
+    for (TimedCommand& entry : ordersOf(plan.load, first.membership().all().size(), first.seed, plan.end))
+        m_orders.emplace(entry.at, std::move(entry));
+    for (const TimedCommand& entry : plan.script)
+        m_orders.emplace(entry.at, entry);
 }
 
 void Comparison::runUntil(VirtualTime until) {
     for (; !m_orders.empty() && m_orders.begin()->first <= until; m_orders.erase(m_orders.begin())) {
-        const Order& order = m_orders.begin()->second;
+        const TimedCommand& entry = m_orders.begin()->second;
         for (System& system : m_systems) {
-            system.runUntil(order.at);
-            system.execute(order);
+            system.runUntil(entry.at);
+            system.execute(entry);
         }
     }
     for (System& system : m_systems)
@@ -277,9 +277,9 @@ void Comparison::runUntil(VirtualTime until) {
     m_now = until;
 }
 
-void Comparison::add(const Order& order) {
-    m_plan.script.insert(std::ranges::upper_bound(m_plan.script, order.at, {}, &Order::at), order);
-    m_orders.emplace(order.at, order);
+void Comparison::add(const TimedCommand& entry) {
+    m_plan.script.insert(std::ranges::upper_bound(m_plan.script, entry.at, {}, &TimedCommand::at), entry);
+    m_orders.emplace(entry.at, entry);
     runUntil(m_now);
 }
 
@@ -293,7 +293,7 @@ std::optional<std::string> Comparison::exceededLimit() const {
 }
 
 void Comparison::dropLater() {
-    const auto isLater = [this](const Order& order) { return order.at > m_now && !order.begins; };
+    const auto isLater = [this](const TimedCommand& entry) { return entry.at > m_now && !entry.begins; };
     std::erase_if(m_plan.script, isLater);
     std::erase_if(m_orders, [&](const auto& entry) { return isLater(entry.second); });
 }

@@ -20,7 +20,7 @@ public:
     explicit System(const SystemPlan& plan);
 
     /// Executes the command now. If the system cannot do it at this moment, refusals() says so.
-    void execute(const Order& order);
+    void execute(const TimedCommand& entry);
     /// Handles all events up to and including `until`. Does nothing if that is not after simulator().now().
     void runUntil(VirtualTime until);
 
@@ -102,7 +102,7 @@ public:
     /// Describes the memory limit that a system has exceeded, or returns nullopt. Check this between slices.
     std::optional<std::string> exceededLimit() const;
     /// Adds a command for all systems to the plan, and gives it if it is due. Requires: order.at >= now().
-    void add(const Order& order);
+    void add(const TimedCommand& entry);
     /// Takes back the commands of the plan that are not due yet. Requires: the load has begun.
     void dropLater();
     VirtualTime now() const { return m_now; }
@@ -113,7 +113,8 @@ public:
 
 private:
     Plan m_plan;
-    std::multimap<VirtualTime, Order> m_orders;  ///< pending orders; those with equal times keep their insertion order
+    std::multimap<VirtualTime, TimedCommand>
+        m_orders;  ///< pending orders; those with equal times keep their insertion order
     VirtualTime m_now;
     std::vector<System> m_systems;
 };

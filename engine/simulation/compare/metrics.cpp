@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "engine/base/enum_names.h"
-#include "engine/simulation/compare/any_order.h"
 #include "engine/simulation/compare/linearizable.h"
+#include "engine/simulation/compare/sequential_consistency.h"
 #include "engine/simulation/compare/workload.h"
 
 namespace qs::compare {
@@ -169,9 +169,9 @@ Consistency consistencyOf(const History& history, const Lineage& lineage) {
     };
     if (all(&SessionOrder::isExplained, true)) return Consistency::Sequential;
     if (!all(&SessionOrder::goesBack, false)) return Consistency::None;
-    if (const auto isExplained = someOrderExplains(history))
+    if (const auto isExplained = isSequentiallyConsistent(history))
         return *isExplained ? Consistency::Sequential : Consistency::PerSession;
-    return noOrderExplains(history) ? Consistency::PerSession : Consistency::Undecided;
+    return violatesSequentialConsistency(history) ? Consistency::PerSession : Consistency::Undecided;
 }
 
 Writes atRisk(const History& history, const Lineage& lineage, const std::vector<NodeSet>& sides) {

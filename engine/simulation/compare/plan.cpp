@@ -139,8 +139,8 @@ std::string format(const Plan& plan) {
     for (const SystemPlan& system : plan.systems)
         out += fmt::format("system {}\n", format(system));
     out += fmt::format("load {}\n\n", format(plan.load));
-    for (const Order& order : plan.script)
-        out += fmt::format("at {} {}\n", formatDuration(order.at), order.command);
+    for (const TimedCommand& entry : plan.script)
+        out += fmt::format("at {} {}\n", formatDuration(entry.at), entry.command);
     return fmt::format("{}at {}\n", out, formatDuration(plan.end));
 }
 

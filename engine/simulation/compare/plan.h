@@ -32,7 +32,7 @@ struct Plan {
     BilingualText question;  ///< may be empty
     std::vector<SystemPlan> systems;
     Workload load;
-    std::vector<Order> script;  ///< commands for all systems, in the order of their times
+    std::vector<TimedCommand> script;  ///< commands for all systems, in the order of their times
     VirtualTime end;
 };
 

@@ -56,8 +56,8 @@ std::string pathOf(std::uint32_t key) {
     return "/r" + std::to_string(key);
 }
 
-std::vector<Order> ordersOf(const Workload& load, int servers, std::uint64_t seed, VirtualTime end) {
-    std::vector<Order> out;
+std::vector<TimedCommand> ordersOf(const Workload& load, int servers, std::uint64_t seed, VirtualTime end) {
+    std::vector<TimedCommand> out;
     out.push_back({ClientsBegin, "client first at all"});
     for (int key = 0; key < load.keys; ++key)
         out.push_back(

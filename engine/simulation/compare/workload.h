@@ -26,7 +26,7 @@ Workload readWorkload(scenario::LineReader& in);
 std::string format(const Workload& load);
 
 /// A command at a moment. Commands of the workload name the operation that they begin.
-struct Order {
+struct TimedCommand {
     VirtualTime at;
     std::string command;
     std::optional<Operation> begins = {};
@@ -36,6 +36,6 @@ struct Order {
 std::string pathOf(std::uint32_t key);
 /// All commands of the workload up to `end`, in the order of their times: clients, registers and requests. They depend
 /// on the arguments alone. The writes have the values 1, 2, 3 ...
-std::vector<Order> ordersOf(const Workload& load, int servers, std::uint64_t seed, VirtualTime end);
+std::vector<TimedCommand> ordersOf(const Workload& load, int servers, std::uint64_t seed, VirtualTime end);
 
 }  // namespace qs::compare

@@ -167,7 +167,7 @@ void ExploreDisk::crash() {
 
 // --- Work ----------------------------------------------------------------------------------------------------------
 
-void ExploreDisk::order(const zab::Persist& persist) {
+void ExploreDisk::enqueue(const zab::Persist& persist) {
     m_waiting.push_back(persist);
 }
 

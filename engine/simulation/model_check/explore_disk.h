@@ -36,7 +36,7 @@ public:
     /// Ends the process only. Finished writes stay in the page cache, so none of them is lost; waiting operations are
     /// dropped.
     void crash();
-    void order(const zab::Persist& persist);
+    void enqueue(const zab::Persist& persist);
     /// Carries out file operations up to the next sync.
     void work();
     bool syncing() const { return m_syncing; }

@@ -123,7 +123,7 @@ void ExploreNode::carryOut(zab::Effects& effects, NodeOutputs& out) {
     for (zab::Effect& effect : effects) {
         std::visit(overload{
                        [&](zab::Send& e) { send(e, out); },
-                       [&](zab::Persist& e) { m_disk.order(e); },
+                       [&](zab::Persist& e) { m_disk.enqueue(e); },
                        [&](zab::SetTimer& e) { m_timers |= bit(e.timer); },
                        [&](zab::CancelTimer& e) { m_timers &= ~bit(e.timer); },
                        [&](zab::Dial& e) { out.push_back(Dialled{e.peer}); },

@@ -16,7 +16,7 @@ auto firstOf(LessonProgress::Remaining steps) {
 
 void LessonProgress::beginPage() {
     ++m_place.page;
-    m_deeds.clear();
+    m_taskTracker.clear();
     m_task.clear();
 }
 
@@ -48,7 +48,7 @@ bool LessonProgress::waitForTask(const sim::Simulator& simulator) {
 
 void LessonProgress::onCommand(const command::Command& command) {
     // A saved run has no pages and may have millions of commands.
-    if (m_place.page > 0 || std::holds_alternative<command::ClientStart>(command)) m_deeds.add(command);
+    if (m_place.page > 0 || std::holds_alternative<command::ClientStart>(command)) m_taskTracker.add(command);
 }
 
 bool LessonProgress::allows(const command::Command& command, Remaining steps) {

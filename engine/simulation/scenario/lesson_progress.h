@@ -5,8 +5,8 @@
 #include <optional>
 #include <span>
 
-#include "engine/simulation/scenario/deeds.h"
 #include "engine/simulation/scenario/scenario.h"
+#include "engine/simulation/scenario/task_tracker.h"
 
 namespace qs::scenario {
 
@@ -26,7 +26,7 @@ public:
     std::optional<Error> resolveTask(const Task& task, const command::Bindings& names, const sim::Simulator& simulator);
     /// Returns the commands of the task that are not done yet.
     std::vector<command::Command> missing(const sim::Simulator& simulator) const {
-        return m_deeds.missing(m_task, simulator);
+        return m_taskTracker.missing(m_task, simulator);
     }
     /// Enters the stage and returns true if there is a student.
     bool waitAt(Stage stage);
@@ -47,7 +47,7 @@ private:
     LessonPlace m_place;
     std::vector<command::Command> m_task;  ///< Empty until resolveTask() has succeeded on this page.
     bool m_strayed = false;                ///< The student injected a fault after an explanation.
-    Deeds m_deeds;
+    TaskTracker m_taskTracker;
 };
 
 }  // namespace qs::scenario

@@ -45,8 +45,9 @@ std::string junitSuite(const Scenario& scenario, const Report& report) {
     for (std::size_t i = 0; i < scenario.steps.size(); ++i) {
         const Action& action = scenario.steps[i].action;
         if (i == report.done && report.failure) {
-            const auto* deed = std::get_if<Do>(&action);
-            fail(format(deed ? Do{withoutPassword(deed->text), deed->times} : action), report.failure->message());
+            const auto* commandStep = std::get_if<Do>(&action);
+            fail(format(commandStep ? Do{withoutPassword(commandStep->text), commandStep->times} : action),
+                 report.failure->message());
         } else if (StepEvaluator::decides(action)) {
             if (i >= report.done) ++skipped;
             add(format(action), i >= report.done ? "<skipped/>" : "");

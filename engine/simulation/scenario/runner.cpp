@@ -366,7 +366,7 @@ void Runner::doTask() {
     if (std::ranges::all_of(commands, [this](const std::string& text) { return execute(text); })) finishStep();
 }
 
-void Runner::noteDeed(const command::Command& command) {
+void Runner::onUserCommand(const command::Command& command) {
     const std::size_t missingBefore = m_lesson.hasStudent() ? m_lesson.missing(m_simulator).size() : 0;
     note(command);
     if (!m_lesson.hasStudent() || finished()) return;

@@ -77,7 +77,7 @@ public:
     void doTask();
     /// To be called after each command that was executed on simulator() directly, as withNumbers() returned it before.
     /// It may do the task. A fault that is no part of it ends the lesson, as its explanation could be false.
-    void noteDeed(const command::Command& command);
+    void onUserCommand(const command::Command& command);
     /// Runs the scenario to its end.
     void run() { runUntil(VirtualTime::never()); }
 

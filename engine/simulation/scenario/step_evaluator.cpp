@@ -19,7 +19,8 @@ std::string resultName(const client::NamedResponse& a) {
 
 /// A step that does not wait for what the ensemble does.
 template <class S>
-concept Deed = std::same_as<S, Delay> || std::same_as<S, Do> || std::same_as<S, HandleEvents> || std::same_as<S, By> ||
+concept ActionStep =
+    std::same_as<S, Delay> || std::same_as<S, Do> || std::same_as<S, HandleEvents> || std::same_as<S, By> ||
     std::same_as<S, Say> || std::same_as<S, Ask> || std::same_as<S, Task> || std::same_as<S, Explain>;
 
 std::string responseText(const client::NamedResponse& a) {
@@ -57,7 +58,7 @@ public:
         : m_evaluator(evaluator), m_witness(witness), m_checks(checks) {}
 
     Result<bool> operator()(const WaitClient& s) { return m_witness.hasClient(s.client); }
-    Result<bool> operator()(const Deed auto&) {
+    Result<bool> operator()(const ActionStep auto&) {
         QS_CHECK(false);
         return true;
     }
@@ -279,7 +280,7 @@ Result<bool> StepEvaluator::isDone(const Action& action, const Witness& witness,
 }
 
 bool StepEvaluator::decides(const Action& action) {
-    return std::visit([]<class S>(const S&) { return !Deed<S>; }, action);
+    return std::visit([]<class S>(const S&) { return !ActionStep<S>; }, action);
 }
 
 VirtualTime timeoutOf(const Action& action) {
@@ -293,7 +294,7 @@ VirtualTime timeoutOf(const Action& action) {
 
 std::string StepEvaluator::missing(const Action& action, const Witness& witness) const {
     const auto expectation = overload{
-        [](const Deed auto&) { return std::string(); },
+        [](const ActionStep auto&) { return std::string(); },
         [](const Verify&) { return std::string(); },
         [](const On& s) {
             const std::string about = s.kind ? std::string(toString(*s.kind)) : s.path;

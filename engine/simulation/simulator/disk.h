@@ -33,8 +33,8 @@ public:
     trace::TxnRef ordered() const { return m_storage->ordered(); }
     /// Queues a durable operation of the node's protocol; writes TxnLogged to the trace for a transaction.
     template <class Op>
-    void order(NodeId node, const machine::Persist<Op>& persist, Journal& journal) {
-        m_storage.order(node, persist, journal);
+    void enqueue(NodeId node, const machine::Persist<Op>& persist, Journal& journal) {
+        m_storage.queuePersist(node, persist, journal);
     }
     /// Carries out file operations until a sync begins or nothing waits.
     Work advance(const Journal& journal);

@@ -156,7 +156,7 @@ void Nodes::handle(const NodeReady& ready) {
 void Nodes::apply(NodeId id, Computer& node, Effects& effects) {
     effects.forEach(overload{
         [&](Send& e) { node.outbox.send(std::move(e), [&](Send& send) { m_peers->send(id, send); }); },
-        [&]<class Op>(machine::Persist<Op>& e) { node.disk.order(id, e, *m_journal); },
+        [&]<class Op>(machine::Persist<Op>& e) { node.disk.enqueue(id, e, *m_journal); },
         [&](machine::SetTimer& e) { armTimer(id, e); },
         [&](machine::CancelTimer& e) { node.timers.erase(e.timer); },
         [&](machine::Dial& e) { m_peers->dial(id, e.peer); },

@@ -46,8 +46,8 @@ void ReplicaStorage::close() {
     m_sinceSnapshot = 0;
 }
 
-void ReplicaStorage::order(NodeId node, const zab::Persist& persist, Journal& journal) {
-    m_told.order(node, persist, journal);
+void ReplicaStorage::queuePersist(NodeId node, const zab::Persist& persist, Journal& journal) {
+    m_told.recordSubmitted(node, persist, journal);
     enqueue(persist, journal);
 }
 

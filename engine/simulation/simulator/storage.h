@@ -121,7 +121,7 @@ public:
     void openAgain() override;
     void close() override;
 
-    void order(NodeId node, const zab::Persist& persist, Journal& journal);
+    void queuePersist(NodeId node, const zab::Persist& persist, Journal& journal);
     trace::TxnRef ordered() const override { return m_told.ordered(); }
     bool opensSessionsOnly() const override;
     storage::Steps write(const Journal& journal) override;
@@ -187,13 +187,13 @@ public:
         return std::visit([](const Storage& s) { return &s; }, m_storage);
     }
     /// Queues a durable operation of the protocol; writes TxnLogged to the trace for a transaction.
-    void order(NodeId node, const zab::Persist& persist, Journal& journal) {
-        std::get<ReplicaStorage>(m_storage).order(node, persist, journal);
+    void queuePersist(NodeId node, const zab::Persist& persist, Journal& journal) {
+        std::get<ReplicaStorage>(m_storage).queuePersist(node, persist, journal);
     }
-    void order(NodeId, const paxos::Persist& persist, Journal& journal) {
+    void queuePersist(NodeId, const paxos::Persist& persist, Journal& journal) {
         std::get<PaxosStorage>(m_storage).enqueue(persist, journal);
     }
-    void order(NodeId, const eventual::Persist& persist, Journal& journal) {
+    void queuePersist(NodeId, const eventual::Persist& persist, Journal& journal) {
         std::get<StoreStorage>(m_storage).enqueue(persist, journal);
     }
 

@@ -193,7 +193,7 @@ private slots:
     }
 
     /// Both buttons for the same shape are possible at the same moments.
-    void splitIsOneDeedInBothPlaces() {
+    void partitionButtonsShareEnabledState() {
         openPanel(u"faults"_s);
         const auto same = [this] {
             emit m_live->refreshAsked();
@@ -427,9 +427,9 @@ private slots:
         sim::Simulator lab{sim::SimulatorConfig{}};
         m_run = std::make_unique<Run>(lab.setting());
         build();
-        const auto pass = [&](const std::string& order) {
-            if (!order.empty()) {
-                const auto command = command::parse(order);
+        const auto pass = [&](const std::string& text) {
+            if (!text.empty()) {
+                const auto command = command::parse(text);
                 QVERIFY2(command.ok(), command ? "" : command.error().message().c_str());
                 QVERIFY(lab.execute(*command, trace::CommandSource::User).ok());
             }

@@ -140,7 +140,7 @@ struct Bench : CommandSink {
         lab.runUntil(lab.simulator().now() + VirtualTime::ofMs(millis));
         window.feed(lab.takeBatch());
     }
-    void order(const std::string& text) {
+    void execute(const std::string& text) {
         QVERIFY2(lab.execute(command::parse(text).value(), trace::CommandSource::User, false), text.c_str());
         pass(500);
     }
@@ -172,7 +172,7 @@ struct Bench : CommandSink {
         ended.insert(number);
     }
     void rename(std::uint32_t number, const std::string& before, const std::string& name) {
-        order("name conn " + std::to_string(number) + ' ' + name);
+        execute("name conn " + std::to_string(number) + ' ' + name);
         programs.rename(before, name);
     }
     QAbstractItemView& sessions() {
@@ -199,17 +199,17 @@ private slots:
         Bench b;
         b.join(1, "python3", "worker-a");
         b.join(3, "java", "worker-b");
-        b.order("delay client python3 10ms");
+        b.execute("delay client python3 10ms");
         const Places first = b.places();
         checkNames(first, u"python3"_s, u"worker-"_s);
         for (const QString& place : {u"lock"_s, u"lockWords"_s})
             QVERIFY(first.at(place).join(u'\n').contains(u"data \"worker-a\""_s));
 
-        b.order("expire client python3");
+        b.execute("expire client python3");
         b.join(5, "python3", "worker-a");
         checkNames(b.places(), u"python3"_s, u"worker-|python3 #"_s);
 
-        b.order("name conn 5 billing");
+        b.execute("name conn 5 billing");
         checkNames(b.places(), u"billing"_s, u"worker-|python3"_s);
         auto* console = b.window.findChild<QLineEdit*>(u"console"_s);
         console->setText(u"expire client b"_s);
@@ -226,7 +226,7 @@ private slots:
         checkNames(placesOf(again.window(), again.run(), again.live()), u"billing"_s, u"worker-|python3"_s);
     }
 
-    void programsThatAreStartedAnewInAnotherOrderKeepTheirNamesRowsAndPasts() {
+    void restartedClientsKeepNamesRowsAndHistory() {
         Bench b;
         b.start(1, "worker-a");
         b.start(3, "worker-b");
@@ -252,7 +252,7 @@ private slots:
     void theMarkOfALostSessionHasTheNameEvenWhereItIsBrief() {
         Bench b;
         b.start(1, "worker-a");
-        b.order("expire client worker");
+        b.execute("expire client worker");
         const auto* band = b.window.findChild<TimeBand*>();
         const auto& stops = band->band().stops();
         const auto lost = std::ranges::find(stops, BandStop::Kind::Expired, &BandStop::kind);

@@ -66,14 +66,14 @@ public:
     /// has little to show.
     void live(std::uint64_t number) {
         if (number % 400 == 0) {
-            order("restart all");
-            order("heal all");
+            execute("restart all");
+            execute("heal all");
         }
-        if (number % 25 == 0) order("client ada: set /work \"" + std::to_string(number) + "\"");
+        if (number % 25 == 0) execute("client ada: set /work \"" + std::to_string(number) + "\"");
     }
     void begin() {
-        order("client ada at 1,2,3");
-        order("client ada: create /work");
+        execute("client ada at 1,2,3");
+        execute("client ada: create /work");
     }
 
     /// Handles one event of the engine, for the step buttons of the window.
@@ -89,7 +89,7 @@ public:
     }
 
 private:
-    void order(const std::string& text) {
+    void execute(const std::string& text) {
         const auto command = command::parse(text);
         QVERIFY2(command.ok(), text.c_str());
         submit(*command);

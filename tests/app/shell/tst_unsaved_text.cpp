@@ -32,9 +32,9 @@ private slots:
     /// Opens a window of server processes, with a tree from a Lab, and types text for the znode /a.
     void init() {
         sim::Simulator lab{sim::SimulatorConfig{}};
-        for (const char* order : {"client ada at all", "client ada: create /a \"x\"", "client ada: create /b \"x\""}) {
+        for (const char* line : {"client ada at all", "client ada: create /a \"x\"", "client ada: create /b \"x\""}) {
             lab.runUntil(lab.now() + VirtualTime::ofMs(3000));
-            QVERIFY(lab.execute(*command::parse(order), trace::CommandSource::User).ok());
+            QVERIFY(lab.execute(*command::parse(line), trace::CommandSource::User).ok());
         }
         lab.runUntil(lab.now() + VirtualTime::ofMs(3000));
         m_run = std::make_unique<Run>(lab.setting());

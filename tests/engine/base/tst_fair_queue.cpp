@@ -46,7 +46,7 @@ class TestFairQueue : public QObject {
     Q_OBJECT
 
 private slots:
-    void equalConnectionsTakeTurnsInOrder() {
+    void servesEqualConnectionsRoundRobin() {
         Crowd crowd(Much, Much);
         for (std::uint32_t turn = 0; turn < 1000; ++turn)
             QCOMPARE(crowd.serve(), ConnectionId{1 + turn % 100});

@@ -69,7 +69,7 @@ struct Talk {
         end();
         return h.evaluate(messageLegality(Membership::ofSize(3, 1))).violations.size();
     }
-    std::size_t order() const { return h.evaluate(fifo()).violations.size(); }
+    std::size_t fifoViolations() const { return h.evaluate(fifo()).violations.size(); }
 };
 
 }  // namespace
@@ -175,7 +175,7 @@ private slots:
         const auto b = t.send(3, 1, MessageKind::Commit);
         t.receive(3, 1, MessageKind::Proposal, a);
         t.receive(3, 1, MessageKind::Commit, b);
-        QCOMPARE(t.order(), std::size_t{0});
+        QCOMPARE(t.fifoViolations(), std::size_t{0});
         QCOMPARE(t.h.evaluate(fifo()).checks[0].premiseTrue, 2U);
     }
     void overtaken() {
@@ -184,28 +184,28 @@ private slots:
         const auto b = t.send(3, 1, MessageKind::Commit);
         t.receive(3, 1, MessageKind::Commit, b);
         t.receive(3, 1, MessageKind::Proposal, a);
-        QCOMPARE(t.order(), std::size_t{1});
+        QCOMPARE(t.fifoViolations(), std::size_t{1});
     }
     void twice() {
         Talk t;
         const auto a = t.send(3, 1, MessageKind::Proposal);
         t.receive(3, 1, MessageKind::Proposal, a);
         t.receive(3, 1, MessageKind::Proposal, a);
-        QCOMPARE(t.order(), std::size_t{1});
+        QCOMPARE(t.fifoViolations(), std::size_t{1});
     }
     /// The trace names a sender that did not send the message. No run writes this, but a damaged file may contain it.
     void ofAnotherThanItsSender() {
         Talk t;
         const auto a = t.send(3, 1, MessageKind::Proposal);
         t.receive(2, 1, MessageKind::Proposal, a);
-        QCOMPARE(t.order(), std::size_t{1});
+        QCOMPARE(t.fifoViolations(), std::size_t{1});
     }
     void afterTheReceiverSawTheEnd() {
         Talk t;
         const auto a = t.send(3, 1, MessageKind::Proposal);
         t.h.say(1, trace::ConnectionClosed{node(3), trace::Channel::Quorum, 7});
         t.receive(3, 1, MessageKind::Proposal, a);
-        QCOMPARE(t.order(), std::size_t{1});
+        QCOMPARE(t.fifoViolations(), std::size_t{1});
     }
     void allowsDeliveryAfterSenderCloses() {
         Talk t;
@@ -215,7 +215,7 @@ private slots:
         t.receive(3, 1, MessageKind::Proposal, a);
         t.h.say(1, trace::ConnectionClosed{node(3), trace::Channel::Quorum, 7});
         t.h.say(1, trace::MessageDropped{b, trace::DropReason::ConnectionBroken});
-        QCOMPARE(t.order(), std::size_t{0});
+        QCOMPARE(t.fifoViolations(), std::size_t{0});
     }
     void lossOnLiveConnectionIsOutOfModel() {
         Talk t;

@@ -58,7 +58,7 @@ Outcome perform(Znode& z, const RegisterOp& o, bool& agrees) {
 
 /// Whether some order of the operations that are not in `placed` yet gives the recorded results, beginning with the
 /// znode `z`. The order must respect real time, and may leave out operations with an unknown outcome.
-bool someOrder(const Ops& ops, std::vector<bool>& placed, const Znode& z) {
+bool hasLinearization(const Ops& ops, std::vector<bool>& placed, const Znode& z) {
     bool knownLeft = false;
     for (std::size_t i = 0; i < ops.size(); ++i)
         knownLeft = knownLeft || (!placed[i] && ops[i].result != Outcome::Unknown);
@@ -77,7 +77,7 @@ bool someOrder(const Ops& ops, std::vector<bool>& placed, const Znode& z) {
         if (ops[i].result != Outcome::Unknown && (result != ops[i].result || (result == Outcome::Ok && !agrees)))
             continue;
         placed[i] = true;
-        if (someOrder(ops, placed, next)) return true;
+        if (hasLinearization(ops, placed, next)) return true;
         placed[i] = false;
     }
     return false;
@@ -170,7 +170,7 @@ private slots:
         for (int i = 0; i < 20000; ++i) {
             const Ops ops = drawHistory(rng);
             std::vector<bool> placed(ops.size(), false);
-            const bool expected = someOrder(ops, placed, {});
+            const bool expected = hasLinearization(ops, placed, {});
             (expected ? holds : broken) += 1;
             if (evaluate(ops) != (expected ? Linearizability::Holds : Linearizability::Broken)) {
                 QFAIL(qPrintable(QStringLiteral("the brute-force search disagrees on history %1").arg(i)));

@@ -76,11 +76,11 @@ private slots:
     /// the password.
     void aSavedRunHoldsNoPassword() {
         SimulatorRun run{sim::SimulatorConfig()};
-        for (const char* order : {"client ada at all", "client eve at all", "client ada: auth digest ada:secret",
-                                  "client ada: create /diary Monday auth::cdrwa", "client eve: get /diary",
-                                  "client eve: auth digest ada:secret", "client eve: get /diary"}) {
+        for (const char* line : {"client ada at all", "client eve at all", "client ada: auth digest ada:secret",
+                                 "client ada: create /diary Monday auth::cdrwa", "client eve: get /diary",
+                                 "client eve: auth digest ada:secret", "client eve: get /diary"}) {
             run.runUntil(run.simulator().now() + VirtualTime::ofMs(2000));
-            QVERIFY2(run.execute(*command::parse(order), trace::CommandSource::User, false).ok(), order);
+            QVERIFY2(run.execute(*command::parse(line), trace::CommandSource::User, false).ok(), line);
         }
         run.runUntil(run.simulator().now() + VirtualTime::ofMs(2000));
         const trace::Batch all = run.takeBatch();

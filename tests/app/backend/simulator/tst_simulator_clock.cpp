@@ -32,7 +32,7 @@ sim::Simulator settled(int voters) {
     return simulator;
 }
 
-void order(sim::Simulator& simulator, const char* text) {
+void execute(sim::Simulator& simulator, const char* text) {
     const auto response = simulator.execute(command::parse(text).value(), trace::CommandSource::User);
     QVERIFY2(response.ok(), text);
 }
@@ -78,9 +78,9 @@ private slots:
     void aWriteTakesFiveSeconds() {
         QFETCH(int, voters);
         sim::Simulator simulator = settled(voters);
-        order(simulator, "client you at all");  // its session opens within the first write
+        execute(simulator, "client you at all");  // its session opens within the first write
         for (int i = 0; i < 5; ++i) {
-            order(simulator, i == 0 ? "client you: create /hello a" : "client you: set /hello b");
+            execute(simulator, i == 0 ? "client you: create /hello a" : "client you: set /hello b");
             const double seconds = secondsUntil(simulator, [&] { return simulator.pendingClientRequests() == 0; });
             QVERIFY2(seconds >= 4 && seconds <= 6, qPrintable(QString::number(seconds)));
             simulator.runUntil(simulator.now() + VirtualTime::ofMs(300));
@@ -91,7 +91,7 @@ private slots:
     void anElectionTakesFifteenSeconds() {
         QFETCH(int, voters);
         sim::Simulator simulator = settled(voters);
-        order(simulator, "kill leader");
+        execute(simulator, "kill leader");
         const double seconds = secondsUntil(simulator, [&] { return bool(simulator.leader()); });
         QVERIFY2(seconds >= 10 && seconds <= 18, qPrintable(QString::number(seconds)));
     }
@@ -99,7 +99,7 @@ private slots:
     /// A minority that goes on looking sends its votes again and again. That slows nothing down.
     void votesOfALonelyMinorityDoNotSlowTime() {
         sim::Simulator simulator = settled(5);
-        order(simulator, "cut 1,2<->3,4,5");
+        execute(simulator, "cut 1,2<->3,4,5");
         simulator.runUntil(simulator.now() + VirtualTime::ofMs(10'000));
         QVERIFY(simulator.leader());
         const VirtualTime until = simulator.now() + VirtualTime::ofMs(10'000);
@@ -110,9 +110,9 @@ private slots:
     /// A link that is 50 times as slow takes a few seconds more, not 40; and its message never jumps.
     void aLateMessageIsHurriedSmoothly() {
         sim::Simulator simulator = settled(3);
-        order(simulator, "delay leader->all 500ms");
-        order(simulator, "client x at leader");
-        order(simulator, "client x: create /a");
+        execute(simulator, "delay leader->all 500ms");
+        execute(simulator, "client x at leader");
+        execute(simulator, "client x: create /a");
         const double seconds = secondsUntil(simulator, [&] { return simulator.pendingClientRequests() == 0; });
         QVERIFY2(seconds < 40, qPrintable(QString::number(seconds)));
         SimulatorClock clock = calm();

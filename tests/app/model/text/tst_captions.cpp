@@ -605,10 +605,10 @@ private slots:
         f.add(1, trace::ClientConnected{ConnectionId{2}, false});
         f.add(1, trace::SessionOpened{ConnectionId{2}, session, 4000, false});
         const trace::TextRef said = f.say("expire client a");
-        const std::uint64_t order = f.add(0, trace::CommandIssued{trace::CommandSource::User, said});
-        const std::uint64_t expired = f.add(3, trace::SessionExpired{session}, order);
+        const std::uint64_t commandSeq = f.add(0, trace::CommandIssued{trace::CommandSource::User, said});
+        const std::uint64_t expired = f.add(3, trace::SessionExpired{session}, commandSeq);
         QCOMPARE(f.last().title, u"A command expired the session of 0x77"_s);
-        QCOMPARE(causeOf(f.captions().back(), f.index.captions(), f.index.records()), order);
+        QCOMPARE(causeOf(f.captions().back(), f.index.captions(), f.index.records()), commandSeq);
         const auto txn = f.txn(tree::CloseSessionTxn{{"/lock"}}, Z1);
         f.add(3, trace::Committed{txn, Z1, set({2, 3}).bits()});
         QCOMPARE(f.last().why, u"A command forced the session to expire."_s);
@@ -753,7 +753,7 @@ private slots:
 
     void a_client_that_the_user_puts_at_a_node_is_told_once() {
         Fixture f;
-        const auto order = [&f](const std::string& text, trace::CommandSource source = trace::CommandSource::User) {
+        const auto issue = [&f](const std::string& text, trace::CommandSource source = trace::CommandSource::User) {
             return f.add(0, trace::CommandIssued{source, f.say(text)});
         };
         const auto connect = [&f](int node, std::uint64_t cause) {
@@ -761,17 +761,17 @@ private slots:
             f.add(node, trace::ClientConnected{ConnectionId{1}, false}, cause);
             return f.captions().size();
         };
-        const std::uint64_t put = order("client amy at 1 send-timeout 1s");
+        const std::uint64_t put = issue("client amy at 1 send-timeout 1s");
         const auto told = connect(1, put);
         QCOMPARE(f.all(),
                  u"Client amy connected to node 1 | Node 1 serves its reads and forwards its writes to "
                  u"the leader, node 3. | Node 3 is the leader. All 3 nodes accept writes."_s);
         QCOMPARE(connect(1, put), told);  // it was sent away, and comes again
-        const std::uint64_t asks = order("client ben at 3");
-        order("client ben: get /hello");
+        const std::uint64_t asks = issue("client ben at 3");
+        issue("client ben: get /hello");
         QCOMPARE(connect(3, asks), told);  // what it asks has a caption of its own
-        QCOMPARE(connect(3, order("client cleo at 3", trace::CommandSource::Scenario)), told);
-        QCOMPARE(connect(3, order("client dan at 3")), told + 1);
+        QCOMPARE(connect(3, issue("client cleo at 3", trace::CommandSource::Scenario)), told);
+        QCOMPARE(connect(3, issue("client dan at 3")), told + 1);
         QCOMPARE(f.last().what, u"Node 3 is the leader and orders all writes."_s);
     }
 

@@ -219,7 +219,7 @@ private slots:
         QVERIFY(!b.shape(NetworkShape::Ring)->isEnabled());
         QVERIFY(b.shape(NetworkShape::Ring)->toolTip().contains(u"Requires at least"_s));
         QVERIFY(b.shape(NetworkShape::Split)->toolTip().contains(u"cut minority<->majority"_s));
-        b.order("kill leader");
+        b.executeCommand("kill leader");
         QVERIFY(!b.shape(NetworkShape::LeaderAlone)->isEnabled());
         QVERIFY(b.shape(NetworkShape::LeaderAlone)->toolTip().contains(u"There is no leader"_s));
     }

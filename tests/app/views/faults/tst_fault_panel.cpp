@@ -94,13 +94,13 @@ private slots:
     /// However many links it takes, a partition is one fault with one remedy.
     void a_split_is_one_fault() {
         SimulatorFixture b(5);
-        b.order("cut 1,2<->3,4,5");
+        b.executeCommand("cut 1,2<->3,4,5");
         const auto faults = activeFaults(b.index);
         QCOMPARE(faults.size(), 1);
         QCOMPARE(faults.first().label, u"Nodes 1 and 2 are partitioned from 3, 4 and 5"_s);
-        b.order("cut 1->2");
+        b.executeCommand("cut 1->2");
         QCOMPARE(activeFaults(b.index).size(), 2);  // one for each command
-        b.order("heal 1->2");
+        b.executeCommand("heal 1->2");
         b.submit(activeFaults(b.index).first().remedy);
         QVERIFY(activeFaults(b.index).isEmpty());
         QVERIFY(b.refusals.isEmpty());
@@ -121,7 +121,7 @@ private slots:
             SimulatorFixture ring(5);
             for (const command::Command& each : planOf(NetworkShape::Ring, ring.index, ring).commands)
                 ring.submit(each);
-            ring.order(more);
+            ring.executeCommand(more);
             const auto faults = activeFaults(ring.index);
             QCOMPARE(faults.size(), 1);
             QCOMPARE(faults.first().label, u"Ring: each node can reach only its two neighbors (1 more link(s) cut)"_s);
@@ -129,8 +129,8 @@ private slots:
             QVERIFY(ring.index.cuts().empty());
         }
         SimulatorFixture b(5);
-        b.order("cut 1,4<->3,5");
-        b.order("cut 2->3");
+        b.executeCommand("cut 1,4<->3,5");
+        b.executeCommand("cut 2->3");
         QCOMPARE(activeFaults(b.index).size(), 2);
         QCOMPARE(activeFaults(b.index).first().label, u"Nodes 1 and 4 are partitioned from 3 and 5"_s);
     }
@@ -139,14 +139,14 @@ private slots:
         SimulatorFixture b;
         b.stage("hold PROPOSAL leader->followers");
         QVERIFY(activeFaults(b.index).isEmpty());
-        b.order("hold ACK 1->3");
+        b.executeCommand("hold ACK 1->3");
         QCOMPARE(activeFaults(b.index).size(), 1);
     }
 
     void all_faults_have_few_remedies() {
         SimulatorFixture b(5);
-        for (const char* order : {"kill 1", "kill 2", "freeze 3", "cut 4->5", "delay 4->3 20ms", "disk 5 full"})
-            b.order(order);
+        for (const char* commandText : {"kill 1", "kill 2", "freeze 3", "cut 4->5", "delay 4->3 20ms", "disk 5 full"})
+            b.executeCommand(commandText);
         const auto remedies = remediesOf(activeFaults(b.index));
         QStringList texts;
         for (const command::Command& each : remedies)
@@ -171,8 +171,8 @@ private slots:
 
     void manual_mode_is_one_line() {
         SimulatorFixture b;
-        b.order("hold timers all");
-        b.order("hold all<->all");
+        b.executeCommand("hold timers all");
+        b.executeCommand("hold all<->all");
         const auto faults = activeFaults(b.index);
         QCOMPARE(faults.size(), 1);
         b.submit(faults.first().remedy);

@@ -73,7 +73,7 @@ class TstInboxPanel : public QObject {
 private slots:
     void followsMessageSelectedInTopologyView() {
         Bench b;
-        b.order("hold all->all");
+        b.executeCommand("hold all->all");
         b.pass(3000);
         b.panel.refreshNow();
         const quint64 sent = b.index.flights().begin()->first;
@@ -87,11 +87,11 @@ private slots:
         Bench b;
         InboxModel model(b.index, b.view);
         QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
-        b.order("client x at all");
+        b.executeCommand("client x at all");
         for (int i = 0; i < 60; ++i) {
-            if (i % 10 == 3) b.order("client x: create -s /n");
-            if (i == 20) b.order("kill leader");
-            if (i == 40) b.order("restart all");
+            if (i % 10 == 3) b.executeCommand("client x: create -s /n");
+            if (i == 20) b.executeCommand("kill leader");
+            if (i == 40) b.executeCommand("restart all");
             b.pass(i % 3 == 0 ? 4 : 37);
             model.refresh();
             for (int group = 0; group < model.rowCount(); ++group) {
@@ -109,7 +109,7 @@ private slots:
 
     void heartbeats_of_a_link_share_a_row() {
         Bench b;
-        b.order("hold PING all->all");
+        b.executeCommand("hold PING all->all");
         b.pass(1600);
         b.panel.refreshNow();
         const InboxItem* first = b.choose(InboxItem::State::Held);
@@ -154,7 +154,7 @@ private slots:
 
     void the_first_in_line_is_delivered_and_no_other() {
         Bench b;
-        b.order("hold PING all->all");
+        b.executeCommand("hold PING all->all");
         b.pass(1200);
         const InboxItem* first = b.choose(InboxItem::State::Held);
         QVERIFY(first);
@@ -174,9 +174,9 @@ private slots:
 
     void a_message_on_its_way_can_be_held_and_released() {
         Bench b;
-        b.order("client x at all");
+        b.executeCommand("client x at all");
         b.pass(100);
-        b.order("client x: create /a");
+        b.executeCommand("client x: create /a");
         const auto onItsWay = [](const InboxItem& item) {
             return item.state == InboxItem::State::OnItsWay && item.message.kind == MessageKind::Proposal;
         };
@@ -200,8 +200,8 @@ private slots:
 
     void any_message_under_way_is_delivered_at_once() {
         Bench b;
-        b.order("client x at leader");
-        b.order("client x: create /a");
+        b.executeCommand("client x at leader");
+        b.executeCommand("client x: create /a");
         const auto isProposal = [](const InboxItem& item) { return item.message.kind == MessageKind::Proposal; };
         const InboxItem* proposal = nullptr;
         for (int i = 0; !proposal && i < 500 && b.simulator.step(); ++i) {
@@ -233,7 +233,7 @@ private slots:
 
     void losing_a_message_is_outside_the_model_but_for_votes() {
         Bench b;
-        b.order("hold PING all->all");
+        b.executeCommand("hold PING all->all");
         b.pass(1200);
         QVERIFY(b.choose(InboxItem::State::Held));
         QVERIFY(!b.button(u"inboxDrop"_s)->isEnabled());
@@ -248,9 +248,9 @@ private slots:
         QTest::keyClick(b.tree, Qt::Key_Delete);
         QCOMPARE(b.waiting(), before);  // only one message was dropped
         b.click(b.allowOutOfModel);
-        b.order("release all");
-        b.order("hold NOTIFICATION all->all");
-        b.order("kill leader");
+        b.executeCommand("release all");
+        b.executeCommand("hold NOTIFICATION all->all");
+        b.executeCommand("kill leader");
         b.pass(300);
         QVERIFY(b.choose([](const InboxItem& item) { return item.message.kind == MessageKind::Notification; }));
         QVERIFY(b.button(u"inboxDrop"_s)->isEnabled());
@@ -260,10 +260,10 @@ private slots:
     /// A vote is sent again and again, so the command that drops one names its record.
     void the_vote_that_is_meant_is_dropped() {
         Bench b;
-        b.order("client x at all");
-        b.order("client x: create /a");
+        b.executeCommand("client x at all");
+        b.executeCommand("client x: create /a");
         b.pass(500);  // votes carry a zxid now
-        b.order("kill leader");
+        b.executeCommand("kill leader");
         const auto isVote = [](const InboxItem& item) {
             return !item.isTimer() && item.message.kind == MessageKind::Notification;
         };
@@ -277,9 +277,9 @@ private slots:
 
     void a_cut_link_is_healed_not_delivered() {
         Bench b;
-        b.order("cut 1<->2");
-        b.order("cut 1<->3");
-        b.order("cut 2<->3");
+        b.executeCommand("cut 1<->2");
+        b.executeCommand("cut 1<->3");
+        b.executeCommand("cut 2<->3");
         b.pass(700);
         const InboxItem* item = b.choose(InboxItem::State::Cut);
         QVERIFY(item);
@@ -289,7 +289,7 @@ private slots:
 
     void the_past_offers_nothing() {
         Bench b;
-        b.order("hold PING all->all");
+        b.executeCommand("hold PING all->all");
         b.pass(1200);
         b.index.showMoment(b.simulator.now() - VirtualTime::ofMs(100));
         QVERIFY(b.choose(InboxItem::State::Held));
@@ -317,7 +317,7 @@ private slots:
         b.view.setShown(MessageKind::Ping, true);
         QVERIFY(b.choose(isPing));
         b.view.setShown(MessageKind::Ping, false);
-        b.order("hold PING all->all");
+        b.executeCommand("hold PING all->all");
         QVERIFY(b.choose(isPing));
     }
 };

@@ -65,12 +65,12 @@ private slots:
     void the_leader_dies_with_its_next_ack() {
         Stage s;
         const NodeId leader = s.leader();
-        s.bench.order("client ada at all");
+        s.bench.executeCommand("client ada at all");
         s.bench.pass(500);
         s.luck.killLeaderAtNextAck();
         QVERIFY(s.luck.pending());
         QVERIFY(s.said.last().first().toString().contains(QString::number(leader.value)));
-        s.bench.order("client ada: create /x \"1\"");
+        s.bench.executeCommand("client ada: create /x \"1\"");
         s.pass(200);
         QVERIFY(s.metAt > 0);
         const RecordStore& records = s.bench.index.records();
@@ -99,15 +99,15 @@ private slots:
 
     void the_best_candidate_has_the_most_recent_log() {
         Stage s;
-        s.bench.order("kill 3");
+        s.bench.executeCommand("kill 3");
         s.bench.pass(5000);
         QCOMPARE(int(s.leader().value), 2);
-        s.bench.order("client ada at 2");
+        s.bench.executeCommand("client ada at 2");
         s.bench.pass(500);
-        s.bench.order("client ada: create /x \"1\"");
+        s.bench.executeCommand("client ada: create /x \"1\"");
         s.bench.pass(500);
-        s.bench.order("kill 1,2");
-        s.bench.order("restart all");
+        s.bench.executeCommand("kill 1,2");
+        s.bench.executeCommand("restart all");
         s.luck.withholdBestVote();
         QCOMPARE(s.bench.lines.first(), u"hold NOTIFICATION 2->all"_s);
     }
@@ -120,8 +120,8 @@ private slots:
         emit s.live.disarmAsked();
         QVERIFY(s.live.trap().isEmpty() && !s.luck.pending());
         QVERIFY(!s.goal);
-        s.bench.order("client ada at all");
-        s.bench.order("client ada: create /x \"1\"");
+        s.bench.executeCommand("client ada at all");
+        s.bench.executeCommand("client ada: create /x \"1\"");
         s.pass(2000);
         QVERIFY(s.leader());
         s.luck.withholdBestVote();
@@ -169,7 +169,7 @@ private slots:
         RunGoal other;
         other.what = RunGoal::What::RoleChange;
         s.bar.runUntil(other);
-        s.bench.order("kill leader");
+        s.bench.executeCommand("kill leader");
         s.pass(5000);
         QVERIFY(s.metAt > 0);
         QVERIFY(s.bar.pace().paused);
@@ -177,7 +177,7 @@ private slots:
 
     void without_a_leader_or_voters_nothing_is_arranged() {
         Stage s;
-        s.bench.order("kill all");
+        s.bench.executeCommand("kill all");
         s.luck.killLeaderAtNextAck();
         s.luck.withholdBestVote();
         QVERIFY(!s.luck.pending());

@@ -345,8 +345,8 @@ private slots:
         Run run(simulator.setting());
         RecordingSink sink;
         LiveStatus live;
-        for (const char* order : {"propose P1 tea", "propose P2 coffee"}) {
-            QVERIFY(simulator.execute(command::parse(order).value(), trace::CommandSource::User).ok());
+        for (const char* commandText : {"propose P1 tea", "propose P2 coffee"}) {
+            QVERIFY(simulator.execute(command::parse(commandText).value(), trace::CommandSource::User).ok());
             simulator.runUntil(simulator.now() + VirtualTime::ofMs(3000));
         }
         trace::Batch batch = simulator.takeBatch();
@@ -420,16 +420,16 @@ private slots:
         RecordingSink sink;
         LiveStatus live;
         const auto pass = [&](int millis) { simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis)); };
-        const auto order = [&](const char* text) {
+        const auto execute = [&](const char* text) {
             QVERIFY(simulator.execute(command::parse(text).value(), trace::CommandSource::User).ok());
         };
         pass(3000);
-        order("client you at all");
-        order("client you: create /hello a");
+        execute("client you at all");
+        execute("client you: create /hello a");
         pass(3000);
-        order("cut minority<->majority");
+        execute("cut minority<->majority");
         pass(15'000);
-        order("heal all");
+        execute("heal all");
         pass(10'000);
         run.append(simulator.takeBatch());
         Narrator narrator(Context{run, sink, live});
@@ -459,9 +459,9 @@ private slots:
     /// "Node 3 proposes ...": whoever goes back to that sentence sees the proposal under way.
     void a_step_back_shows_the_messages_that_the_event_sent() {
         SimulatorFixture bench;
-        bench.order("client ada at 1");
+        bench.executeCommand("client ada at 1");
         bench.pass(1000);
-        bench.order("client ada: create /hello 1");
+        bench.executeCommand("client ada: create /hello 1");
         bench.pass(3000);
         const CaptionLog& log = bench.index.captions();
         int sentences = 0;
@@ -501,9 +501,9 @@ private slots:
         Run run(simulator.setting());
         RecordingSink sink;
         LiveStatus live;
-        for (const std::string& order : {std::string("client amy at 1"), command.toStdString()}) {
+        for (const std::string& commandText : {std::string("client amy at 1"), command.toStdString()}) {
             simulator.runUntil(simulator.now() + VirtualTime::ofMs(3000));
-            QVERIFY(simulator.execute(command::parse(order).value(), trace::CommandSource::User).ok());
+            QVERIFY(simulator.execute(command::parse(commandText).value(), trace::CommandSource::User).ok());
         }
         simulator.runUntil(simulator.now() + VirtualTime::ofMs(60));
         run.append(simulator.takeBatch());

@@ -114,7 +114,7 @@ private slots:
         const QSignalSpy said(&live, &LiveStatus::noticed);
         time.step();
         QCOMPARE(said.size(), 1);
-        bench.order("propose P1 tea");
+        bench.executeCommand("propose P1 tea");
         bench.simulator.settle();  // the round is on disk
         bench.observe();
         QVERIFY(bench.index.flights().size() >= 2);
@@ -181,20 +181,20 @@ private slots:
         LiveStatus live;
         QWidget window;
         Transport time(bench.index, bench.view, live, window);
-        bench.order("kill 1");
+        bench.executeCommand("kill 1");
         QVERIFY(!time.pace().paused);
         live.setPace({false, true, 1, false, true});
         bench.pass(1000);
         live.setPace({false, true, 1, false, true});
         bench.pass(1000);
         QVERIFY(!time.pace().paused);  // nothing new is said
-        bench.order("freeze 2");
+        bench.executeCommand("freeze 2");
         QVERIFY(time.pace().paused);
         time.setPaused(false);
         bench.pass(10);
         QVERIFY(!time.pace().paused);
         time.runUntil(RunGoal{});
-        bench.order("thaw 2");
+        bench.executeCommand("thaw 2");
         QVERIFY(!time.pace().paused);  // a goal is not given up for a sentence
     }
 
@@ -207,10 +207,10 @@ private slots:
         time.setPaused(true);
         emit live.nextSentenceAsked();
         QVERIFY(!time.pace().paused && time.pace().stopsAtSentences);
-        bench.order("kill 1");
+        bench.executeCommand("kill 1");
         QVERIFY(time.pace().paused && !time.pace().stopsAtSentences);
         time.setPaused(false);
-        bench.order("freeze 2");
+        bench.executeCommand("freeze 2");
         QVERIFY(!time.pace().paused);  // it was one sentence, not each
         emit live.nextSentenceAsked();
         time.setPaused(true);
@@ -261,8 +261,8 @@ private slots:
             bench.index.showMoment(cursor->moment);
         });
         const VirtualTime written = bench.simulator.now();
-        bench.order("client ada at 3");
-        bench.order("client ada: create /a");
+        bench.executeCommand("client ada at 3");
+        bench.executeCommand("client ada: create /a");
         bench.pass(60'000);
         const std::uint64_t end = bench.index.live().seq();
         PastPlayer past(bench.index, bench.view, live, &window);

@@ -40,8 +40,8 @@ private slots:
 
     void two_quick_clicks_after_a_typed_text_write_two_values() {
         RunBench b;
-        b.order("client amy at 1");
-        b.order("client amy: create /hello \"some text\"");
+        b.executeCommand("client amy at 1");
+        b.executeCommand("client amy: create /hello \"some text\"");
         b.pass(1000);
         b.writer.writeNext();
         b.writer.writeNext();
@@ -57,7 +57,7 @@ private slots:
         std::vector<bool> known;
         connect(&b.run.clients, &ClientInfo::responseReceived, &b.window,
                 [&](const RequestOutcome& response) { known.push_back(response.known); });
-        b.order("kill 1");  // the writer connects to node 1
+        b.executeCommand("kill 1");  // the writer connects to node 1
         b.writer.writeNext();
         b.pass(3000);
         QCOMPARE(known, std::vector<bool>{false});
@@ -83,12 +83,12 @@ private slots:
     void a_refused_write_is_withdrawn() {
         RunBench b(5);
         const NodeId node = b.simulator.nodes(command::parseSelection("minority").value()).front();
-        b.order("cut minority<->majority");
+        b.executeCommand("cut minority<->majority");
         b.pass(3000);
         b.writer.writeNextAt(node);
         b.pass(3000);
         QVERIFY(b.lastAt(node).withdrawn == trace::GivenUp::NoQuorum);
-        b.order("heal all");
+        b.executeCommand("heal all");
         b.pass(5000);
         QCOMPARE(b.hello(), std::string());
         b.writer.writeNext();
@@ -118,7 +118,7 @@ private slots:
         const NodeId leader = b.simulator.leader();
         b.writer.putClientAt(leader);
         b.pass(500);
-        b.order("cut minority<->majority");
+        b.executeCommand("cut minority<->majority");
         b.writer.writeNextAt(leader);
         b.pass(100);
         QVERIFY(b.lastAt(leader).at.isNever());
@@ -132,7 +132,7 @@ private slots:
         RunBench b;
         b.writer.putClientAt(NodeId{2});
         b.pass(500);
-        b.order("client ben: create -e /lock");
+        b.executeCommand("client ben: create -e /lock");
         b.pass(500);
         const auto choose = [&b](const QString& text) {
             QMenu menu;
@@ -173,12 +173,12 @@ private slots:
             return found != actions.end() && (*found)->isEnabled();
         };
         b.writer.putClientAt(NodeId{2});
-        b.order("recipe lock /locks clients=2");
+        b.executeCommand("recipe lock /locks clients=2");
         b.pass(2000);
         QVERIFY(offers("ben", u"Close session"_s));
         QVERIFY(!offers("ada", u"Close session"_s));
         QVERIFY(offers("ada", u"Freeze"_s));
-        b.order("freeze client ben");
+        b.executeCommand("freeze client ben");
         b.pass(100);
         QVERIFY(!offers("ben", u"Close session"_s));
         QVERIFY(offers("ben", u"Thaw"_s));
@@ -189,11 +189,11 @@ private slots:
         RunBench b;
         b.writer.putClientAt(NodeId{2});
         b.pass(500);
-        b.order("freeze client ben");
+        b.executeCommand("freeze client ben");
         b.pass(20'000);
-        b.order("thaw client ben");
+        b.executeCommand("thaw client ben");
         b.pass(60);
-        b.order("client ben: close");
+        b.executeCommand("client ben: close");
         b.pass(3000);
         QVERIFY(b.run.clients.requests.clients().at("ben").leaves);
         const auto last = b.run.clients.requests.history().last("ben", b.run.index.now());
@@ -217,16 +217,16 @@ private slots:
     /// A client that lost its session while its node was frozen opens a new one elsewhere. It stands there alone.
     void a_client_with_a_new_session_stands_in_one_place() {
         RunBench b;
-        b.order("client ada at 1,2");
-        b.order("client ada: create /a x");
+        b.executeCommand("client ada at 1,2");
+        b.executeCommand("client ada: create /a x");
         b.pass(500);
-        b.order("kill 2");
-        b.order("freeze 1");
+        b.executeCommand("kill 2");
+        b.executeCommand("freeze 1");
         b.pass(20'000);
-        b.order("client ada: set /a y");
-        b.order("restart 2");
+        b.executeCommand("client ada: set /a y");
+        b.executeCommand("restart 2");
         b.pass(20'000);
-        b.order("client ada: get /a");
+        b.executeCommand("client ada: get /a");
         b.pass(1000);
         const auto clients = clientsAt(b.run.index.live(), b.run.clients.requests);
         QCOMPARE(clients.size(), std::size_t{1});
@@ -242,7 +242,7 @@ private slots:
         b.writer.writeNext();
         b.writer.putClientAt(follower);
         b.pass(500);
-        b.order(("cut " + toString(follower) + "<->all").c_str());
+        b.executeCommand(("cut " + toString(follower) + "<->all").c_str());
         b.writer.writeNext();
         b.writer.writeNext();
         b.pass(200);
@@ -263,7 +263,7 @@ private slots:
             menu.actions().at(2)->trigger();
             b.pass(500);
         }
-        b.order("kill 3");
+        b.executeCommand("kill 3");
         b.pass(500);
         std::vector<std::string> names;
         for (const PlacedClient& client : clientsAt(b.run.index.live(), b.run.clients.requests)) {

@@ -67,15 +67,15 @@ private slots:
         QFETCH(int, voters);
         QFETCH(QSize, size);
         Bench bench(voters, size);
-        bench.simulator.order("client ada at 1");
+        bench.simulator.executeCommand("client ada at 1");
         bench.simulator.pass(500);
         std::map<DirectedLink, QRectF> before;
         int shown = 0;
         int missing = 0;
         int moved = 0;
-        for (const char* order : {"client ada: create /hello a", "client ada: set /hello b", "kill leader"}) {
-            bench.simulator.order(order);
-            const bool isWrite = order[0] == 'c';
+        for (const char* commandText : {"client ada: create /hello a", "client ada: set /hello b", "kill leader"}) {
+            bench.simulator.executeCommand(commandText);
+            const bool isWrite = commandText[0] == 'c';
             for (int ms = 0; ms < 400; ++ms) {
                 bench.simulator.pass(1);
                 const std::vector<LabelPlaces::Label>& labels = bench.labels();

@@ -69,8 +69,8 @@ private slots:
     /// Each message can be read: its card covers neither another card nor a node.
     void cardsCoverNothing() {
         SimulatorFixture bench(paxos());
-        bench.order("propose P1 tea");
-        bench.order("propose P2 coffee");
+        bench.executeCommand("propose P1 tea");
+        bench.executeCommand("propose P2 coffee");
         const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
         MessageCards cards(bench.index, bench.view);
         std::size_t maxCards = 0;
@@ -100,9 +100,9 @@ private slots:
         QFETCH(const int, acceptors);
         QFETCH(const QSizeF, size);
         SimulatorFixture bench(paxos(PaxosRules::apart(2, acceptors, 1)));
-        bench.order("hold all->all");
-        bench.order("propose P1 tea");
-        bench.order("propose P2 coffee");
+        bench.executeCommand("hold all->all");
+        bench.executeCommand("propose P1 tea");
+        bench.executeCommand("propose P2 coffee");
         bench.pass(20);
         const Layout layout = paxosLayoutOf(bench.index.setting().paxos, size, 1);
         const Scene scene = sceneOf(bench.index, bench.view, {});
@@ -125,8 +125,8 @@ private slots:
     /// A proposer and a learner talk past the acceptors. The mark of a fault on their line covers none.
     void marksOfFaultsLeaveTheAcceptorsFree() {
         SimulatorFixture bench(paxos());
-        bench.order("hold all->all");
-        bench.order("cut P2->L1");
+        bench.executeCommand("hold all->all");
+        bench.executeCommand("cut P2->L1");
         const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
         const std::vector<QRectF> marks = linkFaultBoxes(sceneOf(bench.index, bench.view, {}), layout);
         QVERIFY(marks.size() >= 11);
@@ -142,12 +142,12 @@ private slots:
             sim::SimulatorConfig config = paxos();
             config.variant = config.paxos.rules.variant = variant;
             SimulatorFixture bench(config);
-            bench.order("hold PROMISE all->all");
-            bench.order("propose P1 tea");
+            bench.executeCommand("hold PROMISE all->all");
+            bench.executeCommand("propose P1 tea");
             bench.pass(100);
             const auto promised = [&bench] { return sceneOf(bench.index, bench.view, {}).paxos->nodes[2].promised; };
             QCOMPARE(promised(), u"1.1"_s);
-            bench.order("kill A1");
+            bench.executeCommand("kill A1");
             QCOMPARE(promised(), variant == ProtocolVariant::None ? u"1.1"_s : QString());
             QVERIFY(!explainPaxosNode(NodeId{3}, bench.index).contains(u"Promised to reject"_s));
         }
@@ -155,9 +155,9 @@ private slots:
 
     void repeatedMessagesShareACardOnTheirLine() {
         SimulatorFixture bench(paxos());
-        bench.order("hold all->all");
-        bench.order("propose P1 tea");
-        bench.order("propose P2 coffee");
+        bench.executeCommand("hold all->all");
+        bench.executeCommand("propose P1 tea");
+        bench.executeCommand("propose P2 coffee");
         bench.pass(2000);
         QVERIFY(bench.index.flights().size() > 12);
         const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
@@ -176,10 +176,10 @@ private slots:
     /// The arrow of a card points to the receiver. The marked message stands for those that share its card.
     void cardsPointToTheReceiver() {
         SimulatorFixture bench(paxos());
-        bench.order("propose P1 tea");
+        bench.executeCommand("propose P1 tea");
         bench.pass(12);  // promises are under way
-        bench.order("hold all->all");
-        bench.order("propose P2 coffee");
+        bench.executeCommand("hold all->all");
+        bench.executeCommand("propose P2 coffee");
         bench.pass(2000);
         const std::uint64_t last = bench.index.flights().rbegin()->first;
         const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
@@ -209,12 +209,12 @@ private slots:
         QFETCH(QSizeF, size);
         QFETCH(bool, isCrowded);
         SimulatorFixture bench(paxos(PaxosRules::apart(2, acceptors, 1)));
-        bench.order("propose P1 tea");
+        bench.executeCommand("propose P1 tea");
         bench.pass(12);  // promises of P1's ballot are under way
-        bench.order("hold all->all");
-        bench.order("propose P2 coffee");
+        bench.executeCommand("hold all->all");
+        bench.executeCommand("propose P2 coffee");
         bench.pass(100);
-        bench.order("propose P1 tea");
+        bench.executeCommand("propose P1 tea");
         const Layout layout = paxosLayoutOf(bench.index.setting().paxos, size, 1);
         const Scene scene = sceneOf(bench.index, bench.view, {});
         MessageCards cards(bench.index, bench.view);
@@ -244,9 +244,9 @@ private slots:
     /// "A2 has accepted it, and said so in its promise": whoever goes back to that sentence sees the promise.
     void theMessageOfAPastSentenceHasACard() {
         SimulatorFixture bench(paxos());
-        bench.order("propose P1 tea");
+        bench.executeCommand("propose P1 tea");
         bench.pass(3000);
-        bench.order("propose P2 coffee");
+        bench.executeCommand("propose P2 coffee");
         bench.pass(3000);
         const auto& captions = bench.index.captions().captions();
         const auto isForced = [](const Caption& each) {
@@ -277,9 +277,9 @@ private slots:
     /// "A1, A2 and A3 promise ballot 1.2": a step back to a sentence shows each message that it tells of.
     void aStepBackShowsAllMessagesOfTheSentence() {
         SimulatorFixture bench(paxos());
-        bench.order("propose P1 tea");
+        bench.executeCommand("propose P1 tea");
         bench.pass(3000);
-        bench.order("propose P2 coffee");
+        bench.executeCommand("propose P2 coffee");
         bench.pass(3000);
         const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
         int sentences = 0;
@@ -302,10 +302,10 @@ private slots:
     /// At "You did this. P2 prepares ballot 1.2" no message has left that the sentence tells of.
     void aCommandTellsOfNoMessages() {
         SimulatorFixture bench(paxos());
-        bench.order("propose P1 tea");
+        bench.executeCommand("propose P1 tea");
         for (int ms = 0; ms < 100 && bench.index.flights().empty(); ++ms)
             bench.pass(1);
-        bench.order("propose P2 coffee");
+        bench.executeCommand("propose P2 coffee");
         bench.pass(3000);
         std::uint64_t command = bench.index.records().size();
         while (!trace::as<trace::CommandIssued>(bench.index.records().at(command)))
@@ -322,9 +322,9 @@ private slots:
     /// Whoever delivers one message finds the others where they were.
     void aDeliveryMovesNoOtherCard() {
         SimulatorFixture bench(paxos());
-        bench.order("hold all->all");
-        bench.order("propose P1 tea");
-        bench.order("propose P2 coffee");
+        bench.executeCommand("hold all->all");
+        bench.executeCommand("propose P1 tea");
+        bench.executeCommand("propose P2 coffee");
         bench.pass(100);
         const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(844, 456), 1);
         MessageCards cards(bench.index, bench.view);
@@ -370,8 +370,8 @@ private slots:
         TopologyCanvas canvas(bench.index, bench.view, bench);
         canvas.resize(1204, 456);
         canvas.show();
-        bench.order("hold all->all");
-        bench.order("propose P1 tea");
+        bench.executeCommand("hold all->all");
+        bench.executeCommand("propose P1 tea");
         bench.pass(100);
         canvas.setMoment(bench.index.now());
         canvas.grab();

@@ -35,8 +35,8 @@ private slots:
         QFETCH(QString, orders);
         QFETCH(int, hovered);
         SimulatorFixture bench(5);
-        for (const QString& order : orders.split(u';', Qt::SkipEmptyParts))
-            bench.order(qPrintable(order));
+        for (const QString& commandText : orders.split(u';', Qt::SkipEmptyParts))
+            bench.executeCommand(qPrintable(commandText));
         bench.pass(orders.startsWith(u"kill"_s) ? 40 : 10'000);
         SceneFocus focus;
         focus.hovered = {NodeId::ofByte(static_cast<std::uint8_t>(hovered)), {}};
@@ -52,7 +52,7 @@ private slots:
     /// A new leader leads from the moment when it serves, as the time band says, too.
     void aLeaderThatDoesNotServeYetIsElected() {
         SimulatorFixture bench(3);
-        bench.order("kill leader");
+        bench.executeCommand("kill leader");
         QStringList roles;
         for (int i = 0; i < 2000; ++i) {
             bench.pass(1);
@@ -78,13 +78,13 @@ private slots:
             }
             return std::pair(seen, pies);
         };
-        bench.order("client ada at 1");
+        bench.executeCommand("client ada at 1");
         const auto opening = watch(300);
         QCOMPARE(bench.index.clients().size(), std::size_t{1});
         QVERIFY(bench.index.clients().begin()->second.session);
         QCOMPARE(opening.first.size(), std::size_t{0});
         QCOMPARE(opening.second, std::size_t{0});
-        bench.order("client ada: create /a");
+        bench.executeCommand("client ada: create /a");
         const auto writing = watch(300);
         QCOMPARE(writing.first, (std::set<MessageKind>{MessageKind::Ack, MessageKind::Proposal, MessageKind::Commit,
                                                        MessageKind::Request}));
@@ -96,9 +96,10 @@ private slots:
         sim::Simulator simulator{sim::SimulatorConfig{}};
         Run run(simulator.setting());
         const auto responseAfter = [&](const QStringList& orders, int millis) {
-            for (const QString& order : orders)
-                if (!simulator.execute(command::parse(order.toStdString()).value(), trace::CommandSource::User).ok())
-                    qFatal("%s", qPrintable(order));
+            for (const QString& commandText : orders)
+                if (!simulator.execute(command::parse(commandText.toStdString()).value(), trace::CommandSource::User)
+                         .ok())
+                    qFatal("%s", qPrintable(commandText));
             simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis));
             run.append(simulator.takeBatch());
             const auto cards = sceneOf(run.index, run.state, {}, run.clients.requests).cards;
@@ -117,7 +118,7 @@ private slots:
         SimulatorFixture bench(3);
         for (const char* fault : {"hold PROPOSAL 3->1,2", "hold ACK 1,2->3", "hold COMMIT 3->1,2", "cut 1<->2",
                                   "hold ACK 1->2", "delay 1->2 20ms"})
-            bench.order(fault);
+            bench.executeCommand(fault);
         const Scene scene = sceneOf(bench.index, bench.view, {});
         const Layout layout = layoutOf(bench.index.membership(), {}, QSizeF(1364, 600));
         const std::vector<QRectF> boxes = linkFaultBoxes(scene, layout);
@@ -130,8 +131,8 @@ private slots:
     /// Nothing is broken while a film shows one message after the other.
     void messagesThatAFilmHoldsAreNoFault() {
         SimulatorFixture bench(3);
-        for (const char* order : {"hold PROPOSAL 3->1,2", "hold ACK 1,2->3", "hold COMMIT 3->1,2"})
-            bench.stage(order);
+        for (const char* commandText : {"hold PROPOSAL 3->1,2", "hold ACK 1,2->3", "hold COMMIT 3->1,2"})
+            bench.stage(commandText);
         const auto links = [&bench] { return sceneOf(bench.index, bench.view, {}).links; };
         QCOMPARE(links().size(), std::size_t{2});
         for (const LinkItem& link : links()) {
@@ -139,17 +140,17 @@ private slots:
             QCOMPARE(link.faults.size(), std::size_t{1});  // one quiet sign, without words
             QVERIFY(link.faults.front().text.isEmpty());
         }
-        bench.order("delay 1->3 5ms");
+        bench.executeCommand("delay 1->3 5ms");
         QVERIFY(std::ranges::any_of(links(), &LinkItem::isFaulty));
     }
 
     void labelsOfFaultsLeaveProposalsFree() {
         SimulatorFixture bench(3);
-        bench.order("client ada at 3");
+        bench.executeCommand("client ada at 3");
         bench.pass(500);
         for (const char* fault : {"hold PROPOSAL 3->1,2", "hold ACK 1,2->3", "hold COMMIT 3->1,2"})
-            bench.order(fault);
-        bench.order("client ada: create /a");
+            bench.executeCommand(fault);
+        bench.executeCommand("client ada: create /a");
         bench.pass(100);
         const Scene scene = sceneOf(bench.index, bench.view, {});
         QCOMPARE(scene.pies.size(), std::size_t{1});
@@ -216,9 +217,9 @@ private slots:
     /// The end of a session is no write that somebody made: after a refusal it would pass for the refused one.
     void the_end_of_a_session_is_told_as_such() {
         SimulatorFixture bench(3);
-        bench.order("client ada at 1");
+        bench.executeCommand("client ada at 1");
         bench.pass(500);
-        bench.order("client ada: close");
+        bench.executeCommand("client ada: close");
         bench.pass(500);
         QCOMPARE(sceneOf(bench.index, bench.view, {}).pies.at(0).title, u"close session"_s);
     }
@@ -226,11 +227,11 @@ private slots:
     /// Beside "cannot commit", an older write would pass for one that was committed there.
     void aSideThatCannotCommitShowsNoCommittedWrite() {
         SimulatorFixture bench(3);
-        bench.order("client ada at all");
-        bench.order("client ada: create /a");
+        bench.executeCommand("client ada at all");
+        bench.executeCommand("client ada: create /a");
         bench.pass(300);
         QCOMPARE(sceneOf(bench.index, bench.view, {}).pies.size(), std::size_t{1});
-        bench.order("cut leader<->all");
+        bench.executeCommand("cut leader<->all");
         bench.pass(20);
         const Scene cut = sceneOf(bench.index, bench.view, {});
         QCOMPARE(cut.sides.size(), std::size_t{2});
@@ -242,12 +243,12 @@ private slots:
         SimulatorFixture bench(3);
         RequestTracker tracker(bench.index.clientIndex(), bench.index.tables());
         bench.index.attach(tracker);
-        for (const char* order : {"client ben at 2", "client you at 1,3", "client you: create /a"}) {
-            QVERIFY(bench.simulator.execute(command::parse(order).value(), trace::CommandSource::User).ok());
+        for (const char* commandText : {"client ben at 2", "client you at 1,3", "client you: create /a"}) {
+            QVERIFY(bench.simulator.execute(command::parse(commandText).value(), trace::CommandSource::User).ok());
             bench.simulator.runUntil(bench.simulator.now() + VirtualTime::ofMs(10'000));  // by then its card has folded
             bench.observe();
             const NodeId node = nodeOf("you", bench.index.shown(), tracker);
-            QCOMPARE(bool(node), order != std::string_view("client ben at 2"));
+            QCOMPARE(bool(node), commandText != std::string_view("client ben at 2"));
             for (const NodeItem& item : sceneOf(bench.index, bench.view, {}, tracker).nodes)
                 for (const ClientItem& client : item.clients)
                     QCOMPARE(client.writes, item.id == node);
@@ -271,7 +272,7 @@ private slots:
         canvas.show();
         QVERIFY(QTest::qWaitForWindowExposed(&canvas));
         const std::string node = std::to_string(at);
-        const auto order = [&](const std::string& text) {
+        const auto execute = [&](const std::string& text) {
             QVERIFY(bench.simulator.execute(command::parse(text).value(), trace::CommandSource::User).ok());
         };
         const auto pass = [&](int millis) {
@@ -285,11 +286,11 @@ private slots:
                     if (canvas.explain(QPointF(x, y)).startsWith(u"client ada, on node"_s)) return true;
             return false;
         };
-        order("client ada at " + node);
-        order("client ada: create /a");
+        execute("client ada at " + node);
+        execute("client ada: create /a");
         pass(300);
         QVERIFY(isShown());
-        order("cut " + node + "<->all");
+        execute("cut " + node + "<->all");
         for (const int wait : {1, 500, 1800, 3000, 3000}) {
             pass(wait);
             QVERIFY2(isShown(), qPrintable(QString::number(bench.simulator.now().ms())));
@@ -301,7 +302,7 @@ private slots:
         SimulatorFixture bench(5);
         TopologyCanvas canvas(bench.index, bench.view, bench);
         canvas.resize(1300, 700);
-        bench.order("kill leader");
+        bench.executeCommand("kill leader");
         const auto votes = [&bench] {
             return std::ranges::count_if(bench.index.flights(), [](const auto& flight) {
                 return flight.second.message.kind == MessageKind::Notification;
@@ -331,7 +332,7 @@ private slots:
     void votesIntoACutAreNotShown() {
         SimulatorFixture bench(5);
         for (const char* cut : {"cut 1,2,3<->4,5", "heal 3<->4,5"}) {
-            bench.order(cut);
+            bench.executeCommand(cut);
             int waiting = 0;
             for (int i = 0; i < 500; ++i) {
                 bench.pass(20);

@@ -239,14 +239,14 @@ private slots:
             fresh.setMoment(bench.index.now());
             return alike(imageOf(canvas), imageOf(fresh));
         };
-        for (const char* order : {"client ada at all", "client ada: create -s /a", "kill 2", "freeze 1", "restart 2",
-                                  "thaw 1", "hold 3->4", "kill leader", "heal all", "restart all"}) {
-            bench.order(order);
+        for (const char* commandText : {"client ada at all", "client ada: create -s /a", "kill 2", "freeze 1",
+                                        "restart 2", "thaw 1", "hold 3->4", "kill leader", "heal all", "restart all"}) {
+            bench.executeCommand(commandText);
             for (int i = 0; i < 12; ++i) {
                 bench.pass(i < 8 ? 7 : 400);
                 if (i == 6) bench.view.selectNode(NodeId{});  // changes links, too, so the whole canvas is repainted
                 if (i == 10) bench.view.selectNode(NodeId{2});
-                QVERIFY2(asFresh(), qPrintable(u"frame %1 after %2"_s.arg(i).arg(QLatin1String(order))));
+                QVERIFY2(asFresh(), qPrintable(u"frame %1 after %2"_s.arg(i).arg(QLatin1String(commandText))));
             }
         }
         QCOMPARE(bench.refusals, QStringList());
@@ -384,14 +384,14 @@ private slots:
         bench.pass(1000);
         count.take();
         QCOMPARE(paintsIn(300), 0);
-        bench.order("cut 5<->all");
+        bench.executeCommand("cut 5<->all");
         const Layout split = layoutOf(bench.index.membership(), {NodeSet(0b1011110), NodeSet(0b100000)}, canvas.size());
         QTRY_COMPARE(canvas.pointOf(NodeId{5}), split.centres.at(NodeId{5}));
         bench.pass(20'000);
         count.take();
         const int paints = paintsIn(300);
         QVERIFY2(paints >= 4 && paints <= 6, qPrintable(QString::number(paints)));
-        bench.order("heal all");
+        bench.executeCommand("heal all");
         QVERIFY(paintsIn(300) > 0);
     }
 
@@ -406,11 +406,11 @@ private slots:
         const QPointF whole = canvas.pointOf(NodeId{5});
         const Layout split = layoutOf(bench.index.membership(), {NodeSet(0b1110), NodeSet(0b110000)}, canvas.size());
         const QPointF there = split.centres.at(NodeId{5});
-        bench.order("cut 1,2,3<->4,5");
+        bench.executeCommand("cut 1,2,3<->4,5");
         QCOMPARE(canvas.pointOf(NodeId{5}), whole);
         QTRY_COMPARE(canvas.pointOf(NodeId{5}), there);
         canvas.setReducedMotion(true);
-        bench.order("heal all");
+        bench.executeCommand("heal all");
         QCOMPARE(canvas.pointOf(NodeId{5}), whole);
     }
 

@@ -81,11 +81,11 @@ private slots:
         const QAbstractItemModelTester tester(b.requests->model(),
                                               QAbstractItemModelTester::FailureReportingMode::QtTest);
         QVERIFY(b.page.findChild<QLabel*>(u"noRequests"_s)->isVisible());
-        b.order("client billing at 1");
+        b.executeCommand("client billing at 1");
         b.after(1000);
         QCOMPARE(b.last(), u"billing | connect node 1 | new session"_s);
         const auto ask = [&b](const std::string& what) {
-            b.order("client billing: " + what);
+            b.executeCommand("client billing: " + what);
             b.after(1000);
             return b.last();
         };
@@ -96,8 +96,8 @@ private slots:
         QCOMPARE(ask("ls /a"), u"billing | ls /a | 1 child(ren)"_s);
         QCOMPARE(ask("delete /b"), u"billing | delete /b | no such znode"_s);
         QCOMPARE(ask("multi create /m; delete /b"), u"billing | multi | no such znode"_s);
-        b.order("client you at 1");
-        b.order("client you: set /a z");
+        b.executeCommand("client you at 1");
+        b.executeCommand("client you: set /a z");
         b.after(1000);
         const auto* model = static_cast<const RequestModel*>(b.requests->model());
         QStringList who;
@@ -112,11 +112,11 @@ private slots:
 
     void pendingRequestShowsElapsedTime() {
         Bench b;
-        b.order("client billing at 1");
-        b.order("client billing: create /a");
+        b.executeCommand("client billing at 1");
+        b.executeCommand("client billing: create /a");
         b.after(1000);
-        b.order("cut all<->all");
-        b.order("client billing: set /a y");
+        b.executeCommand("cut all<->all");
+        b.executeCommand("client billing: set /a y");
         b.after(300);
         QCOMPARE(b.last(), u"billing | set /a | pending"_s);
         QVERIFY2(b.took().endsWith(u" ms"), qPrintable(b.took()));
@@ -137,14 +137,14 @@ private slots:
 
     void delayedResponseIsShownInFlight() {
         Bench b;
-        b.order("client billing at 1");
-        b.order("client billing: create /a");
+        b.executeCommand("client billing at 1");
+        b.executeCommand("client billing: create /a");
         b.after(1000);
         b.run.state.selectClient("billing");
         b.press("faultDelay");
         QCOMPARE(b.lines.last(), u"delay client billing 500ms"_s);
         QCOMPARE(b.button("faultDelay").plainText(), u"Remove delay"_s);
-        b.order("client billing: set /a y");
+        b.executeCommand("client billing: set /a y");
         b.after(700);
         QCOMPARE(b.last(), u"billing | set /a | in flight, delayed"_s);
         b.after(500);
@@ -158,9 +158,9 @@ private slots:
     /// Nothing may hit another client than the one that was chosen, even if that one has gone.
     void the_chosen_client_stays_the_same_everywhere() {
         Bench b;
-        b.order("client billing at 1");
-        b.order("client worker at 2");
-        b.order("client billing: create -e /a");
+        b.executeCommand("client billing at 1");
+        b.executeCommand("client worker at 2");
+        b.executeCommand("client billing: create -e /a");
         b.after(1000);
         QVERIFY(!b.button("faultExpire").isEnabled());
         const auto* model = b.requests->model();
@@ -173,7 +173,7 @@ private slots:
         QCOMPARE(b.chosen, QStringList{u"/a"_s});
         b.press("faultExpire");
         QCOMPARE(b.lines.last(), u"expire client billing"_s);
-        b.order("kill client billing");
+        b.executeCommand("kill client billing");
         b.after(20'000);
         QCOMPARE(b.run.state.selectedClient(), std::string("billing"));
         QVERIFY(!b.sessions->currentIndex().isValid());
@@ -184,8 +184,8 @@ private slots:
 
     void a_client_that_is_cut_off_goes_to_another_node() {
         Bench b;
-        b.order("client billing at 1,2,3");
-        b.order("client billing: create /a");
+        b.executeCommand("client billing at 1,2,3");
+        b.executeCommand("client billing: create /a");
         b.after(1000);
         b.run.state.selectClient("billing");
         const QString before = b.session("billing", SessionModel::At);
@@ -202,8 +202,8 @@ private slots:
 
     void the_story_of_a_holder_that_is_cut_off_from_all_servers() {
         Bench b;
-        b.order("client billing at 1,2,3");
-        b.order("client billing: create -e -s /a-lock-");
+        b.executeCommand("client billing at 1,2,3");
+        b.executeCommand("client billing: create -e -s /a-lock-");
         b.after(1000);
         const auto* status = b.page.findChild<QLabel*>(u"lockWords"_s);
         QCOMPARE(status->text(), u"billing holds lock /."_s);
@@ -274,13 +274,13 @@ private slots:
 
     void a_broken_connection_names_who_broke_it() {
         Bench b;
-        b.order("client billing at 1");
-        b.order("client billing: create /a");
+        b.executeCommand("client billing at 1");
+        b.executeCommand("client billing: create /a");
         b.after(1000);
         b.run.state.selectClient("billing");
         b.press("faultBreak");
         b.after(1000);
-        b.order("client billing: close");
+        b.executeCommand("client billing: close");
         b.after(1000);
         QStringList ends;
         for (int row = 0; row < b.requests->model()->rowCount(); ++row)
@@ -293,8 +293,8 @@ private slots:
     /// Without its rows, the keyboard would go on to the search, and Space would be typed instead of pausing the run.
     void the_sessions_stay_when_the_leader_crashes() {
         Bench b;
-        b.order("client billing at 1,2,3");
-        b.order("client billing: create /a");
+        b.executeCommand("client billing at 1,2,3");
+        b.executeCommand("client billing: create /a");
         b.after(1000);
         b.press("faultCrash");
         QVERIFY(!b.run.index.leader());
@@ -305,8 +305,8 @@ private slots:
     /// A program of another user has no name that commands know. Its buttons must not act on the client before it.
     void a_client_without_a_name_is_the_one_that_is_hit() {
         Bench b;
-        b.order("client billing at 1");
-        b.order("client billing: create /a");
+        b.executeCommand("client billing at 1");
+        b.executeCommand("client billing: create /a");
         b.after(1000);
         const ConnectionId connection{901};
         const SessionId session{0x77};
@@ -338,8 +338,8 @@ private slots:
             }
         } paints;
         Bench b;
-        b.order("client billing at 1");
-        b.order("client worker at 2");
+        b.executeCommand("client billing at 1");
+        b.executeCommand("client worker at 2");
         b.after(1000);
         b.run.state.selectClient("billing");
         QVERIFY(QTest::qWaitForWindowExposed(&b.page));
@@ -352,9 +352,9 @@ private slots:
     /// There the requests stand that came before what the user looks into.
     void in_the_past_the_shown_moment_is_in_sight_after_a_search() {
         Bench b;
-        b.order("client billing at 1");
+        b.executeCommand("client billing at 1");
         for (int i = 0; i < 60; ++i)
-            b.order("client billing: create /a" + std::to_string(i));
+            b.executeCommand("client billing: create /a" + std::to_string(i));
         b.after(3000);
         auto* search = b.page.findChild<QLineEdit*>(u"requestSearch"_s);
         const auto find = [search](const QString& text) {
@@ -378,8 +378,8 @@ private slots:
     /// The list holds no text, and a search in it does not block the window.
     void a_hundred_thousand_requests_are_searched() {
         Bench b;
-        b.order("client billing at 1");
-        b.order("client billing: create /a");
+        b.executeCommand("client billing at 1");
+        b.executeCommand("client billing: create /a");
         b.after(1000);
         const auto session = b.run.index.live().clients().begin()->second;
         std::uint64_t seq = b.run.index.records().size();

@@ -64,14 +64,14 @@ private slots:
         const QString where = u"client %1, on node %2: "_s;
         const NodeId node = b.outcast();
         const QString client = where.arg(QString::fromStdString(clientNameAt(node, 1))).arg(node.value);
-        b.order("cut minority<->majority");
+        b.executeCommand("cut minority<->majority");
         b.pass(5000);
         b.writer.writeNextAt(node);
         b.pass(5000);
         QCOMPARE(b.cards(), QStringList{client + u"refused: no quorum"_s});
         b.pass(600'000);
         QCOMPARE(b.cards(), QStringList{client + u"refused: no quorum"_s});
-        b.order("heal all");
+        b.executeCommand("heal all");
         b.pass(6000);
         QCOMPARE(b.cards(), QStringList{client + u"was refused: no quorum"_s});
         b.pass(30'000);
@@ -86,7 +86,7 @@ private slots:
         b.pass(1000);
         b.writer.writeNext();
         b.pass(3);  // the request has arrived at node 1
-        b.order("kill 1");
+        b.executeCommand("kill 1");
         b.pass(1);
         QCOMPARE(b.cards(), QStringList{u"you, not connected: outcome unknown"_s});
         b.pass(60'000);
@@ -103,7 +103,7 @@ private slots:
         Bench b;
         b.writer.writeNext();
         b.pass(1000);
-        b.order("freeze 1");
+        b.executeCommand("freeze 1");
         b.writer.writeNext();
         int together = 0;
         for (int i = 0; i < 60; ++i) {
@@ -163,14 +163,14 @@ private slots:
                 out += label->text();
             return out;
         };
-        b.order("kill 5");
+        b.executeCommand("kill 5");
         b.pass(10);
         QCOMPARE(status(), u"Node 5 crashed"_s);
-        b.order("restart 5");
-        b.order("cut 1,2<->3,4,5");
+        b.executeCommand("restart 5");
+        b.executeCommand("cut 1,2<->3,4,5");
         b.pass(10);
         QCOMPARE(status(), u"Active: Partition 3 | 2"_s);
-        b.order("heal 1<->3");  // no sides are left
+        b.executeCommand("heal 1<->3");  // no sides are left
         b.pass(10);
         QCOMPARE(status(), u"2 active fault(s)"_s);
     }

@@ -94,12 +94,12 @@ private slots:
 
     void an_expired_client_is_not_said_to_hold_the_lock() {
         Bench b;
-        b.order("recipe lock /lock");
+        b.executeCommand("recipe lock /lock");
         b.pass(2000);
-        b.order("delay client bob 400ms");
-        b.order("release lock");
+        b.executeCommand("delay client bob 400ms");
+        b.executeCommand("release lock");
         b.pass(1800);  // the response that makes bob the holder is now in flight
-        b.order("expire client bob");
+        b.executeCommand("expire client bob");
         b.pass(1000);
         QStringList titles;
         TraceIndex& index = b.run.index;
@@ -114,8 +114,8 @@ private slots:
     /// A look at the recipes writes nothing into a run that the user works with.
     void a_run_that_is_in_use_is_asked_for() {
         Bench b;
-        b.order("client eve at 1");
-        b.order("client eve: create /a");
+        b.executeCommand("client eve at 1");
+        b.executeCommand("client eve: create /a");
         b.pass(1000);
         b.press("recipe-registry");
         QCOMPARE(b.begun, QStringList{u"recipe lock /lock"_s});  // by itself, when nobody had done anything
@@ -136,7 +136,7 @@ private slots:
     /// The story of the mock: the holder is frozen, loses the lock, wakes up, and is refused.
     void a_frozen_holder_is_refused() {
         Bench b;
-        b.order("recipe lock /lock clients=3");
+        b.executeCommand("recipe lock /lock clients=3");
         b.after(2000);
         b.press("lockFreeze");
         const RecipeScene frozen = b.after(8000);
@@ -154,7 +154,7 @@ private slots:
     /// The old holder runs again before the next one has heard that the lock is free.
     void a_holder_that_wakes_at_once_writes_too_late() {
         Bench b;
-        b.order("recipe lock /lock clients=3");
+        b.executeCommand("recipe lock /lock clients=3");
         b.after(2000);
         b.press("lockFreeze");
         for (int ms = 0; ms < 8000 && b.after(1).cards.front().who == u"ada"_s; ++ms)
@@ -171,7 +171,7 @@ private slots:
 
     void without_its_fence_the_file_takes_the_late_write() {
         Bench b;
-        b.order("recipe lock /lock clients=3");
+        b.executeCommand("recipe lock /lock clients=3");
         b.after(2000);
         b.press("lockFence");
         QCOMPARE(b.lines.last(), u"recipe lock /lock fence=off"_s);
@@ -188,7 +188,7 @@ private slots:
     /// Until its znode is gone, the client that releases the lock looks like the holder.
     void a_release_and_a_crash_do_not_look_like_a_beginner() {
         Bench b;
-        b.order("recipe lock /lock clients=3");
+        b.executeCommand("recipe lock /lock clients=3");
         b.after(2000);
         b.press("lockRelease");
         QCOMPARE(Bench::cards(b.after(1)).first(), u"ada: releasing the lock"_s);
@@ -202,14 +202,14 @@ private slots:
     /// The lock of clients that tell nothing of what they take for true, as those of other programs do.
     void externalClientStaysVisibleAfterLosingLock() {
         Bench b;
-        b.order("client zoe at 1");
-        b.order("client zoe: create /jobs");
-        b.order("client zoe: create -e -s /jobs/zoe-lock- \"zoe\"");
-        b.order("client yan at 2");
+        b.executeCommand("client zoe at 1");
+        b.executeCommand("client zoe: create /jobs");
+        b.executeCommand("client zoe: create -e -s /jobs/zoe-lock- \"zoe\"");
+        b.executeCommand("client yan at 2");
         b.pass(1000);
-        b.order("client yan: create -e -s /jobs/yan-lock- \"yan\"");
+        b.executeCommand("client yan: create -e -s /jobs/yan-lock- \"yan\"");
         b.after(2000);
-        b.order("freeze client zoe");
+        b.executeCommand("freeze client zoe");
         const RecipeScene& lost = b.after(8000);
         QCOMPARE(lost.cards.size(), std::size_t{2});
         QCOMPARE(lost.cards.front().who, u"yan"_s);
@@ -225,11 +225,11 @@ private slots:
 
     void a_holder_that_is_cut_off_stays_in_sight_without_a_queue() {
         Bench b;
-        b.order("client zoe at 1");
-        b.order("client zoe: create /jobs");
-        b.order("client zoe: create -e -s /jobs/zoe-lock- \"zoe\"");
+        b.executeCommand("client zoe at 1");
+        b.executeCommand("client zoe: create /jobs");
+        b.executeCommand("client zoe: create -e -s /jobs/zoe-lock- \"zoe\"");
         b.after(1000);
-        b.order("cut client zoe");
+        b.executeCommand("cut client zoe");
         const RecipeCard cut = b.after(1000).cards.at(0);
         QCOMPARE(cut.state, u"holder, isolated"_s);
         QVERIFY(cut.runsOut && cut.life.value() < 1);
@@ -237,7 +237,7 @@ private slots:
         QCOMPARE(lost.path, u"/jobs"_s);
         QCOMPARE(lost.cards.at(0).look, RecipeCard::Look::Late);
         QCOMPARE(b.run.state.selectedLock(), std::string("/jobs"));
-        b.order("heal all");
+        b.executeCommand("heal all");
         QVERIFY2(b.after(10'000).cards.at(0).state.contains(u"was notified at"_s),
                  qPrintable(b.after(0).cards.at(0).state));
     }
@@ -260,7 +260,7 @@ private slots:
 
     void herdPanelSwitchesWakeMode() {
         Bench b;
-        b.order("recipe lock /lock");
+        b.executeCommand("recipe lock /lock");
         b.after(2000);
         b.press("wakeAll");
         QCOMPARE(b.lines.last(), u"recipe lock /lock wake=all"_s);
@@ -276,11 +276,11 @@ private slots:
     /// A long queue has no card for everybody, but one for the program that the user runs.
     void the_program_of_the_user_is_not_left_out() {
         Bench b;
-        b.order("recipe lock /lock clients=12");
+        b.executeCommand("recipe lock /lock clients=12");
         b.after(2000);
-        b.order("client zoe at 1");
+        b.executeCommand("client zoe at 1");
         b.pass(100);
-        b.order("client zoe: create -e -s /lock/zoe__lock__ zoe");
+        b.executeCommand("client zoe: create -e -s /lock/zoe__lock__ zoe");
         const RecipeScene& scene = b.after(1000);
         QVERIFY(!scene.rests.empty());
         QCOMPARE(scene.cards.back().who, u"zoe"_s);
@@ -304,9 +304,9 @@ private slots:
         Bench b;
         b.page.resize(size);
         b.press("recipe-" + recipe.left(recipe.indexOf(' ')));
-        b.order("recipe " + recipe.toStdString() + " clients=20");
+        b.executeCommand("recipe " + recipe.toStdString() + " clients=20");
         b.after(2000);
-        b.order(recipe.startsWith("registry") ? "freeze client web-1" : "freeze client ada");
+        b.executeCommand(recipe.startsWith("registry") ? "freeze client web-1" : "freeze client ada");
         const RecipeScene scene = b.after(8000);
         const QRectF room({}, b.page.findChild<RecipeCanvas*>()->room());
         std::vector<QRectF> boxes;
@@ -326,7 +326,7 @@ private slots:
         Bench b;
         b.press("recipe-election");
         QCOMPARE(b.begun.last(), u"recipe election /election"_s);
-        b.order("recipe lock /lock clients=2");
+        b.executeCommand("recipe lock /lock clients=2");
         b.press("electionAdd");
         QCOMPARE(Bench::cards(b.after(2000)).first(), u"cem: leader"_s);
         b.press("electionResign");
@@ -364,12 +364,12 @@ private slots:
     void the_registry_of_another_program_appears_by_itself() {
         Bench b;
         b.press("recipe-registry");
-        b.order("client zoe at 1");
-        b.order("client zoe: create /apps");
-        b.order("client zoe: create -e /apps/billing");
-        b.order("client yan at 2");
+        b.executeCommand("client zoe at 1");
+        b.executeCommand("client zoe: create /apps");
+        b.executeCommand("client zoe: create -e /apps/billing");
+        b.executeCommand("client yan at 2");
         b.pass(500);
-        b.order("client yan: ls -w /apps");
+        b.executeCommand("client yan: ls -w /apps");
         QCOMPARE(Bench::cards(b.after(500)),
                  (QStringList{u"billing: registered"_s, u"yan: Up to date with 1 instance(s)."_s}));
         QVERIFY(b.row.findChild<QAbstractButton*>(u"registryAdd"_s)->isEnabled());
@@ -409,22 +409,22 @@ private slots:
     void names_that_are_deleted_do_not_look_alive() {
         Bench b;
         b.press("recipe-names");
-        b.order("client zoe at 1");
-        b.order("client zoe: create /names");
-        b.order("client zoe: create -s /names/zoe-");
-        b.order("client zoe: create -s /names/zoe-");
+        b.executeCommand("client zoe at 1");
+        b.executeCommand("client zoe: create /names");
+        b.executeCommand("client zoe: create -s /names/zoe-");
+        b.executeCommand("client zoe: create -s /names/zoe-");
         b.pass(500);
-        b.order("client zoe: delete /names/zoe-0000000000");
+        b.executeCommand("client zoe: delete /names/zoe-0000000000");
         QCOMPARE(Bench::cards(b.after(500)), (QStringList{u"1: zoe-0000000001"_s, u"0: deleted"_s}));
     }
 
     void an_empty_value_is_said_to_be_empty() {
         Bench b;
         b.press("recipe-config");
-        b.order("recipe config /config clients=2");
+        b.executeCommand("recipe config /config clients=2");
         b.after(2000);
-        b.order("freeze client bob");
-        b.order("recipe config /config value=blue");
+        b.executeCommand("freeze client bob");
+        b.executeCommand("recipe config /config value=blue");
         QCOMPARE(Bench::cards(b.after(1000)).last(), u"bob: still has (empty)"_s);
     }
 
@@ -462,11 +462,11 @@ private slots:
 
     void a_lock_of_two_libraries_warns() {
         Bench b;
-        b.order("recipe lock /lock clients=2");
-        b.order("client zoe at 1");
+        b.executeCommand("recipe lock /lock clients=2");
+        b.executeCommand("client zoe at 1");
         b.after(2000);
         QVERIFY(!b.after(0).warns);
-        b.order("client zoe: create -e -s /lock/_c_1-lock- zoe");
+        b.executeCommand("client zoe: create -e -s /lock/_c_1-lock- zoe");
         const RecipeScene& scene = b.after(500);
         QVERIFY(scene.warns && scene.rule.contains(u"do not exclude each other"_s));
         QCOMPARE(Bench::cards(scene).last(), u"zoe: holds the lock"_s);
@@ -485,10 +485,10 @@ private slots:
 
     void another_lock_can_be_chosen() {
         Bench b;
-        b.order("recipe lock /lock");
-        b.order("client zoe at 1");
-        b.order("client zoe: create /jobs");
-        b.order("client zoe: create -e -s /jobs/zoe-lock- \"zoe\"");
+        b.executeCommand("recipe lock /lock");
+        b.executeCommand("client zoe at 1");
+        b.executeCommand("client zoe: create /jobs");
+        b.executeCommand("client zoe: create -e -s /jobs/zoe-lock- \"zoe\"");
         b.after(3000);
         auto* box = b.page.findChild<QComboBox*>(u"recipePaths"_s);
         QVERIFY(box->isVisible());

@@ -622,14 +622,14 @@ private slots:
         collector.ownClient("bob", One, 4000);
         for (std::uint16_t port = 4000; port <= 4001; ++port)
             process.says(2, Event{trace::ClientConnected{clientName(port, 7), true}});
-        const auto order = [&](std::int64_t ms) {
+        const auto issueCommand = [&](std::int64_t ms) {
             collector.ownRequest("bob", collector.note(at(ms), {}, {Event{trace::CommandIssued{}}, nullptr, "client"}));
         };
-        order(3);
+        issueCommand(3);
         for (std::uint16_t port = 4000; port <= 4001; ++port)
             process.says(4, Event{trace::ClientCall{clientName(port, 7), SessionId{7}, 1, 5, {}}});
-        order(5);
-        order(7);
+        issueCommand(5);
+        issueCommand(7);
         process.says(6, Event{trace::ClientCall{clientName(4000, 7), SessionId{7}, 2, 5, {}}});
         process.says(8, Event{trace::ClientCall{clientName(4000, 7), SessionId{7}, 3, 5, {}}});
         tell(collector, One, process);
@@ -671,7 +671,7 @@ private slots:
     }
 
     /// A command is the cause of the expiry that it orders, but not of one by a timer.
-    void commandsCauseTheExpiriesThatTheyOrder() {
+    void commandsCauseRequestedExpiries() {
         Collector collector(Origin);
         Process process(One);
         process.starts(1);

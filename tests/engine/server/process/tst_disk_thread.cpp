@@ -57,13 +57,13 @@ public:
             m_heard.notify_all();
         };
         m_thread = std::make_unique<DiskThread>(std::move(directory), std::move(store), std::move(reports));
-        order(zab::SaveAcceptedEpoch{Epoch{1}});
+        submit(zab::SaveAcceptedEpoch{Epoch{1}});
     }
 
     std::uint64_t ordered() const { return m_last; }
-    void order(zab::DurableOp op) {
+    void submit(zab::DurableOp op) {
         std::vector<zab::Persist> persists{{++m_last, std::move(op)}};
-        m_thread->order(persists);
+        m_thread->submit(persists);
     }
     void append(std::size_t bytes = 10) {
         tree::Txn txn;
@@ -72,7 +72,7 @@ public:
         body.path = "/a";
         body.data = tree::Data(std::string(bytes, 'x'));
         txn.body = body;
-        order(zab::AppendTxn{std::make_shared<const tree::Txn>(txn)});
+        submit(zab::AppendTxn{std::make_shared<const tree::Txn>(txn)});
     }
     /// Waits until all operations are reported durable. Returns false if that takes more than 20 seconds.
     bool heardOfAll() {
@@ -171,7 +171,7 @@ private slots:
         for (std::uint64_t i = 1; i <= Txns; ++i) {
             disk.append(i % 7 == 0 ? 5000 : 10);
             if (i % 3 == 0) QVERIFY(disk.heardOfAll());
-            if (i % 50 == 0) disk.order(zab::SaveCurrentEpoch{Epoch{1}});
+            if (i % 50 == 0) disk.submit(zab::SaveCurrentEpoch{Epoch{1}});
         }
         disk.end();
         QCOMPARE(disk.failures(), std::size_t{0});
@@ -190,18 +190,18 @@ private slots:
         constexpr int Many = 20;
         const QTemporaryDir folder;
         Disk disk(folder, true);
-        const auto orderMany = [&] {
+        const auto submitMany = [&] {
             for (int i = 0; i < Many; ++i)
                 disk.append();
         };
-        orderMany();
+        submitMany();
         QVERIFY(disk.heardOfAll());
         disk.append();
         QVERIFY(disk.heardOfAll());
-        orderMany();
-        disk.order(zab::SaveCurrentEpoch{Epoch{1}});
+        submitMany();
+        disk.submit(zab::SaveCurrentEpoch{Epoch{1}});
         QVERIFY(disk.heardOfAll());
-        orderMany();
+        submitMany();
         QVERIFY(disk.heardOfAll());
         disk.append();
         disk.end();

@@ -528,7 +528,7 @@ private slots:
         found.store.serveAlone(true);
         tree::Tree tree = replayed(found.state);
         std::uint64_t id = 0;
-        const auto order = [&](const zab::DurableOp& op) {
+        const auto submit = [&](const zab::DurableOp& op) {
             const zab::Persist persist{++id, op};
             const storage::Steps steps = found.store.write({&persist, 1});
             for (const storage::Step& step : steps)
@@ -541,10 +541,10 @@ private slots:
             txn.zxid = Zxid::of(Epoch{2}, counter);
             txn.body = std::move(body);
             tree.apply(txn);
-            order(zab::AppendTxn{std::make_shared<const tree::Txn>(txn)});
+            submit(zab::AppendTxn{std::make_shared<const tree::Txn>(txn)});
         };
-        order(zab::SaveAcceptedEpoch{Epoch{2}});
-        order(zab::SaveCurrentEpoch{Epoch{2}});
+        submit(zab::SaveAcceptedEpoch{Epoch{2}});
+        submit(zab::SaveCurrentEpoch{Epoch{2}});
         append(1, tree::CreateSessionTxn{4000});
         append(2, tree::ErrorTxn{tree::ErrorCode::NoNode});
         QVERIFY(found.store.roll({tree, nullptr}).empty());
@@ -616,16 +616,16 @@ private:
         machine.dieAfter(Ever);
         storage::Recovered found = storage::recover({}).value();
         machine.carryOut(found.repairs);
-        const auto order = [&](const zab::DurableOp& op) {
+        const auto submit = [&](const zab::DurableOp& op) {
             const zab::Persist persist{1, op};
             machine.carryOut(found.store.write({&persist, 1}));
         };
-        order(zab::SaveAcceptedEpoch{Epoch{1}});
+        submit(zab::SaveAcceptedEpoch{Epoch{1}});
         for (const std::uint32_t counter : counters) {
             tree::Txn txn;
             txn.zxid = Zxid::of(Epoch{1}, counter);
             txn.body = tree::ErrorTxn{tree::ErrorCode::NoNode};
-            order(zab::AppendTxn{std::make_shared<const tree::Txn>(txn)});
+            submit(zab::AppendTxn{std::make_shared<const tree::Txn>(txn)});
         }
         return machine.read();
     }

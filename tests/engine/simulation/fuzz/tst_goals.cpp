@@ -47,7 +47,7 @@ class TestGoals : public QObject {
     Q_OBJECT
 
 private slots:
-    void theListIsWholeAndInOrder() {
+    void goalsAreNumberedConsecutively() {
         QCOMPARE(goals().size(), std::size_t{45});
         for (std::size_t i = 0; i < goals().size(); ++i)
             QCOMPARE(goals()[i].number, static_cast<int>(i) + 1);

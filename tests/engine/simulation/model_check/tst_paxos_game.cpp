@@ -22,7 +22,7 @@ public:
         follow();
     }
 
-    bool order(const std::string& text) {
+    bool execute(const std::string& text) {
         const bool isDone = m_simulator.execute(command::parse(text).value(), trace::CommandSource::User).ok();
         m_simulator.runUntil(m_simulator.now());
         m_simulator.settle();
@@ -35,12 +35,12 @@ public:
         const std::string proposer = "P" + std::to_string(rng.between(1, 2));
         const std::string acceptor =
             "A" + std::to_string(rng.between(1, m_simulator.config().paxos.rules.acceptors.size()));
-        if (rng.chance(1, 12)) order("propose " + proposer + " " + Values[rng.below(3)]);
+        if (rng.chance(1, 12)) execute("propose " + proposer + " " + Values[rng.below(3)]);
         if (rng.chance(1, 40))
-            order((rng.chance(1, 2) ? "kill " : "restart ") + (rng.chance(1, 2) ? proposer : acceptor));
+            execute((rng.chance(1, 2) ? "kill " : "restart ") + (rng.chance(1, 2) ? proposer : acceptor));
         if (m_underWay.empty()) return;
         const auto letter = std::next(m_underWay.begin(), static_cast<std::ptrdiff_t>(rng.below(m_underWay.size())));
-        order((rng.chance(1, 5) ? "drop " : "deliver ") + letter->second + " sent=" + std::to_string(letter->first));
+        execute((rng.chance(1, 5) ? "drop " : "deliver ") + letter->second + " sent=" + std::to_string(letter->first));
     }
     const std::set<std::string>& chosen() const { return m_chosen; }
 
@@ -97,7 +97,7 @@ private slots:
         int left = moves;
         for (auto way = table.coach.way(); !way.empty(); way = table.coach.way()) {
             QCOMPARE(int(way.size()), left);
-            QVERIFY2(table.order(way.front().command), way.front().command.c_str());
+            QVERIFY2(table.execute(way.front().command), way.front().command.c_str());
             if (way.front().kind != PaxosMove::Kind::Crash) --left;  // a crash and the start after it are one move
         }
         QCOMPARE(left, 0);
@@ -150,7 +150,7 @@ private slots:
             auto way = table.coach.way();
             if (way.empty() && table.chosen().size() < 2) ++lost;
             for (int moves = 0; !way.empty(); way = table.coach.way()) {
-                QVERIFY2(table.order(way.front().command), (std::to_string(seed) + way.front().command).c_str());
+                QVERIFY2(table.execute(way.front().command), (std::to_string(seed) + way.front().command).c_str());
                 QVERIFY(++moves < 60);
                 if (way.size() == 1 && way.front().kind != PaxosMove::Kind::Crash) QCOMPARE(table.chosen().size(), 2U);
             }

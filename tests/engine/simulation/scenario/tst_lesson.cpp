@@ -38,7 +38,7 @@ void give(Runner& runner, const std::string& text) {
     const auto response = runner.simulator().execute(*command, trace::CommandSource::User);
     if (!response) qFatal("%s", response.error().message().c_str());
     runner.collect();
-    runner.noteDeed(meant);
+    runner.onUserCommand(meant);
 }
 
 }  // namespace

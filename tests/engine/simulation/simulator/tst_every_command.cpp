@@ -12,7 +12,7 @@ using namespace qs::sim;
 
 namespace {
 
-Result<Text> order(Simulator& simulator, const std::string& line) {
+Result<Text> execute(Simulator& simulator, const std::string& line) {
     const auto command = command::parse(line);
     if (!command) qFatal("%s: %s", line.c_str(), command.error().message().c_str());
     return simulator.execute(*command, trace::CommandSource::User);
@@ -123,19 +123,19 @@ private slots:
         config.observers = 1;
         Simulator simulator(config);
         simulator.runUntil(VirtualTime::ofMs(2000));
-        QVERIFY(simulator.leader() == NodeId{3} && order(simulator, "client a at 2").ok());
+        QVERIFY(simulator.leader() == NodeId{3} && execute(simulator, "client a at 2").ok());
         simulator.runUntil(VirtualTime::ofMs(3000));
         for (const QString& line : before.split(u'\n', Qt::SkipEmptyParts)) {
-            const auto response = order(simulator, line.toStdString());
+            const auto response = execute(simulator, line.toStdString());
             QVERIFY2(response.ok(), response ? "" : response.error().message().c_str());
             simulator.runUntil(simulator.now() + VirtualTime::ofMs(100));
         }
         // A write shows what becomes of messages and disks from here on.
         Simulator without(simulator);
-        const auto response = order(simulator, words.toStdString());
+        const auto response = execute(simulator, words.toStdString());
         QVERIFY2(response.ok(), response ? "" : response.error().message().c_str());
         for (Simulator* each : {&simulator, &without})
-            QVERIFY(order(*each, "client a: create /a").ok());
+            QVERIFY(execute(*each, "client a: create /a").ok());
         const VirtualTime end = simulator.now() + VirtualTime::ofMs(5000);
         QVERIFY(eventsOf(simulator, end) != eventsOf(without, end));
     }
@@ -174,7 +174,7 @@ private slots:
         QFETCH(QString, words);
         Simulator simulator{SimulatorConfig{}};
         simulator.runUntil(VirtualTime::ofMs(2000));
-        QVERIFY(!order(simulator, words.toStdString()).ok());
+        QVERIFY(!execute(simulator, words.toStdString()).ok());
     }
 
     /// A client that closes its session takes no more requests, even before the answer.
@@ -182,9 +182,9 @@ private slots:
         Simulator simulator{SimulatorConfig{}};
         simulator.runUntil(VirtualTime::ofMs(2000));
         for (const char* words : {"client a at 2", "client a: create /a", "client a: close"})
-            QVERIFY(order(simulator, words).ok());
-        QVERIFY(!order(simulator, "client a at 2").ok());
-        QVERIFY(!order(simulator, "client a: create /b").ok());
+            QVERIFY(execute(simulator, words).ok());
+        QVERIFY(!execute(simulator, "client a at 2").ok());
+        QVERIFY(!execute(simulator, "client a: create /b").ok());
     }
 
     /// A disk keeps its faults when it gets another one.
@@ -193,7 +193,7 @@ private slots:
             Simulator simulator{SimulatorConfig{}};
             simulator.runUntil(VirtualTime::ofMs(2000));
             for (const char* words : {"disk 1 full", second, "client a at 2", "client a: create /a"})
-                QVERIFY(order(simulator, words).ok());
+                QVERIFY(execute(simulator, words).ok());
             simulator.runUntil(VirtualTime::ofMs(4000));
             QVERIFY2(!simulator.alive(NodeId{1}), second);
         }
@@ -204,7 +204,7 @@ private slots:
         config.protocol = Protocol::Paxos;
         Simulator simulator(config);
         Simulator without(simulator);
-        QVERIFY(order(simulator, "propose P1 tea").ok());
+        QVERIFY(execute(simulator, "propose P1 tea").ok());
         const VirtualTime end = VirtualTime::ofMs(1000);
         QVERIFY(eventsOf(simulator, end) != eventsOf(without, end));
     }

@@ -69,24 +69,24 @@ class TestRecipeClients : public QObject {
 private slots:
     void a_registry_forgets_a_crashed_service_after_its_timeout() {
         Bench b;
-        b.order("recipe registry /services");
+        b.executeCommand("recipe registry /services");
         QCOMPARE(b.known("web-1", 2000), u"orders-1 orders-2 orders-3"_s);
         QCOMPARE(b.known("web-2"), u"orders-1 orders-2 orders-3"_s);
-        b.order("kill client orders-2");
+        b.executeCommand("kill client orders-2");
         QCOMPARE(b.known("web-1", 2000), u"orders-1 orders-2 orders-3"_s);
         QCOMPARE(b.known("web-1", 5000), u"orders-1 orders-3"_s);
-        b.order("recipe registry /services clients=6");
+        b.executeCommand("recipe registry /services clients=6");
         QCOMPARE(b.known("web-2", 1000), u"orders-1 orders-3 orders-4 orders-5"_s);
-        b.order("recipe registry /services clients=4");
+        b.executeCommand("recipe registry /services clients=4");
         QCOMPARE(b.known("web-2", 1000), u"orders-1 orders-3"_s);
     }
 
     void a_deleted_entry_comes_back() {
         Bench b;
-        b.order("recipe registry /services");
+        b.executeCommand("recipe registry /services");
         b.pass(2000);
-        b.order("client zoe at 1");
-        b.order("client zoe: delete /services/orders-1");
+        b.executeCommand("client zoe at 1");
+        b.executeCommand("client zoe: delete /services/orders-1");
         QCOMPARE(b.known("web-1", 1000), u"orders-1 orders-2 orders-3"_s);
         QVERIFY(b.learned["web-1"].size() > 1);
     }
@@ -94,11 +94,11 @@ private slots:
     /// The entry of a session that the ensemble has not ended yet, as a new leader may find one.
     void an_entry_of_another_session_is_replaced() {
         Bench b;
-        b.order("client zoe at 1");
-        b.order("client zoe: create /services");
-        b.order("client zoe: create -e /services/orders-1 old");
+        b.executeCommand("client zoe at 1");
+        b.executeCommand("client zoe: create /services");
+        b.executeCommand("client zoe: create -e /services/orders-1 old");
         b.pass(500);
-        b.order("recipe registry /services");
+        b.executeCommand("recipe registry /services");
         b.pass(2000);
         QCOMPARE(*b.znode("/services/orders-1").data, std::string_view("10.0.0.1:8080"));
     }
@@ -106,14 +106,14 @@ private slots:
     /// A watch tells that something changed, not what, and only once.
     void a_reader_that_stands_still_misses_values() {
         Bench b;
-        b.order("recipe config /config value=blue");
+        b.executeCommand("recipe config /config value=blue");
         QCOMPARE(b.known("bob", 2000), u"blue"_s);
-        b.order("freeze client bob");
+        b.executeCommand("freeze client bob");
         for (const char* value : {"red", "green", "white"})
-            b.order(std::string("recipe config /config value=") + value);
+            b.executeCommand(std::string("recipe config /config value=") + value);
         b.pass(1000);
         QCOMPARE(b.znode("/config").version, 4);
-        b.order("thaw client bob");
+        b.executeCommand("thaw client bob");
         for (const char* reader : {"bob", "cem", "dan"})
             QCOMPARE(b.known(reader, 500), u"white"_s);
         QVERIFY(std::ranges::find(b.learned["bob"], "green") == b.learned["bob"].end());
@@ -123,20 +123,20 @@ private slots:
     /// Somebody else sets the value. The publisher has not seen that, so its next value is refused at first.
     void a_publisher_replaces_what_it_has_seen() {
         Bench b;
-        b.order("recipe config /config value=blue");
-        b.order("client zoe at 1");
+        b.executeCommand("recipe config /config value=blue");
+        b.executeCommand("client zoe at 1");
         b.pass(2000);
-        b.order("client zoe: set /config other");
+        b.executeCommand("client zoe: set /config other");
         QCOMPARE(b.known("bob", 500), u"other"_s);
-        b.order("recipe config /config value=red");
+        b.executeCommand("recipe config /config value=red");
         QCOMPARE(b.known("bob", 500), u"red"_s);
         QCOMPARE(b.znode("/config").version, 3);
     }
 
     void an_election_is_won_by_the_next_in_line() {
         Bench b;
-        b.order("recipe election /election clients=3");
-        b.order("recipe lock /lock clients=2");
+        b.executeCommand("recipe election /election clients=3");
+        b.executeCommand("recipe lock /lock clients=2");
         const auto leaders = [&] {
             QStringList out;
             for (const auto& each : b.events<trace::LockBelieved>())
@@ -148,10 +148,10 @@ private slots:
         QCOMPARE(leaders(), QStringList("ada"));
         QCOMPARE(b.simulator.lockHolder(), std::string("dan"));
         QVERIFY(!b.tryTo("release client bob").ok());
-        b.order("release client ada");
+        b.executeCommand("release client ada");
         b.pass(1000);
         QCOMPARE(leaders(), QStringList("bob"));
-        b.order("kill client bob");
+        b.executeCommand("kill client bob");
         b.pass(7000);
         QCOMPARE(leaders(), QStringList("cem"));
     }
@@ -172,8 +172,8 @@ private slots:
         QFETCH(QString, client);
         for (int bytes = 1; bytes < 900; bytes += 9) {
             Bench b;
-            b.order("recipe " + recipe.toStdString());
-            b.order("reset client " + client.toStdString() + " after " + std::to_string(bytes));
+            b.executeCommand("recipe " + recipe.toStdString());
+            b.executeCommand("reset client " + client.toStdString() + " after " + std::to_string(bytes));
             b.pass(8000);
             b.listen();
             const QByteArray at = QByteArray::number(bytes);
@@ -193,7 +193,7 @@ private slots:
     void no_name_is_given_twice_whatever_happens() {
         for (std::uint64_t seed = 1; seed <= 8; ++seed) {
             Bench b;
-            b.order("recipe names /names each=20");
+            b.executeCommand("recipe names /names each=20");
             harass(b, seed);
             std::set<std::string> numbers;
             for (const auto& [client, names] : b.learned) {
@@ -208,10 +208,10 @@ private slots:
     void all_agree_after_the_faults() {
         for (std::uint64_t seed = 1; seed <= 8; ++seed) {
             Bench b;
-            b.order("recipe config /config value=blue");  // ada to dan
-            b.order("recipe registry /services");         // eve to ida, jan
+            b.executeCommand("recipe config /config value=blue");  // ada to dan
+            b.executeCommand("recipe registry /services");         // eve to ida, jan
             b.pass(static_cast<int>(seed) * 30);
-            b.order("recipe config /config value=red");
+            b.executeCommand("recipe config /config value=red");
             harass(b, seed);
             for (const char* reader : {"bob", "cem", "dan"})
                 QCOMPARE(b.known(reader), u"red"_s);

@@ -43,12 +43,12 @@ private slots:
         QFETCH(QString, wake);
         QFETCH(int, woken);
         Bench b;
-        b.order("recipe lock /lock clients=50 wake=" + wake.toStdString());
+        b.executeCommand("recipe lock /lock clients=50 wake=" + wake.toStdString());
         b.pass(5000);
         QCOMPARE(b.queue().size(), 50);
         QCOMPARE(b.taker(b.events<trace::LockBelieved>()), std::string("ada"));
         for (int release = 0; release < 3; ++release) {
-            b.order("release lock");
+            b.executeCommand("release lock");
             b.pass(2000);
             QCOMPARE(static_cast<int>(b.events<trace::WatchFired>().size()), woken);
             QCOMPARE(b.queue().size(), 50);
@@ -58,13 +58,13 @@ private slots:
     /// Clients that wait already watch another znode from then on, and no watch of theirs stays behind.
     void the_herd_can_be_switched_on_and_off() {
         Bench b;
-        b.order("recipe lock /lock clients=10");
+        b.executeCommand("recipe lock /lock clients=10");
         b.pass(2000);
         for (const auto& [wake, woken] : {std::pair("all", 9), std::pair("next", 1)}) {
-            b.order(std::string("recipe lock /lock wake=") + wake);
+            b.executeCommand(std::string("recipe lock /lock wake=") + wake);
             b.pass(1000);
             b.events<trace::WatchFired>();
-            b.order("release lock");
+            b.executeCommand("release lock");
             b.pass(1000);
             QCOMPARE(static_cast<int>(b.events<trace::WatchFired>().size()), woken);
         }
@@ -78,13 +78,13 @@ private slots:
     void a_holder_that_was_frozen_writes_too_late() {
         QFETCH(bool, hasFence);
         Bench b;
-        b.order(std::string("recipe lock /lock clients=3 fence=") + (hasFence ? "on" : "off"));
+        b.executeCommand(std::string("recipe lock /lock clients=3 fence=") + (hasFence ? "on" : "off"));
         b.pass(2000);
         QCOMPARE(b.taker(b.events<trace::LockBelieved>()), std::string("ada"));
-        b.order("freeze holder");
+        b.executeCommand("freeze holder");
         b.pass(10'000);
         QCOMPARE(b.taker(b.events<trace::LockBelieved>()), std::string("bob"));
-        b.order("thaw client ada");
+        b.executeCommand("thaw client ada");
         const auto written = b.events<trace::FileWritten>();
         QCOMPARE(written.size(), std::size_t{1});
         QCOMPARE(b.simulator.tables().text(written[0].client), std::string("ada"));
@@ -97,12 +97,12 @@ private slots:
 
     void a_short_freeze_costs_nothing() {
         Bench b;
-        b.order("recipe lock /lock clients=2");
+        b.executeCommand("recipe lock /lock clients=2");
         b.pass(2000);
-        b.order("freeze holder");
+        b.executeCommand("freeze holder");
         b.pass(1500);
         b.events<trace::FileWritten>();
-        b.order("thaw client ada");
+        b.executeCommand("thaw client ada");
         b.pass(3000);
         const auto written = b.events<trace::FileWritten>();
         QCOMPARE(written.size(), std::size_t{4});
@@ -112,9 +112,9 @@ private slots:
     /// The session of a client that crashed holds the lock until it expires.
     void a_crashed_holder_is_followed_by_the_next() {
         Bench b;
-        b.order("recipe lock /lock clients=3");
+        b.executeCommand("recipe lock /lock clients=3");
         b.pass(2000);
-        b.order("kill holder");
+        b.executeCommand("kill holder");
         b.pass(3000);
         QCOMPARE(b.queue().size(), 3);
         b.events<trace::LockBelieved>();
@@ -122,16 +122,16 @@ private slots:
         QCOMPARE(b.queue().size(), 2);
         QCOMPARE(b.taker(b.events<trace::LockBelieved>()), std::string("bob"));
         QVERIFY(!b.tryTo("thaw client ada").ok());
-        b.order("recipe lock /lock clients=3");
+        b.executeCommand("recipe lock /lock clients=3");
         b.pass(1000);
         QVERIFY(b.queue().last().startsWith("dan__lock__"));
     }
 
     void clients_that_are_not_wanted_leave() {
         Bench b;
-        b.order("recipe lock /lock clients=5");
+        b.executeCommand("recipe lock /lock clients=5");
         b.pass(2000);
-        b.order("recipe lock /lock clients=2");
+        b.executeCommand("recipe lock /lock clients=2");
         b.pass(1000);
         QCOMPARE(b.queue().size(), 2);
         QVERIFY(!b.tryTo("recipe lock /lock clients=2").ok());
@@ -144,14 +144,14 @@ private slots:
     void lostResponseLeavesNoOrphan() {
         for (int bytes = 1; bytes < 900; bytes += 9) {
             Bench b;
-            b.order("recipe lock /lock clients=3");
-            b.order("reset client ada after " + std::to_string(bytes));
+            b.executeCommand("recipe lock /lock clients=3");
+            b.executeCommand("reset client ada after " + std::to_string(bytes));
             b.pass(8000);
             QVERIFY2(b.queue().size() == 3, qPrintable(QString("%1: %2").arg(bytes).arg(b.queue().join(u' '))));
             b.events<trace::LockBelieved>();
             std::set<std::string> takers;
             for (int release = 0; release < 3; ++release) {
-                b.order("release lock");
+                b.executeCommand("release lock");
                 b.pass(1000);
                 takers.insert(b.taker(b.events<trace::LockBelieved>()));
             }
@@ -162,12 +162,12 @@ private slots:
     /// A client that may not read the queue leaves it, so that its place blocks nobody.
     void a_client_without_permission_leaves() {
         Bench b;
-        b.order("recipe lock /lock clients=3");
-        b.order("client zoe at 1");
+        b.executeCommand("recipe lock /lock clients=3");
+        b.executeCommand("client zoe at 1");
         b.pass(2000);
-        b.order("client zoe: setacl /lock world:anyone:cd");
+        b.executeCommand("client zoe: setacl /lock world:anyone:cd");
         b.pass(1000);
-        b.order("release lock");
+        b.executeCommand("release lock");
         b.pass(1000);
         QCOMPARE(b.queue(), QStringList());
     }
@@ -177,7 +177,7 @@ private slots:
     void one_client_holds_at_a_time() {
         for (std::uint64_t seed = 1; seed <= 12; ++seed) {
             Bench b;
-            b.order("recipe lock /lock clients=5 fence=off");
+            b.executeCommand("recipe lock /lock clients=5 fence=off");
             const char* faults[] = {"kill leader",
                                     "release lock",
                                     "restart all",
@@ -218,13 +218,13 @@ private slots:
     /// An ephemeral znode has no children, so no client can queue there, and each gives up.
     void a_lock_that_all_have_left_is_free_for_others() {
         Bench b;
-        b.order("client x at 1");
-        b.order("client x: create -e /l 1");
+        b.executeCommand("client x at 1");
+        b.executeCommand("client x: create -e /l 1");
         b.pass(500);
-        b.order("recipe lock /l");
+        b.executeCommand("recipe lock /l");
         b.pass(2000);
         QCOMPARE(b.events<trace::RecipeChanged>().back().clients, 0U);
-        b.order("recipe lock /lock");
+        b.executeCommand("recipe lock /lock");
         b.pass(2000);
         QCOMPARE(b.queue().size(), 4);
     }

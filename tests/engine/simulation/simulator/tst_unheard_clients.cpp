@@ -11,7 +11,7 @@ using namespace qs::sim;
 
 namespace {
 
-void order(Simulator& simulator, const char* line) {
+void execute(Simulator& simulator, const char* line) {
     const auto response = simulator.execute(command::parse(line).value(), trace::CommandSource::Scenario);
     if (!response) qFatal("%s: %s", line, response.error().message().c_str());
 }
@@ -29,13 +29,13 @@ private slots:
     void aCrashResetsTheConnectionAtOnce() {
         Simulator simulator{SimulatorConfig{}};
         simulator.runUntil(VirtualTime::ofMs(2000));
-        order(simulator, "freeze 1");
-        order(simulator, "conn 1 open 1");
-        order(simulator, "conn 1 send 72756f6b");
+        execute(simulator, "freeze 1");
+        execute(simulator, "conn 1 open 1");
+        execute(simulator, "conn 1 send 72756f6b");
         simulator.runUntil(VirtualTime::ofMs(3000));
         QVERIFY(!isClosed(simulator));
-        order(simulator, "kill 1");
-        order(simulator, "restart 1");
+        execute(simulator, "kill 1");
+        execute(simulator, "restart 1");
         QVERIFY(isClosed(simulator));
     }
 
@@ -43,23 +43,23 @@ private slots:
     void aPowerFailureShowsWithTheNextBytes() {
         Simulator simulator{SimulatorConfig{}};
         simulator.runUntil(VirtualTime::ofMs(2000));
-        order(simulator, "freeze 1");
-        order(simulator, "conn 1 open 1");
-        order(simulator, "poweroff 1");
-        order(simulator, "restart 1");
+        execute(simulator, "freeze 1");
+        execute(simulator, "conn 1 open 1");
+        execute(simulator, "poweroff 1");
+        execute(simulator, "restart 1");
         QVERIFY(!isClosed(simulator));
-        order(simulator, "conn 1 send 72756f6b");
+        execute(simulator, "conn 1 send 72756f6b");
         QVERIFY(isClosed(simulator));
     }
 
     void simulatedClientFailsOver() {
         Simulator simulator{SimulatorConfig{}};
         simulator.runUntil(VirtualTime::ofMs(2000));
-        order(simulator, "freeze 1");
-        order(simulator, "client a at 1,2");
+        execute(simulator, "freeze 1");
+        execute(simulator, "client a at 1,2");
         simulator.runUntil(VirtualTime::ofMs(2100));
-        order(simulator, "kill 1");
-        order(simulator, "client a: create /a");
+        execute(simulator, "kill 1");
+        execute(simulator, "client a: create /a");
         simulator.runUntil(VirtualTime::ofMs(2600));
         QCOMPARE(simulator.takeClientResponses().size(), std::size_t{1});
     }

@@ -256,7 +256,7 @@ private slots:
     }
 
     /// Against a comparison of parents and names, with names on both sides of the length where the search changes.
-    void pathsAreInTheOrderOfParentAndName() {
+    void ordersPathsByParentThenName() {
         Rng rng(1);
         std::vector<std::string> paths{""};
         for (int i = 0; i < 300; ++i) {

@@ -17,11 +17,11 @@ private slots:
     void the_bar_of_a_holder_that_is_not_told_lies_beside_that_of_the_next() {
         RunFixture b;
         for (const std::string name : {"zoe", "yan"}) {
-            b.order("client " + name + " at 1");
-            b.order("client " + name + ": create -e -s /x-lock-");
+            b.executeCommand("client " + name + " at 1");
+            b.executeCommand("client " + name + ": create -e -s /x-lock-");
             b.pass(1000);
         }
-        b.order("cut client zoe");
+        b.executeCommand("cut client zoe");
         b.pass(30'000);
         BandIndex band(b.run.index.records(), b.run.index.intervals(), b.run.index.membership());
         const auto bars = [&](const std::string& path) {
@@ -34,7 +34,7 @@ private slots:
         QVERIFY(!untold[0].isWrong && untold[1].isWrong && !untold[2].isWrong);
         QVERIFY(untold[1].lane == untold[0].lane && untold[2].lane != untold[1].lane);
         QCOMPARE(untold[1].right, untold[2].right);
-        b.order("heal all");
+        b.executeCommand("heal all");
         b.pass(30'000);
         const std::vector<HolderBar> told = bars("/");
         QCOMPARE(told.size(), std::size_t{3});

@@ -57,7 +57,7 @@ struct Bench {
         simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis));
         index.append(simulator.takeBatch());
     }
-    void order(const std::string& text) {
+    void execute(const std::string& text) {
         const auto result = simulator.execute(command::parse(text).value(), trace::CommandSource::User);
         if (!result) qFatal("%s", text.c_str());
         pass(300);
@@ -78,7 +78,7 @@ private slots:
         paxos.protocol = Protocol::Paxos;
         paxos.paxos.rules = PaxosRules::apart(2, 3, 1);
         Bench b(paxos);
-        b.order("propose P1 tea");
+        b.execute("propose P1 tea");
         const auto chosen = std::ranges::find(b.stops(), Kind::Decided, &BandStop::kind);
         QVERIFY(chosen != b.stops().end());
         const QPoint at = b.pointOf(*chosen);
@@ -148,7 +148,7 @@ private slots:
         QVERIFY(reigns[1].until.isNever() && reigns[2].until.isNever());
         QVERIFY(b.stops()[reigns[1].stop].at == b.stops()[reigns[2].stop].at);
         QVERIFY(b.stops()[reigns[2].stop].x - b.stops()[reigns[1].stop].x > 20);
-        b.order("release all");
+        b.execute("release all");
         b.pass(3000);
         QVERIFY(!reigns[1].until.isNever());
     }
@@ -157,12 +157,12 @@ private slots:
         Bench b;
         const NodeId first = b.simulator.leader();
         QVERIFY(b.band.band().reigns().back().leader == first);
-        b.order("client x at all");
+        b.execute("client x at all");
         QCOMPARE(b.count(Kind::Decided), 0);  // a session is no change of znodes
-        b.order("client x: create /hello a");
-        b.order("client x: set /hello b");
+        b.execute("client x: create /hello a");
+        b.execute("client x: set /hello b");
         QCOMPARE(b.count(Kind::Decided), 2);
-        b.order("kill leader");
+        b.execute("kill leader");
         b.pass(5000);
         const auto& reigns = b.band.band().reigns();
         QVERIFY(reigns.back().leader == b.simulator.leader());
@@ -176,18 +176,18 @@ private slots:
     /// One cut is one mark, whatever the number of links.
     void aSplitIsOneMarkAndKnowsItsSides() {
         Bench b;
-        b.order("cut 1,2<->3,4,5");
+        b.execute("cut 1,2<->3,4,5");
         QCOMPARE(b.count(Kind::Fault), 1);
         QCOMPARE(b.stops().back().sides, (std::vector{3, 2}));
-        b.order("heal all");
+        b.execute("heal all");
         QCOMPARE(b.count(Kind::Mended), 1);
     }
 
     /// A mark tells of one kind of fault, so two commands at one moment make two marks, each with room for its words.
     void faultsOfDifferentKindsAreMarksOfTheirOwn() {
         Bench b;
-        for (const char* order : {"kill 4", "cut 1,2<->3,4,5"})
-            QVERIFY(b.simulator.execute(command::parse(order).value(), trace::CommandSource::User).ok());
+        for (const char* commandText : {"kill 4", "cut 1,2<->3,4,5"})
+            QVERIFY(b.simulator.execute(command::parse(commandText).value(), trace::CommandSource::User).ok());
         b.pass(10);
         QCOMPARE(b.count(Kind::Fault), 2);
         const BandStop& cut = b.stops().back();
@@ -200,29 +200,29 @@ private slots:
     /// A film holds messages to show one after the other. That is no part of its story.
     void messagesThatAFilmHoldsAreNoFault() {
         Bench b;
-        for (const char* order : {"hold PROPOSAL leader->followers", "release all"}) {
-            QVERIFY(b.simulator.execute(command::parse(order).value(), trace::CommandSource::Scenario).ok());
+        for (const char* commandText : {"hold PROPOSAL leader->followers", "release all"}) {
+            QVERIFY(b.simulator.execute(command::parse(commandText).value(), trace::CommandSource::Scenario).ok());
             b.pass(300);
         }
         QCOMPARE(b.count(Kind::Fault) + b.count(Kind::Mended), 0);
-        b.order("hold ACK 1->leader");
+        b.execute("hold ACK 1->leader");
         QCOMPARE(b.count(Kind::Fault), 1);
     }
 
     void aProposalWithoutAQuorumIsMarked() {
         Bench b;
-        b.order("client x at leader");
-        b.order("cut leader->all");
-        b.order("client x: create /lonely");
+        b.execute("client x at leader");
+        b.execute("cut leader->all");
+        b.execute("client x: create /lonely");
         QCOMPARE(b.count(Kind::Stranded), 1);
     }
 
     void aRefusedWriteIsMarked() {
         Bench b;
-        b.order("client dan at 1 send-timeout 1s");
-        b.order("cut 1<->all");
+        b.execute("client dan at 1 send-timeout 1s");
+        b.execute("cut 1<->all");
         b.pass(5000);
-        b.order("client dan: create /hello a");
+        b.execute("client dan: create /hello a");
         b.pass(3000);
         QCOMPARE(b.count(Kind::Refused), 1);
         QCOMPARE(b.count(Kind::Unknown), 0);
@@ -232,23 +232,23 @@ private slots:
     void anExpiredSessionIsMarked() {
         Bench b;
         const std::string node = toString(b.simulator.leader() == NodeId{1} ? NodeId{2} : NodeId{1});
-        b.order("client x at " + node);
-        b.order("client x: create -e /lock");
-        b.order("client x: close");
+        b.execute("client x at " + node);
+        b.execute("client x: create -e /lock");
+        b.execute("client x: close");
         QCOMPARE(b.count(Kind::Expired), 0);
-        b.order("client y at " + node);
-        b.order("client y: create -e /lock");
-        b.order("cut " + node + "<->all");
+        b.execute("client y at " + node);
+        b.execute("client y: create -e /lock");
+        b.execute("cut " + node + "<->all");
         b.pass(20'000);
         QCOMPARE(b.count(Kind::Expired), 1);
     }
 
     void faultsOfAClientAreMarked() {
         Bench b;
-        b.order("client x at 1");
+        b.execute("client x at 1");
         for (const char* each : {"drop client x", "delay client x 100ms", "delay client x ok", "cut client x",
                                  "heal all", "freeze client x", "thaw client x", "kill client x"})
-            b.order(each);
+            b.execute(each);
         QStringList marks;
         for (const BandStop& stop : b.stops())
             if (stop.isMark()) marks << b.band.labelOf(stop);
@@ -260,8 +260,8 @@ private slots:
     /// The run goes on while the user looks at the past. Neither the cursor nor a mark in view moves for that.
     void thePastStandsStill() {
         Bench b;
-        b.order("client x at all");
-        b.order("client x: create /hello a");
+        b.execute("client x at all");
+        b.execute("client x: create /hello a");
         b.pass(2000);
         const double present = b.band.pixelOf(b.simulator.now());
         const VirtualTime between = b.simulator.now() - VirtualTime::ofMs(900);  // after the last mark
@@ -272,8 +272,8 @@ private slots:
         QVERIFY(mark < place && place < present);
         b.pass(4000);
         QCOMPARE(b.band.pixelOf(between), place);
-        for (const char* order : {"kill 1", "client x: set /hello b", "restart 1", "freeze 2", "thaw 2"}) {
-            b.order(order);
+        for (const char* commandText : {"kill 1", "client x: set /hello b", "restart 1", "freeze 2", "thaw 2"}) {
+            b.execute(commandText);
             b.pass(1500);
             QCOMPARE(b.band.pixelOf(between), place);
             QCOMPARE(b.band.pixelOf(written), mark);
@@ -294,8 +294,8 @@ private slots:
     /// Many writes in a row share a mark, so that they do not push everything else out of view.
     void manyWritesAreCounted() {
         Bench b;
-        b.order("client x at leader");
-        b.order("client x: create /a");
+        b.execute("client x at leader");
+        b.execute("client x: create /a");
         for (int i = 0; i < 50; ++i)
             QVERIFY(b.simulator.execute(command::parse("client x: set /a b").value(), trace::CommandSource::User).ok());
         b.pass(2000);
@@ -308,10 +308,10 @@ private slots:
 
     void placesAndMomentsAreInverse() {
         Bench b;
-        b.order("client x at all");
-        b.order("client x: create /hello a");
+        b.execute("client x at all");
+        b.execute("client x: create /hello a");
         b.pass(20'000);
-        b.order("client x: set /hello b");
+        b.execute("client x: set /hello b");
         b.pass(2000);
         const BandIndex& band = b.band.band();
         const VirtualTime end = b.simulator.now();
@@ -329,8 +329,8 @@ private slots:
 
     void aClickGoesThereAndADoubleClickAsksForTheLanes() {
         Bench b;
-        b.order("client x at all");
-        b.order("client x: create /hello a");
+        b.execute("client x at all");
+        b.execute("client x: create /hello a");
         b.pass(2000);
         const QSignalSpy lanes(&b.band, &TimeBand::lanesAsked);
         const BandStop written = b.stops().back();
@@ -350,9 +350,9 @@ private slots:
 
     void theKeyboardGoesFromMarkToMark() {
         Bench b;
-        b.order("client x at all");
-        b.order("client x: create /hello a");
-        b.order("client x: set /hello b");
+        b.execute("client x at all");
+        b.execute("client x: create /hello a");
+        b.execute("client x: set /hello b");
         b.band.setFocus();
         const QSignalSpy lanes(&b.band, &TimeBand::lanesAsked);
         const std::vector<BandStop> stops = b.stops();
@@ -381,7 +381,7 @@ private slots:
             QCoreApplication::processEvents();
         }
         QCOMPARE(b.band.paints, before);
-        b.order("kill 1");
+        b.execute("kill 1");
         QTRY_VERIFY(b.band.paints > before);
     }
 };

@@ -71,12 +71,12 @@ public:
 
     /// Does one thing. Returns its name.
     const char* act() {
-        struct Deed {
+        struct Action {
             int weight;
             const char* name;
             void (Typist::*run)();
         };
-        static constexpr Deed Deeds[] = {
+        static constexpr Action Actions[] = {
             {30, "types", &Typist::type},
             {16, "saves", &Typist::save},
             {12, "selects a znode", &Typist::choose},
@@ -94,10 +94,10 @@ public:
             {2, "opens another window", &Typist::reopen},
         };
         int all = 0;
-        for (const Deed& deed : Deeds)
-            all += deed.weight;
+        for (const Action& action : Actions)
+            all += action.weight;
         int left = static_cast<int>(m_rng.below(static_cast<std::uint64_t>(all)));
-        const Deed* chosen = Deeds;
+        const Action* chosen = Actions;
         while (left >= chosen->weight)
             left -= chosen++->weight;
         (this->*chosen->run)();

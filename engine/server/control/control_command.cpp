@@ -1,4 +1,4 @@
-#include "engine/server/control/order.h"
+#include "engine/server/control/control_command.h"
 
 #include <array>
 #include <sstream>
@@ -66,7 +66,7 @@ struct CommandReader {
     std::string problem;
 };
 
-Order read(CommandReader& reader) {
+ControlCommand read(CommandReader& reader) {
     const std::string verb = reader.word();
     if (verb == "cut" || verb == "heal")
         return CutLink{reader.peer(), reader.either("in", "out") == "in", verb == "cut"};
@@ -82,7 +82,7 @@ Order read(CommandReader& reader) {
 
 }  // namespace
 
-std::string lineOf(const Order& order) {
+std::string lineOf(const ControlCommand& command) {
     return std::visit(overload{
                           [](const CutLink& o) {
                               return fmt::format("{} {} {}", o.cut ? "cut" : "heal", o.peer, o.incoming ? "in" : "out");
@@ -100,12 +100,12 @@ std::string lineOf(const Order& order) {
                               return fmt::format("disk {}", o.what.state);
                           },
                       },
-                      order);
+                      command);
 }
 
-Result<Order> parseOrder(std::string_view line) {
+Result<ControlCommand> parseControlCommand(std::string_view line) {
     CommandReader reader(line);
-    const Order out = read(reader);
+    const ControlCommand out = read(reader);
     if (const std::string more = reader.word(); !more.empty()) reader.refuse("end of line", more);
     if (!reader.problem.empty()) return Error{{}, reader.problem};
     return out;

@@ -3,13 +3,13 @@
 #include <QTest>
 
 #include "engine/base/rng.h"
-#include "engine/simulation/compare/any_order.h"
 #include "engine/simulation/compare/linearizable.h"
 #include "engine/simulation/compare/metrics.h"
+#include "engine/simulation/compare/sequential_consistency.h"
 #include "engine/simulation/compare/workload.h"
 #include "engine/zookeeper/tree/txn.h"
 
-namespace tst_any_order {
+namespace tst_sequential_consistency {
 
 using namespace qs;
 using namespace qs::compare;
@@ -92,7 +92,7 @@ bool isLinearizable(const History& history) {
     return true;
 }
 
-class TestAnyOrder : public QObject {
+class TestSequentialConsistency : public QObject {
     Q_OBJECT
 
     /// Two writers and two readers of two registers. All writes are done.
@@ -117,16 +117,16 @@ class TestAnyOrder : public QObject {
     }
 
 private slots:
-    void deniesOnlyWhatNoOrderExplains() {
+    void rejectsOnlyNonSequentialHistories() {
         Rng rng(5);
         int inexplicable = 0;
         int denied = 0;
         for (int run = 0; run < Runs; ++run) {
             const History history = anyHistory(rng);
-            const bool isDenied = noOrderExplains(history);
+            const bool isDenied = violatesSequentialConsistency(history);
             const bool isExplained = isSequential(history);
             QVERIFY(!(isDenied && isExplained));
-            QCOMPARE(someOrderExplains(history), std::optional(isExplained));
+            QCOMPARE(isSequentiallyConsistent(history), std::optional(isExplained));
             inexplicable += isExplained ? 0 : 1;
             denied += isDenied ? 1 : 0;
         }
@@ -163,17 +163,17 @@ private slots:
         Operation read;
         read.outcome = Outcome::Ok;
         read.value = "7";
-        QVERIFY(noOrderExplains({read}));
+        QVERIFY(violatesSequentialConsistency({read}));
         Operation write = read;
         write.isWrite = true;
         write.outcome = Outcome::Unknown;
-        QVERIFY(!noOrderExplains({write, read}));
-        QVERIFY(*someOrderExplains({read, write}) && !*someOrderExplains({read}));
+        QVERIFY(!violatesSequentialConsistency({write, read}));
+        QVERIFY(*isSequentiallyConsistent({read, write}) && !*isSequentiallyConsistent({read}));
     }
 };
 
-QTEST_APPLESS_MAIN(TestAnyOrder)
+QTEST_APPLESS_MAIN(TestSequentialConsistency)
 
-}  // namespace tst_any_order
+}  // namespace tst_sequential_consistency
 
-#include "tst_any_order.moc"
+#include "tst_sequential_consistency.moc"

@@ -1,18 +1,18 @@
 // Tests of the orders that a replica's process takes: formatting, parsing, and the errors for invalid lines.
 #include <QTest>
 
-#include "engine/server/control/order.h"
+#include "engine/server/control/control_command.h"
 
-namespace tst_order {
+namespace tst_control_command {
 
 using namespace qs;
 using namespace qs::control;
 
-class TstOrder : public QObject {
+class TstControlCommand : public QObject {
     Q_OBJECT
 private slots:
     void thereAndBack() {
-        const std::vector<std::pair<Order, std::string>> orders{
+        const std::vector<std::pair<ControlCommand, std::string>> orders{
             {CutLink{NodeId{3}, true, true}, "cut 3 in"},
             {CutLink{NodeId{3}, false, true}, "cut 3 out"},
             {CutLink{NodeId{1}, true, false}, "heal 1 in"},
@@ -28,15 +28,15 @@ private slots:
             {ChangeDisk{{trace::DiskState::Slow, 50}}, "disk slow 50"},
             {ChangeDisk{{trace::DiskState::Ok, 1}}, "disk ok"},
         };
-        for (const auto& [order, line] : orders) {
-            QCOMPARE(lineOf(order), line);
-            const auto read = parseOrder(line);
+        for (const auto& [command, line] : orders) {
+            QCOMPARE(lineOf(command), line);
+            const auto read = parseControlCommand(line);
             QVERIFY2(read.ok(), line.c_str());
-            QVERIFY(*read == order);
+            QVERIFY(*read == command);
         }
     }
 
-    void whatIsNoOrder_data() {
+    void rejectsInvalidCommand_data() {
         QTest::addColumn<QString>("line");
         QTest::addColumn<QString>("problem");
         const auto row = [](const char* line, const char* problem) { QTest::newRow(line) << line << problem; };
@@ -52,17 +52,17 @@ private slots:
         row("disk slow", "expected a slowdown factor, found \"\"");
         row("disk slow 0", "expected a slowdown factor, found \"0\"");
     }
-    void whatIsNoOrder() {
+    void rejectsInvalidCommand() {
         QFETCH(QString, line);
         QFETCH(QString, problem);
-        const auto read = parseOrder(line.toStdString());
+        const auto read = parseControlCommand(line.toStdString());
         QVERIFY(!read.ok());
         QCOMPARE(QString::fromStdString(read.error().message()), problem);
     }
 };
 
-QTEST_APPLESS_MAIN(TstOrder)
+QTEST_APPLESS_MAIN(TstControlCommand)
 
-}  // namespace tst_order
+}  // namespace tst_control_command
 
-#include "tst_order.moc"
+#include "tst_control_command.moc"

@@ -12,7 +12,7 @@
 
 namespace qs::app {
 
-struct ClientDeed {
+struct ClientAction {
     Icon icon;
     QString text;
     command::Command command;
@@ -21,13 +21,13 @@ struct ClientDeed {
 
 /// The deeds, in the order of the menu. A fault that is in force can be ended. `client`: name of the client.
 /// `outside`: its connection, if it is a program outside; its name may then be none that commands know.
-std::vector<ClientDeed> clientDeeds(const std::string& client, ConnectionId external, const ClusterState& now);
+std::vector<ClientAction> clientActions(const std::string& client, ConnectionId external, const ClusterState& now);
 /// Whether the client is cut off from every node.
 bool isCutFromAll(const std::string& client, const ClusterState& now);
 /// Cuts the client off from all nodes; or connects it again if it is cut off from all.
-ClientDeed cutFromAll(const std::string& client, const ClusterState& now);
+ClientAction cutFromAll(const std::string& client, const ClusterState& now);
 /// Cuts the client off from that node alone, so that it goes to another one; or connects it with all nodes again if it
 /// is cut off from some, but not from all.
-ClientDeed cutFromNode(const std::string& client, NodeId node, const ClusterState& now);
+ClientAction cutFromNode(const std::string& client, NodeId node, const ClusterState& now);
 
 }  // namespace qs::app

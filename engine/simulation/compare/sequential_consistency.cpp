@@ -1,4 +1,4 @@
-#include "engine/simulation/compare/any_order.h"
+#include "engine/simulation/compare/sequential_consistency.h"
 
 #include <algorithm>
 #include <map>
@@ -158,7 +158,7 @@ bool mayFollow(const History& ops, unsigned done, std::size_t next) {
 
 }  // namespace
 
-std::optional<bool> someOrderExplains(const History& history) {
+std::optional<bool> isSequentiallyConsistent(const History& history) {
     constexpr std::size_t MaxSearchSize = 12;
     if (history.size() > MaxSearchSize) return std::nullopt;
     History ops = history;
@@ -174,7 +174,7 @@ std::optional<bool> someOrderExplains(const History& history) {
     return bool(isReached.back());
 }
 
-bool noOrderExplains(const History& history) {
+bool violatesSequentialConsistency(const History& history) {
     return MustFollow(history).contradicts();
 }
 

@@ -56,14 +56,14 @@ struct ChangeDisk {
         return what.state == other.what.state && what.factor == other.what.factor;
     }
 };
-using Order = std::variant<CutLink, DelayLink, ResetLink, ExpireSession, DropClient, ChangeClient, ChangeDisk>;
+using ControlCommand = std::variant<CutLink, DelayLink, ResetLink, ExpireSession, DropClient, ChangeClient, ChangeDisk>;
 
 /// Environment variable with the orders that a replica follows from its start, separated by ';'.
 inline constexpr const char* OrdersVariable = "QUORUMSCOPE_ORDERS";
 
 /// The line of an order, without its line end.
-std::string lineOf(const Order& order);
+std::string lineOf(const ControlCommand& command);
 /// Parses the line of an order. Errors say what is wrong with it.
-Result<Order> parseOrder(std::string_view line);
+Result<ControlCommand> parseControlCommand(std::string_view line);
 
 }  // namespace qs::control

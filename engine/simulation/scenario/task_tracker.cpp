@@ -1,4 +1,4 @@
-#include "engine/simulation/scenario/deeds.h"
+#include "engine/simulation/scenario/task_tracker.h"
 
 #include <algorithm>
 #include <set>
@@ -131,14 +131,14 @@ bool strays(const command::Command& given, const std::vector<command::Command>& 
     return !std::ranges::includes(wanted, changesOf(given));
 }
 
-void Deeds::add(const command::Command& given) {
+void TaskTracker::add(const command::Command& given) {
     m_given.push_back(given);
     if (const auto* start = std::get_if<command::ClientStart>(&m_given.back()))
         m_servers.insert_or_assign(start->name, start->nodes);
 }
 
-std::vector<command::Command> Deeds::missing(const std::vector<command::Command>& task,
-                                             const sim::Simulator& simulator) const {
+std::vector<command::Command> TaskTracker::missing(const std::vector<command::Command>& task,
+                                                   const sim::Simulator& simulator) const {
     Servers servers = m_servers;
     for (const command::Command& each : task)
         if (const auto* start = std::get_if<command::ClientStart>(&each))
@@ -155,7 +155,7 @@ std::vector<command::Command> Deeds::missing(const std::vector<command::Command>
     return out;
 }
 
-bool Deeds::hasGiven(const command::Command& wanted, const Servers& servers) const {
+bool TaskTracker::hasGiven(const command::Command& wanted, const Servers& servers) const {
     const auto at = [&](const Servers& of, const std::string& client) {
         const auto found = of.find(client);
         return found == of.end() ? std::vector<command::NodeSelector>() : found->second.set;

@@ -10,8 +10,8 @@
 namespace qs::compare {
 
 /// true: no order does, for certain. false: there is one, or nobody knows.
-bool noOrderExplains(const History& history);
+bool violatesSequentialConsistency(const History& history);
 /// Whether there is such an order, by a search of all. nullopt: the history has more than 12 operations.
-std::optional<bool> someOrderExplains(const History& history);
+std::optional<bool> isSequentiallyConsistent(const History& history);
 
 }  // namespace qs::compare

@@ -18,7 +18,7 @@ bool isFault(const command::Command& command);
 /// Whether the command is such a fault and no part of the task. Both are as withNumbers() returns them.
 bool strays(const command::Command& given, const std::vector<command::Command>& task);
 
-class Deeds {
+class TaskTracker {
 public:
     /// Forgets all commands given so far. To be called when a page of a lesson begins.
     void clear() { m_given.clear(); }
