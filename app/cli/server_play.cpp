@@ -93,18 +93,18 @@ std::string ServerPlay::problemOf(const scenario::Scenario& scenario) {
     if (scenario.config.protocol != Protocol::Zab) return scenario.file + ": a local cluster supports only ZAB";
     command::Bindings names;  // the nodes behind the names make no difference here
     for (const Step& step : scenario.steps) {
-        const std::string place = scenario.file + ":" + std::to_string(step.line) + ": ";
+        const std::string location = scenario.file + ":" + std::to_string(step.line) + ": ";
         if (const auto* leader = std::get_if<ExpectLeader>(&step.action)) names.emplace(leader->as, NodeId{1});
         if (const auto* doStep = std::get_if<Do>(&step.action)) {
             const auto command = command::parse(doStep->text, names);
-            if (const Text why = command ? localRefusal(*command) : Text(); !why.empty()) return place + why.english;
+            if (const Text why = command ? localRefusal(*command) : Text(); !why.empty()) return location + why.english;
         }
         const Action& action = step.action;
         if (std::holds_alternative<HandleEvents>(action))
-            return place + "this step requires the simulator, because a local cluster runs in real time";
+            return location + "this step requires the simulator, because a local cluster runs in real time";
         if (std::holds_alternative<Ask>(action) || std::holds_alternative<Task>(action) ||
             std::holds_alternative<Explain>(action))
-            return place + "lessons require the simulator, because a local cluster runs in real time";
+            return location + "lessons require the simulator, because a local cluster runs in real time";
     }
     return {};
 }
@@ -229,8 +229,8 @@ ServerPlay::Progress ServerPlay::execute(const scenario::Do& step) {
 void ServerPlay::fail(const std::string& why) {
     if (m_over) return;
     m_over = true;
-    const std::string place = m_scenario.file + ":" + std::to_string(m_scenario.steps[m_next].line);
-    m_ended({m_next, Error{place, why}, m_checks, m_evaluator.violations(m_checks), m_now, true});
+    const std::string location = m_scenario.file + ":" + std::to_string(m_scenario.steps[m_next].line);
+    m_ended({m_next, Error{location, why}, m_checks, m_evaluator.violations(m_checks), m_now, true});
 }
 
 void ServerPlay::finish() {

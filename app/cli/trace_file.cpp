@@ -22,7 +22,8 @@ bool TraceFile::write(const trace::Batch& batch) {
 }
 
 void TraceFile::fail(const Error& error) {
-    m_problem = QString::fromStdString("cannot write the trace to " + error.place.english + ": " + error.text.english);
+    m_problem =
+        QString::fromStdString("cannot write the trace to " + error.location.english + ": " + error.text.english);
 }
 
 }  // namespace qs::app

@@ -2,25 +2,25 @@
 
 namespace qs::app {
 
-using Stage = LessonPlace::Stage;
+using Stage = LessonPosition::Stage;
 
 const LessonPage* LessonState::page() const {
-    return m_place.page == 0 ? nullptr : &m_lesson.pages.at(m_place.page - 1);
+    return m_position.page == 0 ? nullptr : &m_lesson.pages.at(m_position.page - 1);
 }
 
-void LessonState::setPlace(const LessonPlace& place) {
-    if (place == m_place) return;
-    if (place.page != m_place.page) m_guess = -1;
-    m_place = place;
+void LessonState::setPosition(const LessonPosition& position) {
+    if (position == m_position) return;
+    if (position.page != m_position.page) m_guess = -1;
+    m_position = position;
     m_leaves = false;
     emit changed();
 }
 
 void LessonState::choose(int choice) {
-    if (m_place.stage != Stage::Asked && m_place.stage != Stage::Task) return;
+    if (m_position.stage != Stage::Asked && m_position.stage != Stage::Task) return;
     m_guess = choice;
     emit changed();
-    if (m_place.stage == Stage::Asked && !page()->task.text.empty()) leave();
+    if (m_position.stage == Stage::Asked && !page()->task.text.empty()) leave();
 }
 
 /// A second click must not leave the place that comes next.
@@ -29,8 +29,8 @@ void LessonState::leave() {
 }
 
 bool LessonState::mayGoOn() const {
-    return m_place.stage == Stage::Explained ||
-           (m_place.stage == Stage::Asked && m_guess >= 0 && page()->task.text.empty());
+    return m_position.stage == Stage::Explained ||
+           (m_position.stage == Stage::Asked && m_guess >= 0 && page()->task.text.empty());
 }
 
 void LessonState::next() {

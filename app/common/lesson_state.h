@@ -23,13 +23,13 @@ public:
     explicit LessonState(Lesson lesson) : m_lesson(std::move(lesson)) {}
 
     const Lesson& lesson() const { return m_lesson; }
-    const LessonPlace& place() const { return m_place; }
+    const LessonPosition& position() const { return m_position; }
     /// The page at the place; null before the first one.
     const LessonPage* page() const;
     /// Index of the choice that the pupil made on this page; -1: none yet.
     int guess() const { return m_guess; }
 
-    void setPlace(const LessonPlace& place);
+    void setPosition(const LessonPosition& position);
     /// Does nothing once the answer can be seen. A guess lets a lesson with a task go on to this task.
     void choose(int choice);
     /// Whether next() may be called: a guess is made where one is asked for, and the task is done.
@@ -45,7 +45,7 @@ private:
     void leave();
 
     const Lesson m_lesson;
-    LessonPlace m_place;
+    LessonPosition m_position;
     int m_guess = -1;
     bool m_leaves = false;  ///< goOnAsked() was emitted, and the place is still the same
 };

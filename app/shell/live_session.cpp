@@ -90,7 +90,7 @@ void LiveSession::start() {
 void LiveSession::saveLayout() {
     m_screen.setWasPresenting(m_window->presenter().isOn());
     m_window->saveLayout();
-    m_screen.savePlace();
+    m_screen.storeGeometry();
 }
 
 void LiveSession::end() {
@@ -227,8 +227,8 @@ void LiveSession::connectUp() {
     });
     connect(&backend, &Backend::failed, this, &LiveSession::showFailure);
     connect(&backend, &Backend::portsBusy, this, &LiveSession::showFailure);
-    connect(&backend, &Backend::lessonMoved, this, [this](const LessonPlace& place) {
-        if (m_info.lesson) m_info.lesson->setPlace(place);
+    connect(&backend, &Backend::lessonMoved, this, [this](const LessonPosition& place) {
+        if (m_info.lesson) m_info.lesson->setPosition(place);
     });
     connect(&backend, &Backend::endpointsChanged, &m_live, &LiveStatus::setEndpoints);
     connect(&backend, &Backend::clientsChanged, &m_live, &LiveStatus::setClients);

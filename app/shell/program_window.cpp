@@ -12,7 +12,7 @@ namespace qs::app {
 
 namespace {
 
-const QString Place = QStringLiteral("window/geometry");
+const QString GeometryKey = QStringLiteral("window/geometry");
 constexpr int Aside = 40;  ///< distance of a further window to the right and down, in pixels
 
 }  // namespace
@@ -34,15 +34,15 @@ void ProgramWindow::hold(QWidget& inside) {
     setWindowTitle(inside.windowTitle());
     inside.show();
     if (isFirst) {
-        restoreGeometry(QSettings().value(Place).toByteArray());
+        restoreGeometry(QSettings().value(GeometryKey).toByteArray());
         putOnScreen(*this);  // the screen may be smaller than at the last start
         show();
     }
     if (focused) focused->setFocus();
 }
 
-void ProgramWindow::savePlace() const {
-    QSettings().setValue(Place, saveGeometry());
+void ProgramWindow::storeGeometry() const {
+    QSettings().setValue(GeometryKey, saveGeometry());
 }
 
 /// The other window opens where the settings say, so they get a place beside this one.
@@ -50,7 +50,7 @@ void ProgramWindow::openAnother() const {
     QWidget other;
     other.setGeometry(normalGeometry().translated(Aside, Aside));
     QSettings settings;
-    settings.setValue(Place, other.saveGeometry());
+    settings.setValue(GeometryKey, other.saveGeometry());
     settings.sync();
     QProcess::startDetached(QCoreApplication::applicationFilePath(), {});
 }

@@ -20,7 +20,7 @@ public:
     /// Shows `inside` in place of the main window before it. The first one opens the window, where it stood at the end
     /// of the last start. Requires: the caller deletes `inside` before this window.
     void hold(QWidget& inside);
-    void savePlace() const;
+    void storeGeometry() const;
     const std::shared_ptr<SharedComparison>& comparison() const { return m_comparison; }
     /// Whether the main window was in presenter mode when it left. The next one goes on with it.
     bool wasPresenting() const { return m_wasPresenting; }

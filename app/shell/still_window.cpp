@@ -8,7 +8,7 @@
 namespace qs::app {
 
 Result<std::unique_ptr<StillWindow>> StillWindow::open(const Setting& setting) {
-    const LessonPlace& lesson = setting.lesson;
+    const LessonPosition& lesson = setting.lesson;
     const auto played = lesson.page > 0 ? playLesson(setting.scenario, lesson.page, lesson.stage)
                                         : playScenario(setting.scenario, setting.at);
     if (!played) return played.error();
@@ -31,9 +31,9 @@ StillWindow::StillWindow(const PlayedScenario& played, const Setting& setting)
     m_window->feed(played.batch);
     m_live.setMoment(info.lesson ? played.batch.upTo : setting.at);
     if (info.lesson) {
-        info.lesson->setPlace({played.place.page, LessonPlace::Stage::Asked});
+        info.lesson->setPosition({played.position.page, LessonPosition::Stage::Asked});
         info.lesson->choose(setting.guess);
-        info.lesson->setPlace(played.place);
+        info.lesson->setPosition(played.position);
         m_window->frame().open(QStringLiteral("learn"));
     }
     settle();

@@ -23,8 +23,9 @@ public:
         QString language;  ///< a name that LanguageChoice takes; empty: the language of the system
         QSize size = {};   ///< size of the window in pixels; invalid: the default size
         std::map<NodeId, QString> logs = {};  ///< as in WindowInfo; not empty: the nodes are shown as server processes
-        LessonPlace lesson = {};  ///< page and stage to which a lesson is followed, in place of `at`; page 0: it is not
-        int guess = 0;            ///< choice of the pupil on this page
+        LessonPosition lesson =
+            {};         ///< page and stage to which a lesson is followed, in place of `at`; page 0: it is not
+        int guess = 0;  ///< choice of the pupil on this page
     };
     /// Errors: the scenario cannot be read; the text says why, for a syntax error with line and column.
     static Result<std::unique_ptr<StillWindow>> open(const Setting& setting);

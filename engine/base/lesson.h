@@ -25,7 +25,7 @@ struct LessonPage {
     BilingualText explanation;
 };
 
-struct LessonPlace {
+struct LessonPosition {
     enum class Stage : std::uint8_t {
         Playing,    ///< time goes on, up to the next place at which the lesson waits
         Asked,      ///< waits for a guess
@@ -37,7 +37,7 @@ struct LessonPlace {
     std::size_t page = 0;  ///< number of the page, from 1; 0: the run is no lesson, or asked nothing yet
     Stage stage = Stage::Playing;
     std::vector<std::string> task = {};  ///< Stage::Task: the commands that do the task, with nodes by their numbers
-    bool operator==(const LessonPlace&) const = default;
+    bool operator==(const LessonPosition&) const = default;
 };
 
 }  // namespace qs

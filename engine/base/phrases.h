@@ -47,7 +47,7 @@ constexpr const char* nameOf(Phrase phrase) {
 }
 
 /// The number of places in the phrase.
-constexpr std::size_t placesOf(Phrase phrase) {
+constexpr std::size_t placeholderCount(Phrase phrase) {
     std::size_t out = 0;
     for (const char* c = englishOf(phrase); *c != 0; ++c)
         out += *c == '%' ? 1 : 0;
@@ -89,7 +89,7 @@ Text composeText(Phrase phrase, std::initializer_list<PhraseArgument> arguments)
 /// Composes a text, as in say<Phrase::NodeIsDead>(node).
 template <Phrase P, class... Parts>
 Text say(const Parts&... parts) {
-    static_assert(placesOf(P) == sizeof...(Parts), "the phrase needs exactly one argument per placeholder");
+    static_assert(placeholderCount(P) == sizeof...(Parts), "the phrase needs exactly one argument per placeholder");
     return detail::composeText(P, {detail::PhraseArgument{&parts, detail::argumentToText<Parts>}...});
 }
 

@@ -11,9 +11,9 @@
 namespace qs {
 
 struct Error {
-    Text place;  ///< such as a file, file:line:column, a byte offset or an argument name; may be empty
-    Text text;   ///< what is wrong, often with what was expected; no full stop at the end
-    std::string message() const { return place.empty() ? text.english : place.english + ": " + text.english; }
+    Text location;  ///< such as a file, file:line:column, a byte offset or an argument name; may be empty
+    Text text;      ///< what is wrong, often with what was expected; no full stop at the end
+    std::string message() const { return location.empty() ? text.english : location.english + ": " + text.english; }
 };
 
 template <class T>

@@ -28,12 +28,12 @@ static_assert(allPlaceholdersOrdered());
 }  // namespace
 
 Text::Text(Phrase ofPhrase, std::vector<Text> ofParts) : phrase(ofPhrase), parts(std::move(ofParts)) {
-    QS_CHECK(parts.size() == placesOf(phrase));
+    QS_CHECK(parts.size() == placeholderCount(phrase));
     std::string_view remaining = englishOf(phrase);
     for (const Text& part : parts) {
-        const std::size_t place = remaining.find('%');
-        english.append(remaining.substr(0, place)).append(part.english);
-        remaining.remove_prefix(place + 2);
+        const std::size_t position = remaining.find('%');
+        english.append(remaining.substr(0, position)).append(part.english);
+        remaining.remove_prefix(position + 2);
     }
     english.append(remaining);
 }

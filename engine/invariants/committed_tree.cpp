@@ -36,20 +36,20 @@ CommittedTree::CommittedTree(std::int32_t firstSequence) {
     fresh.exists = true;
     fresh.znode.data = tree::Data("");
     fresh.znode.acl = tree::openAcl();
-    place("/zookeeper/quota", {}, fresh);
+    storeVersion("/zookeeper/quota", {}, fresh);
     Node config = fresh;
     config.znode.acl = tree::readAcl();
     config.znode.aversion = -1;
-    place("/zookeeper/config", {}, config);
+    storeVersion("/zookeeper/config", {}, config);
     Node system = fresh;
     system.znode.childCount = 2;
     system.childNames = tree::nameHash("config") + tree::nameHash("quota");
-    place("/zookeeper", {}, system);
+    storeVersion("/zookeeper", {}, system);
     Node root = fresh;
     root.znode.childCount = 1;
     root.znode.cversion = firstSequence;
     root.childNames = tree::nameHash("zookeeper");
-    place("/", {}, root);
+    storeVersion("/", {}, root);
 }
 
 void CommittedTree::advance(const trace::Record& record, const trace::Tables& tables) {
@@ -77,8 +77,8 @@ std::size_t CommittedTree::stepsBefore(Zxid zxid) const {
 }
 
 const CommittedTree::Step* CommittedTree::step(Zxid zxid) const {
-    const std::size_t place = stepsBefore(zxid);
-    return place < m_steps.size() && m_steps[place].zxid == zxid ? &m_steps[place] : nullptr;
+    const std::size_t index = stepsBefore(zxid);
+    return index < m_steps.size() && m_steps[index].zxid == zxid ? &m_steps[index] : nullptr;
 }
 
 const CommittedTree::Step* CommittedTree::step(trace::TxnRef txn, const trace::Tables& tables) const {
@@ -133,10 +133,10 @@ const CommittedTree::Node* CommittedTree::current(std::string_view path) const {
 
 void CommittedTree::put(const std::string& path, Zxid zxid, Node node) {
     if (const Node* earlier = current(path)) m_digest -= tree::digestOf(path, earlier->znode);
-    place(path, zxid, std::move(node));
+    storeVersion(path, zxid, std::move(node));
 }
 
-void CommittedTree::place(const std::string& path, Zxid zxid, Node node) {
+void CommittedTree::storeVersion(const std::string& path, Zxid zxid, Node node) {
     if (node.exists) m_digest += tree::digestOf(path, node.znode);
     if (Versions* versions = m_paths.findForWrite(path)) {
         if (versions->back().zxid == zxid) versions->truncate(versions->size() - 1);

@@ -86,7 +86,7 @@ private:
     void closeSession(const tree::Txn& txn, const tree::CloseSessionTxn& b);
     const Node* current(std::string_view path) const;
     void put(const std::string& path, Zxid zxid, Node node);
-    void place(const std::string& path, Zxid zxid, Node node);
+    void storeVersion(const std::string& path, Zxid zxid, Node node);
     static std::size_t countUpTo(const Versions& versions, Zxid zxid);
     std::size_t stepsBefore(Zxid zxid) const;
 

@@ -51,10 +51,10 @@ const DurableLogs::Log& DurableLogs::of(NodeId node) const {
 
 trace::TxnRef DurableLogs::find(NodeId node, Zxid zxid, const trace::Tables& tables) const {
     const Log& log = of(node);
-    const std::size_t place =
+    const std::size_t index =
         log.txns.countWhile(log.sound, [&](trace::TxnRef each) { return tables.zxid(each) < zxid; });
-    if (place == log.sound) return {};
-    const trace::TxnRef found = log.txns[place];
+    if (index == log.sound) return {};
+    const trace::TxnRef found = log.txns[index];
     return tables.zxid(found) == zxid ? found : trace::TxnRef{};
 }
 

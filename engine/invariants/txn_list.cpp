@@ -44,8 +44,8 @@ void TxnList::truncate(std::size_t count) {
 }
 
 std::size_t TxnList::find(trace::TxnRef txn) const {
-    const std::size_t place = countWhile(m_size, [&](trace::TxnRef each) { return each < txn; });
-    return place < m_size && (*this)[place] == txn ? place : m_size;
+    const std::size_t index = countWhile(m_size, [&](trace::TxnRef each) { return each < txn; });
+    return index < m_size && (*this)[index] == txn ? index : m_size;
 }
 
 }  // namespace qs::check

@@ -42,9 +42,9 @@ private:
         const auto behind = m_named.upper_bound(zxid);
         if (behind != m_named.begin()) {
             const auto& [first, run] = *std::prev(behind);
-            const std::uint64_t place = zxid.value - first.value;
-            if (place < run.size) return {run.first.index + static_cast<std::uint32_t>(place)};
-            if (place == run.size && run.first.index + run.size == txn.index) {
+            const std::uint64_t index = zxid.value - first.value;
+            if (index < run.size) return {run.first.index + static_cast<std::uint32_t>(index)};
+            if (index == run.size && run.first.index + run.size == txn.index) {
                 ++std::prev(behind)->second.size;
                 return txn;
             }

@@ -111,7 +111,7 @@ const tree::Znode* atLeader(const LiveSession& session, const std::string& path)
 }
 
 /// Adds rows for showZnode(): Explore with each of these panels below the znodes, and Debug.
-void addPlacesOfZnodes(std::initializer_list<const char*> panels) {
+void addLayoutRows(std::initializer_list<const char*> panels) {
     QTest::addColumn<QString>("workspace");
     QTest::addColumn<QString>("panel");
     for (const char* panel : panels)
@@ -204,7 +204,7 @@ private slots:
     }
 
     void savingALargeValue_data() {
-        addPlacesOfZnodes({"clients", "faults", "inbox", "logs", "events", "charts", "promises"});
+        addLayoutRows({"clients", "faults", "inbox", "logs", "events", "charts", "promises"});
     }
     /// The value of a write passes through many views besides the editor. None may work on all of it for each frame.
     void savingALargeValue() {
@@ -228,7 +228,7 @@ private slots:
         QVERIFY2(later.maxBytes < 2 * ValueBytes, "frame cost must not grow with the size of the value");
     }
 
-    void keysAmongThreeHundredThousandChildren_data() { addPlacesOfZnodes({"events"}); }
+    void keysAmongThreeHundredThousandChildren_data() { addLayoutRows({"events"}); }
     void keysAmongThreeHundredThousandChildren() {
         constexpr int Children = 300'000;
         constexpr int AtOnce = 100;
@@ -257,7 +257,7 @@ private slots:
         QVERIFY(children() > before);
     }
 
-    void keysBesideAThousandSessions_data() { addPlacesOfZnodes({"clients"}); }
+    void keysBesideAThousandSessions_data() { addLayoutRows({"clients"}); }
     void keysBesideAThousandSessions() {
         constexpr int Sessions = 1000;
         std::string steps = "client ada: create /folder \"\"\nwait 1s\n";

@@ -47,8 +47,8 @@ struct Shot {
     QString language = u"en"_s;
     QSize size = {1440, 900};  ///< size of the window in pixels
     int scale = 1;
-    bool servers = false;     ///< the nodes are shown as server processes
-    LessonPlace lesson = {};  ///< place to which a lesson is followed; page 0: it is not
+    bool servers = false;        ///< the nodes are shown as server processes
+    LessonPosition lesson = {};  ///< place to which a lesson is followed; page 0: it is not
 };
 
 QWidget* wholeWindow(StillWindow& scene) {
@@ -362,11 +362,11 @@ QWidget* lessonList(StillWindow& scene) {
 
 /// The workspace Learn: a task that waits, a wrong guess that is judged, and the list.
 QList<Shot> shotsOfLessons() {
-    using Stage = LessonPlace::Stage;
-    const auto lesson = [](const QString& name, const QString& scenario, LessonPlace place,
+    using Stage = LessonPosition::Stage;
+    const auto lesson = [](const QString& name, const QString& scenario, LessonPosition position,
                            const Arrange& arrange = wholeWindow) {
         Shot shot{u"lesson-"_s + name, scenario, 0, arrange};
-        shot.lesson = place;
+        shot.lesson = position;
         return inEveryLook(shot);
     };
     const QString partition = u"minority_partition"_s;

@@ -30,16 +30,16 @@ int main(int argc, char** argv) {
         run.append(*batch);
         LockState now = lockStateOf(argv[2], run.index, run.clients);
         const auto watches =
-            std::ranges::count_if(now.queue, [](const LockPlace& place) { return place.watches.has_value(); });
+            std::ranges::count_if(now.queue, [](const LockEntry& entry) { return entry.watches.has_value(); });
         const std::ptrdiff_t size = std::ssize(now.queue) + watches;
         if (size < peak) continue;
         peak = size;
         lock = std::move(now);
     }
-    for (const LockPlace& place : lock.queue) {
-        out << place.who << (place.holds ? " holds" : " waits");
-        if (place.watches) out << ", watches " << lock.queue[*place.watches].who;
-        if (!place.data.isEmpty()) out << "; " << place.data;
+    for (const LockEntry& entry : lock.queue) {
+        out << entry.who << (entry.holds ? " holds" : " waits");
+        if (entry.watches) out << ", watches " << lock.queue[*entry.watches].who;
+        if (!entry.data.isEmpty()) out << "; " << entry.data;
         out << '\n';
     }
     return lock.isLock ? 0 : 1;

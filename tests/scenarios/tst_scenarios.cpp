@@ -110,7 +110,7 @@ private slots:
     /// Follows a lesson from each of its pages. The first time by the pupil's own commands, then with "Do it for me".
     void lessonsCanBeFollowed_data() { rows(); }
     void lessonsCanBeFollowed() {
-        using Stage = LessonPlace::Stage;
+        using Stage = LessonPosition::Stage;
         QFETCH(QString, file);
         const scenario::Scenario s = read(file);
         const std::size_t pages = scenario::lessonPages(s).size();
@@ -119,23 +119,23 @@ private slots:
             runner.teach(first);
             std::size_t explained = 0;
             while (!runner.finished()) {
-                const LessonPlace place = runner.place();
-                if (place.stage == Stage::Playing) {
+                const LessonPosition position = runner.lessonPosition();
+                if (position.stage == Stage::Playing) {
                     QVERIFY(runner.step());
-                } else if (place.stage != Stage::Task) {
-                    explained += place.stage == Stage::Explained ? 1 : 0;
+                } else if (position.stage != Stage::Task) {
+                    explained += position.stage == Stage::Explained ? 1 : 0;
                     runner.goOn();
                 } else if (first > 1) {
                     runner.doTask();
                 } else {
-                    for (const std::string& text : place.task) {
+                    for (const std::string& text : position.task) {
                         const auto command = command::parse(text);
                         const command::Command meant = scenario::withNumbers(*command, runner.simulator());
                         QVERIFY(runner.simulator().execute(*command, trace::CommandSource::User).ok());
                         runner.collect();
                         runner.onUserCommand(meant);
                     }
-                    QVERIFY2(runner.place().stage == Stage::Playing, "task completion was not detected");
+                    QVERIFY2(runner.lessonPosition().stage == Stage::Playing, "task completion was not detected");
                 }
             }
             QVERIFY2(!runner.failure(), runner.failure() ? runner.failure()->message().c_str() : "");
@@ -144,7 +144,7 @@ private slots:
     }
 
     /// A pupil who always takes the first answer, or the second, is wrong four times in ten at least.
-    void rightAnswersStandInEveryPlace() {
+    void correctAnswersAreSpreadAcrossPositions() {
         std::array<int, 4> rightAt{};
         int pages = 0;
         for (const QFileInfo& file : QDir(Source + "/resources/scenarios").entryInfoList({"*.scenario"})) {

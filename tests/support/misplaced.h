@@ -18,7 +18,7 @@ inline QString nameOf(const QWidget& widget) {
                               text.isEmpty() ? QString() : u" \"%1\""_s.arg(text));
 }
 
-inline QString placeOf(const QRect& rect) {
+inline QString rectText(const QRect& rect) {
     return u"%1,%2 %3x%4"_s.arg(rect.x()).arg(rect.y()).arg(rect.width()).arg(rect.height());
 }
 
@@ -50,14 +50,14 @@ inline QStringList misplacedWidgets(const QWidget& window) {
         QList<const QWidget*> inside;
         for (const QWidget* child : parent->findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) {
             if (!child->isVisible() || child->isWindow() || dynamic_cast<const app::Grip*>(child)) continue;
-            const QRect place = child->geometry();
-            if (!parent->rect().contains(place) && !place.isEmpty())
-                found << u"%1 at %2 is outside %3 at %4"_s.arg(nameOf(*child), placeOf(place), nameOf(*parent),
-                                                               placeOf(parent->rect()));
+            const QRect bounds = child->geometry();
+            if (!parent->rect().contains(bounds) && !bounds.isEmpty())
+                found << u"%1 at %2 is outside %3 at %4"_s.arg(nameOf(*child), rectText(bounds), nameOf(*parent),
+                                                               rectText(parent->rect()));
             for (const QWidget* other : inside)
-                if (place.intersects(other->geometry()))
-                    found << u"%1 at %2 overlaps %3 at %4"_s.arg(nameOf(*child), placeOf(place), nameOf(*other),
-                                                                 placeOf(other->geometry()));
+                if (bounds.intersects(other->geometry()))
+                    found << u"%1 at %2 overlaps %3 at %4"_s.arg(nameOf(*child), rectText(bounds), nameOf(*other),
+                                                                 rectText(other->geometry()));
             inside << child;
         }
     }

@@ -19,11 +19,11 @@ inline std::size_t inMemory(const QString& path) {
     if (fd < 0 || ::fstat(fd, &is) != 0) qFatal("cannot open %s", qPrintable(path));
     const auto page = static_cast<std::size_t>(::sysconf(_SC_PAGESIZE));
     const auto size = static_cast<std::size_t>(is.st_size);
-    void* const place = ::mmap(nullptr, size, PROT_READ, MAP_SHARED, fd, 0);
+    void* const mapping = ::mmap(nullptr, size, PROT_READ, MAP_SHARED, fd, 0);
     std::vector<unsigned char> pages((size + page - 1) / page);
-    if (place == MAP_FAILED || ::mincore(place, size, pages.data()) != 0)
+    if (mapping == MAP_FAILED || ::mincore(mapping, size, pages.data()) != 0)
         qFatal("cannot query the pages of %s", qPrintable(path));
-    ::munmap(place, size);
+    ::munmap(mapping, size);
     ::close(fd);
     return static_cast<std::size_t>(std::ranges::count_if(pages, [](unsigned char each) { return (each & 1U) != 0; })) *
            page;

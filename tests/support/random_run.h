@@ -127,9 +127,9 @@ private:
                                                    "client c: get -w /a",
                                                    "client d: close"};
         std::string out = Patterns[m_rng.below(std::size(Patterns))];
-        const auto put = [&out](std::string_view place, const std::string& value) {
-            const auto at = out.find(place);
-            if (at != std::string::npos) out.replace(at, place.size(), value);
+        const auto put = [&out](std::string_view placeholder, const std::string& value) {
+            const auto at = out.find(placeholder);
+            if (at != std::string::npos) out.replace(at, placeholder.size(), value);
         };
         const std::string n = nodes();
         const std::string l = link();

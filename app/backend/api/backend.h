@@ -92,7 +92,7 @@ signals:
     /// The scenario has ended early because the user intervened.
     void takenOver();
     /// The lesson has advanced to another page or stage.
-    void lessonMoved(const qs::LessonPlace& place);
+    void lessonMoved(const qs::LessonPosition& position);
 
 protected:
     bool consumerBehind() const { return m_waiting.load(std::memory_order_relaxed) > MaxWaiting; }

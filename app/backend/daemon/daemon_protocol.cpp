@@ -96,7 +96,7 @@ private:
         const auto phrase = phraseNamed(name.toStdString());
         if (!phrase || depth == DeepestText) m_in.setStatus(QDataStream::ReadCorruptData);
         std::vector<Text> parts;
-        while (m_in.status() == QDataStream::Ok && parts.size() < placesOf(*phrase))
+        while (m_in.status() == QDataStream::Ok && parts.size() < placeholderCount(*phrase))
             parts.push_back(takeText(depth + 1));
         return m_in.status() == QDataStream::Ok ? Text(*phrase, std::move(parts)) : Text();
     }

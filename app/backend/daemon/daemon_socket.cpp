@@ -26,7 +26,7 @@ bool isOurs(const QString& folder) {
 }
 
 /// The folders in which the socket may lie, the preferred one first. Creates the one in /tmp if it is missing.
-QStringList places() {
+QStringList socketDirectories() {
     QStringList out;
     const QString given = qEnvironmentVariable("XDG_RUNTIME_DIR");
     if (!given.isEmpty() && isOurs(given)) out << given;
@@ -46,14 +46,14 @@ QString nameOf(const QString& folder) {
 }  // namespace
 
 QString daemonSocketPath(const QString& folder) {
-    const QStringList in = places();
+    const QStringList in = socketDirectories();
     return in.isEmpty() ? QString() : in.first() + nameOf(folder);
 }
 
 QString findDaemonSocket(const QString& folder) {
     const QString name = nameOf(folder);
-    for (const QString& place : places())
-        if (QFileInfo::exists(place + name)) return place + name;
+    for (const QString& candidate : socketDirectories())
+        if (QFileInfo::exists(candidate + name)) return candidate + name;
     return {};
 }
 

@@ -36,10 +36,10 @@ executor::ClientInfo LocalClients::info(const std::string& client) const {
 
 void LocalClients::start(const command::ClientStart& command, std::vector<NodeId> servers) {
     QS_CHECK(!m_clients.contains(command.name));
-    const auto placeOf = [this](NodeId server) { return ServerPlace{m_host.toString(), m_portOf(server)}; };
+    const auto addressOf = [this](NodeId server) { return ServerEndpoint{m_host.toString(), m_portOf(server)}; };
     const client::ClientConfig config = client::configOf(command, std::move(servers), m_timeoutMs);
     // The server's trace identifies the client by its address and local port.
-    auto* socket = new ClientSocket(config, placeOf, m_host);
+    auto* socket = new ClientSocket(config, addressOf, m_host);
     m_clients.emplace(command.name, Client{command, std::unique_ptr<ClientSocket>(socket)});
     connect(socket, &ClientSocket::dialling, this,
             [this, name = command.name](NodeId server, quint16 fromPort) { emit dialling(name, server, fromPort); });

@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr const char* Place = "extra config";
+constexpr const char* SourceName = "extra config";
 
 constexpr std::string_view ChosenElsewhere[] = {
     "dataDir", "dataLogDir", "clientPort", "clientPortAddress", "peerType", "dynamicConfigFile", "standaloneEnabled",
@@ -27,10 +27,10 @@ Result<OwnLines> readOwnLines(const QString& text) {
     const std::string lines = text.toStdString();
     for (const config::Property& each : config::readProperties(lines)) {
         if (isChosenElsewhere(config::bareKey(each.key)))
-            return Error{Place + (":" + std::to_string(each.line)),
+            return Error{SourceName + (":" + std::to_string(each.line)),
                          each.key + " is managed by Quorumscope and cannot be overridden"};
     }
-    const auto read = config::parseZooConfig(lines + "\ndataDir=/d\nclientPort=2181\n", Place);
+    const auto read = config::parseZooConfig(lines + "\ndataDir=/d\nclientPort=2181\n", SourceName);
     if (!read) return read.error();
     OwnLines out;
     for (const config::Warning& each : read->warnings)

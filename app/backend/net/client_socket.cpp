@@ -12,8 +12,9 @@ VirtualTime monotonicNow() {
     return VirtualTime{std::chrono::duration_cast<std::chrono::microseconds>(since).count()};
 }
 
-ClientSocket::ClientSocket(client::ClientConfig config, PlaceOf placeOf, const QHostAddress& from, QObject* parent)
-    : QObject(parent), m_machine(std::move(config)), m_placeOf(std::move(placeOf)), m_from(from) {
+ClientSocket::ClientSocket(client::ClientConfig config, AddressLookup addressOf, const QHostAddress& from,
+                           QObject* parent)
+    : QObject(parent), m_machine(std::move(config)), m_addressOf(std::move(addressOf)), m_from(from) {
     m_timer.setSingleShot(true);
     connect(&m_timer, &QTimer::timeout, this, [this] { hear(0, client::TimerFired{}); });
 }
@@ -102,7 +103,7 @@ void ClientSocket::dial(NodeId server) {
         },
         Qt::QueuedConnection);
     if (m_from.isNull() || socket->bind(m_from)) emit dialling(server, socket->localPort());
-    connectSocket(*socket, m_placeOf(server), [this, link] { hear(link, client::Connected{}); });
+    connectSocket(*socket, m_addressOf(server), [this, link] { hear(link, client::Connected{}); });
 }
 
 /// Closes the connection once all written output has been sent, and ignores further input.

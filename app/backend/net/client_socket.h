@@ -22,9 +22,9 @@ VirtualTime monotonicNow();
 class ClientSocket : public QObject {
     Q_OBJECT
 public:
-    using PlaceOf = std::function<ServerPlace(NodeId)>;
+    using AddressLookup = std::function<ServerEndpoint(NodeId)>;
     /// `from`: address of this computer from which the client connects; null: any.
-    ClientSocket(client::ClientConfig config, PlaceOf placeOf, const QHostAddress& from = {},
+    ClientSocket(client::ClientConfig config, AddressLookup addressOf, const QHostAddress& from = {},
                  QObject* parent = nullptr);
 
     /// Encrypts all further connections. None: plain TCP.
@@ -67,7 +67,7 @@ private:
     void arm(VirtualTime due);
 
     client::Client m_machine;
-    const PlaceOf m_placeOf;
+    const AddressLookup m_addressOf;
     const QHostAddress m_from;
     std::optional<Tls> m_tls;
     QTimer m_timer;

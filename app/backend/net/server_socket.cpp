@@ -18,14 +18,14 @@ QTcpSocket* makeSocket(const std::optional<Tls>& tls, QObject* parent) {
     return socket;
 }
 
-void connectSocket(QTcpSocket& socket, const ServerPlace& place, const std::function<void()>& ready) {
+void connectSocket(QTcpSocket& socket, const ServerEndpoint& endpoint, const std::function<void()>& ready) {
     auto* secure = qobject_cast<QSslSocket*>(&socket);
     if (secure) {
         QObject::connect(secure, &QSslSocket::encrypted, secure, ready);
-        secure->connectToHostEncrypted(place.host, place.port);
+        secure->connectToHostEncrypted(endpoint.host, endpoint.port);
     } else {
         QObject::connect(&socket, &QTcpSocket::connected, &socket, ready);
-        socket.connectToHost(place.host, place.port);
+        socket.connectToHost(endpoint.host, endpoint.port);
     }
     socket.setSocketOption(QAbstractSocket::LowDelayOption, 1);
 }

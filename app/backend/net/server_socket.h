@@ -9,7 +9,7 @@
 namespace qs::app {
 
 /// The place at which a server listens for clients.
-struct ServerPlace {
+struct ServerEndpoint {
     QString host;  ///< name or address
     quint16 port = 0;
 };
@@ -23,6 +23,6 @@ struct Tls {
 QTcpSocket* makeSocket(const std::optional<Tls>& tls, QObject* parent);
 /// Connects the socket, which comes from makeSocket(). `ready`: called once it takes bytes, that is after a handshake
 /// of TLS. If that fails, errorString() says why, and the socket disconnects.
-void connectSocket(QTcpSocket& socket, const ServerPlace& place, const std::function<void()>& ready);
+void connectSocket(QTcpSocket& socket, const ServerEndpoint& endpoint, const std::function<void()>& ready);
 
 }  // namespace qs::app

@@ -128,11 +128,11 @@ void RemoteLine::openSocket(int opening) {
         closeSession();
         QTimer::singleShot(CloseMs, m_socket, &QObject::deleteLater);
     }
-    const auto placeOf = [this](NodeId server) {
-        const client::ServerAddress& place = m_ensemble.servers[server.value - 1U];
-        return ServerPlace{QString::fromStdString(place.host), place.port};
+    const auto addressOf = [this](NodeId server) {
+        const client::ServerAddress& address = m_ensemble.servers[server.value - 1U];
+        return ServerEndpoint{QString::fromStdString(address.host), address.port};
     };
-    m_socket = new ClientSocket(configFor(m_ensemble), placeOf, {}, this);
+    m_socket = new ClientSocket(configFor(m_ensemble), addressOf, {}, this);
     m_socket->setTls(m_tls);
     m_submitted = 0;
     m_watchRequests.clear();

@@ -15,7 +15,7 @@ QString responseTooLarge(qint64 maxBytes) {
     return QCoreApplication::translate("ServerWord", "the response exceeds the limit of %1 KiB").arg(maxBytes >> 10);
 }
 
-void askWord(const ServerPlace& place, const std::optional<Tls>& tls, const QByteArray& word, qint64 maxBytes,
+void askWord(const ServerEndpoint& endpoint, const std::optional<Tls>& tls, const QByteArray& word, qint64 maxBytes,
              QObject* context, const std::function<void(const QByteArray& response, const QString& problem)>& done) {
     QTcpSocket* socket = makeSocket(tls, context);
     socket->setReadBufferSize(maxBytes + 1);
@@ -39,7 +39,7 @@ void askWord(const ServerPlace& place, const std::optional<Tls>& tls, const QByt
         end(QCoreApplication::translate("ServerWord", "no response within %1 s").arg(TimeoutMs / 1000));
     });
     timeout->start(TimeoutMs);
-    connectSocket(*socket, place, [socket, word] { socket->write(word); });
+    connectSocket(*socket, endpoint, [socket, word] { socket->write(word); });
 }
 
 }  // namespace qs::app

@@ -94,19 +94,19 @@ Result<PlayedScenario> playScenario(const QString& file, VirtualTime until) {
     return played(runner);
 }
 
-Result<PlayedScenario> playLesson(const QString& file, std::size_t page, LessonPlace::Stage stage) {
+Result<PlayedScenario> playLesson(const QString& file, std::size_t page, LessonPosition::Stage stage) {
     const auto lesson = readScenario(file);
     if (!lesson) return lesson.error();
     scenario::Runner runner(*lesson, scenario::Runner::Keeps::Sayings);
     runner.teach(page);
-    while (runner.place().stage != stage && !runner.finished()) {
+    while (runner.lessonPosition().stage != stage && !runner.finished()) {
         runner.goOn();
         runner.doTask();
         runner.step();
     }
     PlayedScenario out = played(runner);
     out.pages = lessonPages(*lesson);
-    out.place = runner.place();
+    out.position = runner.lessonPosition();
     return out;
 }
 

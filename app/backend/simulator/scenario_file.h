@@ -51,13 +51,13 @@ struct PlayedScenario {
     trace::Setting setting;
     trace::Batch batch;
     std::vector<LessonPage> pages = {};  ///< pages of a lesson that was followed
-    LessonPlace place = {};
+    LessonPosition position = {};
 };
 /// Plays a scenario, or the first of its futures, up to `until` in the calling thread, as fast as it can; screenshots
 /// use this. If the last step is done earlier, the Lab goes on until then; a step that fails ends the run. Fails like
 /// readScenario(), and if the run exceeds a limit.
 Result<PlayedScenario> playScenario(const QString& file, VirtualTime until);
 /// Follows a lesson to this place, in the same way. Requires: it has such a page, and waits there at such a stage.
-Result<PlayedScenario> playLesson(const QString& file, std::size_t page, LessonPlace::Stage stage);
+Result<PlayedScenario> playLesson(const QString& file, std::size_t page, LessonPosition::Stage stage);
 
 }  // namespace qs::app

@@ -27,10 +27,10 @@ void SimulatorReporter::reportEarlyEnd() {
     const std::string message = m_run.failure().value_or(Error()).message();
     std::erase_if(m_pending.sayings, [&](const trace::Saying& saying) { return saying.message.text == message; });
     if (m_run.isTakenOver()) return emit m_backend.takenOver();
-    const LessonPlace::Stage stage = m_run.place().stage;
-    if (stage == LessonPlace::Stage::Over) return;
+    const LessonPosition::Stage stage = m_run.lessonPosition().stage;
+    if (stage == LessonPosition::Stage::Over) return;
     const bool builtIn = QFileInfo(m_scenarioFile).path() == suppliedScenarios();
-    if (stage != LessonPlace::Stage::Failed || !builtIn) emit m_backend.logged(message);
+    if (stage != LessonPosition::Stage::Failed || !builtIn) emit m_backend.logged(message);
 }
 
 void SimulatorReporter::addCaption(const std::string& caption) {
@@ -52,8 +52,8 @@ void SimulatorReporter::reportChanges() {
 }
 
 void SimulatorReporter::reportLesson() {
-    if (m_run.place() == m_lesson) return;
-    m_lesson = m_run.place();
+    if (m_run.lessonPosition() == m_lesson) return;
+    m_lesson = m_run.lessonPosition();
     emit m_backend.lessonMoved(m_lesson);
 }
 

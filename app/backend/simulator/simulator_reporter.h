@@ -53,7 +53,7 @@ private:
     std::optional<VirtualTime> m_publishedUpTo;
     bool m_earlyEndReported = false;
     bool m_resultReported = false;
-    LessonPlace m_lesson;
+    LessonPosition m_lesson;
     NodeId m_leader;
     std::optional<SimulatorClock::Report> m_pace;
     bool m_clientWaits = false;

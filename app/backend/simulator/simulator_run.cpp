@@ -84,7 +84,7 @@ void SimulatorRun::letGo() {
     m_failure = m_runner->failure();
     m_report = m_runner->report();
     m_isTakenOver = m_hasGuest && !m_isTaught && (m_failure || !m_runner->finished());
-    m_place = m_runner->place();
+    m_lessonPosition = m_runner->lessonPosition();
     auto [simulator, suite] = std::move(*m_runner).letGo();
     m_simulator.emplace(std::move(simulator));
     m_suite.emplace(std::move(suite));

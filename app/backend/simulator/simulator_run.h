@@ -45,7 +45,7 @@ public:
 
     /// The same as in scenario::Runner, for a scenario that is a lesson.
     void teach(std::size_t page);
-    const LessonPlace& place() const { return m_runner ? m_runner->place() : m_place; }
+    const LessonPosition& lessonPosition() const { return m_runner ? m_runner->lessonPosition() : m_lessonPosition; }
     void goOnInLesson();
     void doTask();
 
@@ -89,8 +89,8 @@ private:
     std::optional<sim::Simulator> m_simulator;
     std::optional<check::Suite> m_suite;
     CommandLog m_log;
-    LessonPlace m_place;   ///< place of the lesson at its end
-    trace::Batch m_batch;  ///< last batch of m_runner, not taken yet
+    LessonPosition m_lessonPosition;  ///< place of the lesson at its end
+    trace::Batch m_batch;             ///< last batch of m_runner, not taken yet
     std::vector<client::NamedResponse> m_responses;
     std::vector<command::NameClient> m_renamings;
     std::optional<Error> m_failure;

@@ -47,9 +47,9 @@ void LockTracker::join(const tree::CreateTxn& create, const tree::Txn& txn) {
     tenure.isLock = contender->kind != recipe::Contender::Kind::Unknown;
     m_owned[txn.session].insert(create.path);
     Queue& queue = m_queues[{tenure.path, static_cast<int>(contender->family)}];
-    const auto [place, isNew] = queue.emplace(PlaceKey{contender->number, create.path}, tenure);
-    if (!isNew || place != queue.begin()) return;
-    if (queue.size() > 1) end(std::next(place)->second, false);  // a number has overflowed, or was given by hand
+    const auto [entry, isNew] = queue.emplace(EntryKey{contender->number, create.path}, tenure);
+    if (!isNew || entry != queue.begin()) return;
+    if (queue.size() > 1) end(std::next(entry)->second, false);  // a number has overflowed, or was given by hand
     begin(std::move(tenure));
 }
 
@@ -58,22 +58,22 @@ void LockTracker::leave(const std::string& znode, bool isLost) {
     if (!contender) return;
     const auto queue = m_queues.find({std::string(tree::parentPath(znode)), static_cast<int>(contender->family)});
     if (queue == m_queues.end()) return;
-    Queue& places = queue->second;
-    const auto place = places.find({contender->number, znode});
-    if (place == places.end()) return;
-    const bool held = place == places.begin();
-    if (held) end(place->second, isLost);
+    Queue& entries = queue->second;
+    const auto entry = entries.find({contender->number, znode});
+    if (entry == entries.end()) return;
+    const bool held = entry == entries.begin();
+    if (held) end(entry->second, isLost);
     if (held && isLost) {
         std::erase_if(m_lost,
                       [this](const auto& each) { return m_now - each.second.until > ExpiryTracker::AwaitedFor; });
-        m_lost.insert_or_assign(znode, place->second).first->second.until = m_now;
+        m_lost.insert_or_assign(znode, entry->second).first->second.until = m_now;
     }
-    if (const auto owned = m_owned.find(place->second.session); owned != m_owned.end()) owned->second.erase(znode);
-    places.erase(place);
-    if (places.empty()) {
+    if (const auto owned = m_owned.find(entry->second.session); owned != m_owned.end()) owned->second.erase(znode);
+    entries.erase(entry);
+    if (entries.empty()) {
         m_queues.erase(queue);
     } else if (held) {
-        begin(places.begin()->second);
+        begin(entries.begin()->second);
     }
 }
 

@@ -45,9 +45,9 @@ private:
     /// The parent of a queue, and the recipe::Contender::Family of its znodes.
     using QueueKey = std::pair<std::string, int>;
     /// The sequence number of a znode, and its path.
-    using PlaceKey = std::pair<std::int64_t, std::string>;
+    using EntryKey = std::pair<std::int64_t, std::string>;
     /// The tenures that the znodes will have. Invariant: not empty, and that of the first one is in m_tenures.
-    using Queue = std::map<PlaceKey, Tenure>;
+    using Queue = std::map<EntryKey, Tenure>;
 
     void applyTxn(const tree::Txn& txn);
     void join(const tree::CreateTxn& create, const tree::Txn& txn);

@@ -24,8 +24,8 @@ std::optional<VirtualTime> lostAt(const OwnClient& client, const std::optional<R
 }
 
 /// The node at which a client without a connection is shown; none: it has asked nothing yet, or the node is not known.
-NodeId lastPlace(const std::string& name, const OwnClient& client, const ClusterState& state,
-                 const RequestTracker& requests) {
+NodeId lastNode(const std::string& name, const OwnClient& client, const ClusterState& state,
+                const RequestTracker& requests) {
     const auto last = requests.history().last(name, state.now());
     if (!last) return {};
     const NodeId node = last->node ? last->node : client.first;
@@ -62,7 +62,7 @@ std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTrac
     }
     for (const auto& [name, client] : requests.clients()) {
         if (!isThere(client, state.now()) || names.contains(name)) continue;
-        const NodeId node = client.home ? client.home : lastPlace(name, client, state, requests);
+        const NodeId node = client.home ? client.home : lastNode(name, client, state, requests);
         if (node) out.push_back({node, name, {}});
     }
     const auto& processes = state.recipes().clients();

@@ -200,14 +200,14 @@ void Activity::setOpen(VirtualTime at, NodeId leader, int open) {
 
 void Activity::applyToLags(const trace::Record& r) {
     const auto decided = [&](trace::TxnRef txn) {
-        const HistoryPlace place = m_places.of(txn, m_decided, m_tables);
-        if (place.count > m_decided.count) m_decided = place;
+        const HistoryPosition position = m_positions.of(txn, m_decided, m_tables);
+        if (position.count > m_decided.count) m_decided = position;
         setLags(r.at);
     };
     const auto stands = [&](trace::TxnRef txn) {
         const auto it = m_indexOf.find(r.node);
         if (it == m_indexOf.end()) return;
-        m_applied[it->second] = m_places.of(txn, m_applied[it->second], m_tables);
+        m_applied[it->second] = m_positions.of(txn, m_applied[it->second], m_tables);
         setLags(r.at);
     };
     if (const auto* committed = trace::as<trace::Committed>(r)) decided(committed->txn);

@@ -11,7 +11,7 @@
 #include "app/model/state/client_index.h"
 #include "app/model/state/cluster_state.h"
 #include "app/model/state/interval_index.h"
-#include "app/model/store/history_places.h"
+#include "app/model/store/history_positions.h"
 
 namespace qs::app {
 
@@ -86,11 +86,11 @@ private:
     std::map<NodeId, std::size_t> m_indexOf;
     BandList<FaultKind> m_faults;
     BandList<Service> m_outages;
-    HistoryPlaces m_places;
-    std::vector<HistoryPlace> m_applied;  ///< last transaction applied by each node, in the order of m_nodes
-    HistoryPlace m_decided;               ///< last transaction that a leader has committed
-    std::map<NodeId, int> m_openOf;       ///< number of undecided proposals, by leader
-    std::vector<NodeActivity> m_levels;   ///< present values of each node, in the order of m_nodes
+    HistoryPositions m_positions;
+    std::vector<HistoryPosition> m_applied;  ///< last transaction applied by each node, in the order of m_nodes
+    HistoryPosition m_decided;               ///< last transaction that a leader has committed
+    std::map<NodeId, int> m_openOf;          ///< number of undecided proposals, by leader
+    std::vector<NodeActivity> m_levels;      ///< present values of each node, in the order of m_nodes
     std::int32_t m_open = 0;
 
     std::vector<Bucket> m_old;  ///< buckets before m_recent, each m_oldWidth wide; the last one may be narrower

@@ -229,17 +229,17 @@ private:
         const bool ordered =
             m_context.records.contains(cause) && trace::as<trace::CommandIssued>(m_context.records.at(cause));
         if (ordered) out->silence = Silence::Ordered;
-        const SessionState* place = m_context.clients.session(session);
-        if (!place) return out;
-        out->about = place->node;
+        const SessionState* sessionState = m_context.clients.session(session);
+        if (!sessionState) return out;
+        out->about = sessionState->node;
         if (ordered) return out;
-        const NodeView& node = m_before.node(place->node);
+        const NodeView& node = m_before.node(sessionState->node);
         const auto cut = [&](NodeId from, NodeId to) { return m_before.cuts().contains({from, to}); };
         if (!node.alive) {
             out->silence = Silence::NodeDown;
         } else if (node.frozen) {
             out->silence = Silence::NodeFrozen;
-        } else if (cut(m_r.node, place->node) || cut(place->node, m_r.node)) {
+        } else if (cut(m_r.node, sessionState->node) || cut(sessionState->node, m_r.node)) {
             out->silence = Silence::NodeCut;
         }
         return out;
@@ -270,12 +270,12 @@ private:
 
     std::optional<Caption> opened(const trace::SessionOpened& e) const {
         if (!e.resumed) return none();
-        const SessionState* place = m_context.clients.session(e.session);
-        const bool stayed = place && place->node == m_r.node;
-        if (stayed && place->unanswered == 0) return none();
+        const SessionState* sessionState = m_context.clients.session(e.session);
+        const bool stayed = sessionState && sessionState->node == m_r.node;
+        if (stayed && sessionState->unanswered == 0) return none();
         std::optional<Caption> out = ofClient(CaptionKind::SessionMoved, e.session);
-        if (place) out->about = place->node;
-        if (place) out->unanswered = place->unanswered;
+        if (sessionState) out->about = sessionState->node;
+        if (sessionState) out->unanswered = sessionState->unanswered;
         return out;
     }
 
@@ -454,9 +454,9 @@ private:
         const tree::Txn& txn = *m_context.records.tables().txn(e.txn);
         const bool closed = std::holds_alternative<tree::CloseSessionTxn>(txn.body);
         if (!closed && isOfRecipe(e.txn)) return none();
-        const SessionState* place = m_context.clients.session(txn.session);
-        std::optional<Caption> out = closed && place && place->expired
-                                         ? expired(CaptionKind::SessionClosed, txn.session, place->endedBy)
+        const SessionState* sessionState = m_context.clients.session(txn.session);
+        std::optional<Caption> out = closed && sessionState && sessionState->expired
+                                         ? expired(CaptionKind::SessionClosed, txn.session, sessionState->endedBy)
                                          : plain(closed ? CaptionKind::SessionClosed : CaptionKind::Committed);
         out->nodes = NodeSet{e.acks};
         out->quorum = m_context.membership.isQuorum(out->nodes);
@@ -471,8 +471,8 @@ private:
 
     /// Whether a client of this program asked for the transaction.
     bool isOwn(trace::TxnRef txn) const {
-        const SessionState* place = m_context.clients.session(m_context.records.tables().txn(txn)->session);
-        return place && place->own;
+        const SessionState* sessionState = m_context.clients.session(m_context.records.tables().txn(txn)->session);
+        return sessionState && sessionState->own;
     }
 
     const trace::Record& m_r;

@@ -64,10 +64,10 @@ int toldOf(const std::string& path, const TraceIndex& index, const ClientIndex& 
 }
 
 /// Finds the place that the client at `place` watches, and notes whether the end of the first place wakes it.
-void findWatch(LockState& state, std::size_t place, const std::map<std::string_view, std::size_t>& places,
+void findWatch(LockState& state, std::size_t position, const std::map<std::string_view, std::size_t>& positions,
                const TraceIndex& index, const ClientIndex& clientIndex) {
     const VirtualTime now = index.now();
-    LockPlace& own = state.queue[place];
+    LockEntry& own = state.queue[position];
     const ConnectionSpan* span = clientIndex.connectionOf(own.session, now);
     if (!span) return;
     const auto newest = std::min(MaxWatches, std::ssize(span->watches));
@@ -78,9 +78,9 @@ void findWatch(LockState& state, std::size_t place, const std::map<std::string_v
         const std::string& path = index.tables().text(watch->path);
         if (path == state.path) ofParent = ofParent || *tables != tree::WatcherType::DataWatches;
         if (tree::parentPath(path) != state.path) continue;
-        const auto watched = places.find(tree::baseName(path));
+        const auto watched = positions.find(tree::baseName(path));
         // One session can have several places, with a watch for each.
-        if (watched == places.end() || watched->second >= place) continue;
+        if (watched == positions.end() || watched->second >= position) continue;
         own.watches = std::max(own.watches.value_or(0), watched->second);
     }
     if (!ofParent && own.watches != std::size_t{0}) return;
@@ -93,7 +93,7 @@ QString secondsText(VirtualTime at) {
 }
 
 /// The news that the client has of its loss, and how long it may have worked.
-QString noticeText(const LostPlace& lost) {
+QString noticeText(const LostLock& lost) {
     using enum ExpiryNews::Kind;
     const bool mayWork = lost.worksUntil.isNever();
     const QString until = mayWork ? QString() : secondsText(lost.worksUntil);
@@ -123,18 +123,18 @@ VirtualTime workEndOf(const Tenure& lost, const ClientInfo& clients) {
     return std::min({lost.givenBack, clients.expiries.endOf(lost.session), news});
 }
 
-std::vector<LostPlace> lostPlacesOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
+std::vector<LostLock> lostLocks(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     const VirtualTime now = index.now();
     const std::vector<Tenure>& tenures = clients.locks.tenures();
     // The session of an ended program moves up in the queue, too, but nobody takes the lock for theirs.
     const auto isKnown = [&clients](const Tenure& each) { return each.from <= clients.expiries.endOf(each.session); };
-    std::vector<LostPlace> out;
+    std::vector<LostLock> out;
     for (auto each = tenures.rbegin(); each != tenures.rend() && out.size() < MaxLost; ++each) {
         if (!each->isLost || each->until > now || now - each->until > ExpiryTracker::AwaitedFor || !isKnown(*each))
             continue;
         if ((!path.empty() && each->path != path) || index.shown().recipes().clientOf(each->session)) continue;
         const VirtualTime workEnd = workEndOf(*each, clients);
-        LostPlace lost{
+        LostLock lost{
             each->path,  holderOf(*each, clients.requests),           each->token,
             each->until, clients.expiries.newsOf(each->session, now), workEnd <= now ? workEnd : VirtualTime::never()};
         lost.isLock = each->isLock;
@@ -148,11 +148,11 @@ std::vector<LostPlace> lostPlacesOf(const std::string& path, const TraceIndex& i
         }
         out.push_back(std::move(lost));
     }
-    std::ranges::stable_sort(out, std::greater{}, &LostPlace::at);
+    std::ranges::stable_sort(out, std::greater{}, &LostLock::at);
     return out;
 }
 
-QString describeLoss(const LostPlace& lost) {
+QString describeLoss(const LostLock& lost) {
     QString story = LossText::tr("The client's session expired at %1. %2").arg(secondsText(lost.at), noticeText(lost));
     if (lost.next.isEmpty()) return story;
     if (lost.worksUntil.isNever() || lost.worksUntil <= lost.nextFrom)
@@ -169,7 +169,7 @@ LockState lockStateOf(const std::string& path, const TraceIndex& index, const Cl
     const tree::Tree* tree = &node->tree;
     const std::vector<Found> contenders = contendersIn(*tree, path);
     out.length = contenders.size();
-    std::map<std::string_view, std::size_t> places;
+    std::map<std::string_view, std::size_t> positions;
     /// The clients of one library that stand in the queue so far.
     struct Before {
         bool isNobody = true;
@@ -179,30 +179,30 @@ LockState lockStateOf(const std::string& path, const TraceIndex& index, const Cl
     for (const Found& each : contenders) {
         if (out.queue.size() == LockState::MaxEntries) break;
         const QString who = nameForCard(each.znode->owner, clients.requests);
-        LockPlace place{each.name, each.znode->owner, each.znode->czxid, who, lockDataText(each.znode->data, who)};
-        place.reads = each.kind == recipe::Contender::Kind::Reader;
+        LockEntry entry{each.name, each.znode->owner, each.znode->czxid, who, lockDataText(each.znode->data, who)};
+        entry.reads = each.kind == recipe::Contender::Kind::Reader;
         // A client that holds the lock as a writer may read besides.
         auto& [isNobody, writers] = families[each.family];
-        const bool isFree = writers.empty() || (writers.size() == 1 && writers.contains(place.session));
-        place.holds = place.reads ? isFree : isNobody;
+        const bool isFree = writers.empty() || (writers.size() == 1 && writers.contains(entry.session));
+        entry.holds = entry.reads ? isFree : isNobody;
         isNobody = false;
-        const tree::SessionInfo* session = tree->sessions().find(place.session);
-        place.timeoutMs = session ? session->timeoutMs : 0;
-        place.life = lifeOf(place.session, place.timeoutMs, index, clients);
-        if (!place.reads) writers.insert(place.session);
+        const tree::SessionInfo* session = tree->sessions().find(entry.session);
+        entry.timeoutMs = session ? session->timeoutMs : 0;
+        entry.life = lifeOf(entry.session, entry.timeoutMs, index, clients);
+        if (!entry.reads) writers.insert(entry.session);
         out.isLock = out.isLock || each.kind != recipe::Contender::Kind::Unknown;
-        places.emplace(each.name, out.queue.size());
-        out.queue.push_back(std::move(place));
+        positions.emplace(each.name, out.queue.size());
+        out.queue.push_back(std::move(entry));
     }
     out.isSplit =
         families.contains(recipe::Contender::Family::Kazoo) && families.contains(recipe::Contender::Family::Curator);
     for (std::size_t i = 1; i < out.queue.size(); ++i)
-        findWatch(out, i, places, index, clients.sessions);
+        findWatch(out, i, positions, index, clients.sessions);
     out.isLock =
-        out.isLock || std::ranges::any_of(out.queue, [](const auto& place) { return place.watches.has_value(); });
+        out.isLock || std::ranges::any_of(out.queue, [](const auto& entry) { return entry.watches.has_value(); });
     out.told = toldOf(path, index, clients.sessions);
-    out.lost = lostPlacesOf(path, index, clients);
-    out.isLock = out.isLock || std::ranges::any_of(out.lost, &LostPlace::isLock);
+    out.lost = lostLocks(path, index, clients);
+    out.isLock = out.isLock || std::ranges::any_of(out.lost, &LostLock::isLock);
     return out;
 }
 

@@ -12,7 +12,7 @@
 namespace qs::app {
 
 /// A place in the queue for a lock.
-struct LockPlace {
+struct LockEntry {
     std::string znode;  ///< name of the znode
     SessionId session;
     Zxid token;    ///< czxid of the znode, which can serve as a fencing token
@@ -28,7 +28,7 @@ struct LockPlace {
 };
 
 /// A client of another program that lost the lock with its session.
-struct LostPlace {
+struct LostLock {
     std::string path;  ///< parent of its znode
     QString who;
     Zxid token;
@@ -46,7 +46,7 @@ struct LockState {
     static constexpr std::size_t MaxEntries = 200;
 
     std::string path;              ///< parent of the znodes
-    std::vector<LockPlace> queue;  ///< places by their numbers; the first one holds the lock
+    std::vector<LockEntry> queue;  ///< places by their numbers; the first one holds the lock
     std::size_t length = 0;        ///< length of the whole queue
     /// Number of places whose clients get an event when the znode of the first one goes.
     int woken = 0;
@@ -58,7 +58,7 @@ struct LockState {
     bool isSplit = false;
     /// Number of clients that got an event when the last znode of the queue went; 0: that is long ago.
     int told = 0;
-    std::vector<LostPlace> lost = {};  ///< as lostPlacesOf() has them
+    std::vector<LostLock> lost = {};  ///< as lostLocks() has them
 };
 
 /// The queue below `path` at the moment that the index shows. Empty: no ephemeral sequential znode is there.
@@ -66,10 +66,10 @@ LockState lockStateOf(const std::string& path, const TraceIndex& index, const Cl
 
 /// The holders that lost the lock at `path` in the last ten minutes before the moment shown, the newest first. Only
 /// clients of other programs count, and only the last few. An empty `path` stands for all locks.
-std::vector<LostPlace> lostPlacesOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
+std::vector<LostLock> lostLocks(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
 /// The story of the loss in short sentences: its time, when the client was told, who held the lock meanwhile, and for
 /// how long both may have worked.
-QString describeLoss(const LostPlace& lost);
+QString describeLoss(const LostLock& lost);
 
 /// The time until which a client that lost the lock may take it for its own: it is told, comes back with a new session,
 /// gives the lock back, or ends. never(): nothing of that has happened. No library stops the code of its program, so a

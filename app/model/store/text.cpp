@@ -36,9 +36,9 @@ QString inWindowLanguage(const trace::Description& description) {
 }
 
 QString inWindowLanguage(const Error& error) {
-    if (error.place.empty()) return inWindowLanguage(error.text);
+    if (error.location.empty()) return inWindowLanguage(error.text);
     return QCoreApplication::translate("Text", "%1: %2")
-        .arg(inWindowLanguage(error.place), inWindowLanguage(error.text));
+        .arg(inWindowLanguage(error.location), inWindowLanguage(error.text));
 }
 
 QString filled(const QString& pattern, const std::vector<QString>& parts) {

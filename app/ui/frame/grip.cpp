@@ -21,18 +21,18 @@ void Grip::paintEvent(QPaintEvent*) {
     p.fillRect(m_line == Qt::Vertical ? QRect(0, 0, 1, height()) : QRect(0, 0, width(), 1), colour);
 }
 
-int Grip::placeOf(const QMouseEvent& event) const {
+int Grip::positionOf(const QMouseEvent& event) const {
     const QPoint at = event.globalPosition().toPoint();
     return m_line == Qt::Vertical ? at.x() : at.y();
 }
 
 void Grip::mousePressEvent(QMouseEvent* event) {
-    m_from = placeOf(*event);
+    m_from = positionOf(*event);
 }
 
 void Grip::mouseMoveEvent(QMouseEvent* event) {
     if (!(event->buttons() & Qt::LeftButton)) return;
-    const int by = placeOf(*event) - m_from;
+    const int by = positionOf(*event) - m_from;
     m_from += by;
     if (by != 0) emit dragged(by);
 }

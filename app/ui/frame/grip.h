@@ -26,7 +26,7 @@ protected:
     void mouseDoubleClickEvent(QMouseEvent* event) override;
 
 private:
-    int placeOf(const QMouseEvent& event) const;
+    int positionOf(const QMouseEvent& event) const;
 
     const Qt::Orientation m_line;
     int m_from = 0;

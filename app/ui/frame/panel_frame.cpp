@@ -101,7 +101,7 @@ void PanelFrame::setOwnWindow(bool on, QWidget* home) {
     const QSize room = roomOnScreen(*this);
     resize(WindowSize.boundedTo(room));
     const QSize border(2 * WindowBorder, screen.height() - room.height() + WindowBorder);
-    move(placeBeside(size() + border, beside, screen));
+    move(positionBeside(size() + border, beside, screen));
     show();
     m_content->setFocus(Qt::OtherFocusReason);
 }

@@ -123,19 +123,19 @@ void paintComboBox(QPainter& painter, const QStyleOptionComboBox& box, const QRe
         paintButton(painter, box);
     }
     const qreal side = std::min(arrow.width(), arrow.height()) * 0.7;
-    const QRectF place(QRectF(arrow).center() - QPointF(side, side) / 2, QSizeF(side, side));
+    const QRectF iconRect(QRectF(arrow).center() - QPointF(side, side) / 2, QSizeF(side, side));
     const auto group = box.state & QStyle::State_Enabled ? QPalette::Active : QPalette::Disabled;
-    paintIcon(painter, Icon::Open, place, box.palette.color(group, QPalette::ButtonText));
+    paintIcon(painter, Icon::Open, iconRect, box.palette.color(group, QPalette::ButtonText));
 }
 
 void paintSpinBox(QPainter& painter, const QStyleOptionSpinBox& box, const QRect& up, const QRect& down) {
     paintPlate(painter, box.rect, box.palette.color(QPalette::Base), lineOf(box));
     if (box.buttonSymbols == QAbstractSpinBox::NoButtons) return;
-    const auto arrow = [&](const QRect& place, QAbstractSpinBox::StepEnabledFlag step, int turn) {
+    const auto arrow = [&](const QRect& iconRect, QAbstractSpinBox::StepEnabledFlag step, int turn) {
         const bool enabled = (box.state & QStyle::State_Enabled) && box.stepEnabled.testFlag(step);
         const qreal side = scaled(ArrowSide);
         painter.save();
-        painter.translate(QRectF(place).center());
+        painter.translate(QRectF(iconRect).center());
         painter.rotate(turn);
         paintIcon(painter, Icon::Open, {-side / 2, -side / 2, side, side},
                   box.palette.color(enabled ? QPalette::Active : QPalette::Disabled, QPalette::ButtonText));
@@ -198,9 +198,10 @@ bool hasArrow(const QStyleOptionToolButton& button) {
 
 void paintOpen(QPainter& painter, const QStyleOption& option) {
     const int side = scaled(ArrowSide);
-    const QRectF place(option.rect.right() - side - scaled(5), option.rect.center().y() - side / 2.0 + 1, side, side);
+    const QRectF iconRect(option.rect.right() - side - scaled(5), option.rect.center().y() - side / 2.0 + 1, side,
+                          side);
     const auto group = option.state & QStyle::State_Enabled ? QPalette::Active : QPalette::Disabled;
-    paintIcon(painter, Icon::Open, place, option.palette.color(group, QPalette::ButtonText));
+    paintIcon(painter, Icon::Open, iconRect, option.palette.color(group, QPalette::ButtonText));
 }
 
 /// The icon and the text of a button, in its middle, with some room between them.

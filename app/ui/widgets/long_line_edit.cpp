@@ -239,8 +239,8 @@ void LongLineEdit::paintEvent(QPaintEvent* event) {
         if (!goesOn(at)) continue;
         QTextCursor end(at);
         end.movePosition(QTextCursor::EndOfBlock);
-        const QRect place = cursorRect(end);
-        p.drawText(QPoint(place.right(), place.top() + fontMetrics().ascent()), u"↩"_s);
+        const QRect caret = cursorRect(end);
+        p.drawText(QPoint(caret.right(), caret.top() + fontMetrics().ascent()), u"↩"_s);
     }
 }
 

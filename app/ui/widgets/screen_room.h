@@ -19,7 +19,7 @@ inline constexpr int WindowBorder = 5;
 
 /// The place for the frame of a window of the size `size`: beside `other`, to the right or to the left, if `screen` has
 /// room there; else over the right part of `other`. The frame is wholly on the screen if it is not larger than that.
-inline QPoint placeBeside(const QSize& size, const QRect& other, const QRect& screen) {
+inline QPoint positionBeside(const QSize& size, const QRect& other, const QRect& screen) {
     const QPoint last(screen.right() + 1 - size.width(), screen.bottom() + 1 - size.height());
     int x = other.right() + 1;
     if (x > last.x()) x = other.left() - size.width();

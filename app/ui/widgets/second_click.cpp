@@ -15,12 +15,12 @@ public:
 
     bool eventFilter(QObject*, QEvent* event) override {
         if (event->type() != QEvent::MouseButtonPress && event->type() != QEvent::MouseButtonDblClick) return false;
-        const QPoint way = static_cast<QMouseEvent*>(event)->globalPosition().toPoint() - m_place;
+        const QPoint way = static_cast<QMouseEvent*>(event)->globalPosition().toPoint() - m_position;
         return way.manhattanLength() < QApplication::startDragDistance();
     }
 
 private:
-    const QPoint m_place = QCursor::pos();
+    const QPoint m_position = QCursor::pos();
 };
 
 }  // namespace

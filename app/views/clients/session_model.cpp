@@ -69,7 +69,7 @@ void SessionModel::addCutOff(std::vector<Session>& sessions) const {
 }
 
 /// Sorts the sessions so that a client which comes back with a new session has the place of its old one.
-void SessionModel::place(std::vector<Session>& sessions) const {
+void SessionModel::sortSessions(std::vector<Session>& sessions) const {
     using Age = std::tuple<VirtualTime, bool, SessionId>;  // its expiry, whether it is its program's newest, its id
     const RequestTracker& requests = m_clientState.requests;
     std::map<std::string, Age> firsts;
@@ -105,7 +105,7 @@ void SessionModel::refresh(NodeId replica) {
     }
     m_open = static_cast<int>(fresh.size());
     addCutOff(fresh);
-    place(fresh);
+    sortSessions(fresh);
     if (!std::ranges::equal(m_sessions, fresh, {}, &Session::sortKey, &Session::sortKey)) {
         // Rows are removed and inserted one by one, so that the others stay expanded.
         for (std::size_t i = m_sessions.size(); i-- > 0;) {
@@ -237,7 +237,7 @@ QStringList SessionModel::pathsOf(const Session& session, int column) {
 }
 
 /// The node of the session's newest connection.
-QString SessionModel::placeOf(const Session& session) {
+QString SessionModel::serverText(const Session& session) {
     NodeId node;
     for (const SessionDetail& detail : session.details)
         if (detail.kind == SessionDetail::Kind::Connection) node = detail.node;
@@ -252,7 +252,7 @@ QVariant SessionModel::sessionData(const Session& session, int column, int role)
     if (role == Qt::EditRole) return QString::fromStdString(m_clientState.requests.externalName(session.id));
     if (role == PathsRole) return pathsOf(session, column);
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
-    if (column == At) return placeOf(session);
+    if (column == At) return serverText(session);
     if (column == Owns || column == Watches) {
         const QStringList paths = pathsOf(session, column);
         if (role == Qt::ToolTipRole) return paths.join(u'\n');

@@ -84,14 +84,14 @@ private:
     Session sessionNow(SessionId id, std::int32_t timeoutMs, const tree::Tree& tree,
                        const Connections& connections) const;
     void addCutOff(std::vector<Session>& sessions) const;
-    void place(std::vector<Session>& sessions) const;
+    void sortSessions(std::vector<Session>& sessions) const;
     /// Row of the session; m_sessions.size() if there is none.
     std::size_t rowOf(SessionId session) const;
     /// The connection of an outside client; none: another client, or it is not connected.
     ConnectionId activeExternalConnection(SessionId session) const;
     void setDetails(std::size_t row, std::vector<SessionDetail> details);
     static QStringList pathsOf(const Session& session, int column);
-    static QString placeOf(const Session& session);
+    static QString serverText(const Session& session);
     QString detailText(const SessionDetail& detail, int column) const;
     QVariant sessionData(const Session& session, int column, int role) const;
 

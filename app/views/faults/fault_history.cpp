@@ -141,7 +141,7 @@ void FaultHistory::begin(const trace::Record& record, const std::string& text) {
 
 void FaultHistory::note(const trace::Record& record) {
     const auto changes = m_state.apply(record, m_records.tables());
-    const auto isDeath = [](const FaultBefore& change) { return change.place.what == FaultPlace::What::Death; };
+    const auto isDeath = [](const FaultBefore& change) { return change.target.what == FaultTarget::What::Death; };
     const bool isArmed = std::ranges::any_of(changes, isDeath);
     if (trace::as<trace::DiskFailed>(record)) m_diskFailed = record.seq;
     if (trace::as<trace::NodeKilled>(record) && record.cause == m_diskFailed && !isArmed)
@@ -178,7 +178,7 @@ void FaultHistory::renameClient(const std::string& from, const std::string& to) 
 }
 
 void FaultHistory::add(Entry& entry, const FaultBefore& change) {
-    if (std::ranges::find(entry.before, change.place, &FaultBefore::place) == entry.before.end())
+    if (std::ranges::find(entry.before, change.target, &FaultBefore::target) == entry.before.end())
         entry.before.push_back(change);
 }
 

@@ -296,11 +296,11 @@ QGridLayout* FaultPalette::makeShapes() {
         button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
         button->setAccessibleDescription(shapeDescription(shape));
         // The first two have long names. The others stand three in a row.
-        const int place = static_cast<int>(m_shapes.size());
-        if (place < 2) {
-            grid->addWidget(button, 0, 3 * place, 1, 3);
+        const int position = static_cast<int>(m_shapes.size());
+        if (position < 2) {
+            grid->addWidget(button, 0, 3 * position, 1, 3);
         } else {
-            grid->addWidget(button, 1, 2 * (place - 2), 1, 2);
+            grid->addWidget(button, 1, 2 * (position - 2), 1, 2);
         }
         m_shapes.append(button);
         connect(button, &QToolButton::clicked, this, [this, shape] {

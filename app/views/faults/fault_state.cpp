@@ -7,7 +7,7 @@
 
 namespace qs::app {
 
-using What = FaultPlace::What;
+using What = FaultTarget::What;
 
 namespace {
 
@@ -69,8 +69,8 @@ bool joinsAny(const command::Command& added, command::Command& there) {
            joinsClient<command::CutClient>(added, there) || joinsClient<command::HealClient>(added, there);
 }
 
-bool isOfDisk(const FaultPlace& place, NodeId node) {
-    return (place.what == What::Disk || place.what == What::Death) && place.from == node;
+bool isOfDisk(const FaultTarget& target, NodeId node) {
+    return (target.what == What::Disk || target.what == What::Death) && target.from == node;
 }
 
 /// Whether the state of a client is that of a dead one, which no command brings back.
@@ -122,8 +122,8 @@ void FaultState::onNode(const trace::Record& r, Changes& out) const {
             out.push_back({{What::Disk, r.node, {}, which}, {diskCommand(r.node, *disk), diskOk}});
             return;
         }
-        for (const auto& [place, fault] : m_faults)
-            if (isOfDisk(place, r.node)) out.push_back({place, {diskOk, diskOk}});
+        for (const auto& [target, fault] : m_faults)
+            if (isOfDisk(target, r.node)) out.push_back({target, {diskOk, diskOk}});
     } else if (trace::as<trace::Noted>(r) && m_deadly && r.cause == m_deadlySeq) {
         command::DiskFault death = *m_deadly;
         death.nodes = node;
@@ -180,10 +180,10 @@ void FaultState::onClientLink(const trace::ClientLinkChanged& changed, const tra
                               Changes& out) const {
     const std::string& name = tables.text(changed.client);
     const NodeSet cut{changed.cutFrom};
-    for (const auto& [place, fault] : m_faults) {
-        if (place.what != What::ClientCut || place.which != name || cut.contains(place.from)) continue;
-        const command::HealClient healed{name, command::only(place.from)};
-        out.push_back({place, {healed, healed}});
+    for (const auto& [target, fault] : m_faults) {
+        if (target.what != What::ClientCut || target.which != name || cut.contains(target.from)) continue;
+        const command::HealClient healed{name, command::only(target.from)};
+        out.push_back({target, {healed, healed}});
     }
     for (const NodeId node : cut.nodes())
         out.push_back(
@@ -193,20 +193,20 @@ void FaultState::onClientLink(const trace::ClientLinkChanged& changed, const tra
                    {command::DelayClient{name, changed.delay}, command::DelayClient{name, {}}}});
 }
 
-command::Command FaultState::at(const FaultPlace& place, const command::Command& none) const {
-    const auto it = m_faults.find(place);
+command::Command FaultState::at(const FaultTarget& target, const command::Command& none) const {
+    const auto it = m_faults.find(target);
     return withTimeLeft(it == m_faults.end() ? none : it->second, m_now);
 }
 
 FaultBefore FaultState::processOf(NodeId node) const {
-    const FaultPlace place{What::Process, node};
-    return {place, at(place, command::Restart{command::only(node)})};
+    const FaultTarget target{What::Process, node};
+    return {target, at(target, command::Restart{command::only(node)})};
 }
 
 void renameClient(FaultBefore& fault, const std::string& from, const std::string& to) {
-    const bool isOfClient = fault.place.what == What::ClientCut || fault.place.what == What::ClientDelay;
-    if (!isOfClient || fault.place.which != from) return;
-    fault.place.which = to;
+    const bool isOfClient = fault.target.what == What::ClientCut || fault.target.what == What::ClientDelay;
+    if (!isOfClient || fault.target.which != from) return;
+    fault.target.which = to;
     std::visit(
         [&](auto& command) {
             if constexpr (requires { command.client = to; }) command.client = to;
@@ -216,11 +216,11 @@ void renameClient(FaultBefore& fault, const std::string& from, const std::string
 
 void FaultState::renameClient(const std::string& from, const std::string& to) {
     for (auto* known : {&m_faults, &m_supposed}) {
-        std::map<FaultPlace, command::Command> renamed;
-        for (const auto& [place, fault] : *known) {
-            FaultBefore each{place, fault};
+        std::map<FaultTarget, command::Command> renamed;
+        for (const auto& [target, fault] : *known) {
+            FaultBefore each{target, fault};
             app::renameClient(each, from, to);
-            renamed.insert_or_assign(each.place, each.fault);
+            renamed.insert_or_assign(each.target, each.fault);
         }
         *known = std::move(renamed);
     }
@@ -247,12 +247,12 @@ std::vector<FaultBefore> FaultState::apply(const trace::Record& r, const trace::
         onLink(r, tables, changes);
     }
     std::vector<FaultBefore> out;
-    for (auto& [place, change] : changes) {
-        m_supposed.erase(place);
-        command::Command before = at(place, change.none);
+    for (auto& [target, change] : changes) {
+        m_supposed.erase(target);
+        command::Command before = at(target, change.none);
         if (before != withTimeLeft(change.fault, m_now) && !isDeadClient(change.fault))
-            out.push_back({place, std::move(before)});
-        m_faults.insert_or_assign(place, std::move(change.fault));
+            out.push_back({target, std::move(before)});
+        m_faults.insert_or_assign(target, std::move(change.fault));
     }
     return out;
 }
@@ -262,20 +262,20 @@ std::vector<FaultBefore> FaultState::apply(const trace::Record& r, const trace::
 void FaultState::restoreDisk(NodeId node, const std::vector<FaultBefore>& wanted, Commands& out,
                              Commands& deaths) const {
     const command::Command none = command::DiskFault{command::only(node), command::DiskFault::What::Ok, 0, {}};
-    std::map<FaultPlace, command::Command> now;
+    std::map<FaultTarget, command::Command> now;
     for (const auto* known : {&m_faults, &m_supposed})
-        for (const auto& [place, fault] : *known)
-            if (isOfDisk(place, node)) now.insert_or_assign(place, fault);
+        for (const auto& [target, fault] : *known)
+            if (isOfDisk(target, node)) now.insert_or_assign(target, fault);
     auto then = now;
     for (const FaultBefore& each : wanted)
-        if (isOfDisk(each.place, node)) then.insert_or_assign(each.place, each.fault);
+        if (isOfDisk(each.target, node)) then.insert_or_assign(each.target, each.fault);
     const bool ends =
         std::ranges::any_of(now, [&](const auto& each) { return each.second != none && then[each.first] == none; });
     if (ends) out.push_back(none);
-    for (const auto& [place, fault] : then) {
-        const auto before = now.find(place);
+    for (const auto& [target, fault] : then) {
+        const auto before = now.find(target);
         const bool stays = !ends && before != now.end() && before->second == fault;
-        if (fault != none && !stays) (place.what == What::Death ? deaths : out).push_back(fault);
+        if (fault != none && !stays) (target.what == What::Death ? deaths : out).push_back(fault);
     }
 }
 
@@ -285,20 +285,20 @@ std::vector<command::Command> FaultState::restore(const std::vector<FaultBefore>
     Commands deaths;         // only a process that runs can be told to die at its disk
     std::set<NodeId> disks;  // nodes whose disks are restored
     for (auto it = wanted.rbegin(); it != wanted.rend(); ++it) {
-        const auto& [place, fault] = *it;
-        const auto supposed = m_supposed.find(place);
-        const command::Command now = supposed == m_supposed.end() ? at(place, fault) : supposed->second;
-        if (now == fault || isDeadClient(at(place, fault))) continue;
-        if (place.what == What::Process) {
-            turn(now, fault, place.from, runs(now) ? out : starts);
-        } else if (isOfDisk(place, place.from)) {
-            if (disks.insert(place.from).second) restoreDisk(place.from, wanted, out, deaths);
+        const auto& [target, fault] = *it;
+        const auto supposed = m_supposed.find(target);
+        const command::Command now = supposed == m_supposed.end() ? at(target, fault) : supposed->second;
+        if (now == fault || isDeadClient(at(target, fault))) continue;
+        if (target.what == What::Process) {
+            turn(now, fault, target.from, runs(now) ? out : starts);
+        } else if (isOfDisk(target, target.from)) {
+            if (disks.insert(target.from).second) restoreDisk(target.from, wanted, out, deaths);
         } else if (out.empty() || !joinsAny(fault, out.back())) {
             out.push_back(fault);
         }
     }
-    for (const auto& [place, fault] : wanted)
-        m_supposed.insert_or_assign(place, fault);
+    for (const auto& [target, fault] : wanted)
+        m_supposed.insert_or_assign(target, fault);
     out.insert(out.end(), starts.begin(), starts.end());
     out.insert(out.end(), deaths.begin(), deaths.end());
     return out;

@@ -15,7 +15,7 @@
 namespace qs::app {
 
 /// One thing that can be faulty, such as the disk of a node.
-struct FaultPlace {
+struct FaultTarget {
     enum class What : std::uint8_t {
         Cut,
         Delay,
@@ -38,12 +38,12 @@ struct FaultPlace {
     /// Hold: the messages, as text of the command `hold`. Disk: the fault, as trace::toString() names it. Client,
     /// ClientCut, ClientDelay: the client's name
     std::string which = {};
-    auto operator<=>(const FaultPlace&) const = default;
+    auto operator<=>(const FaultTarget&) const = default;
 };
 
 /// The fault, or the absence of one, that a place had.
 struct FaultBefore {
-    FaultPlace place;
+    FaultTarget target;
     /// The command that sets it. Clog: the time is what was left of the clog. Process: Restart if the process ran,
     /// Freeze, Kill or PowerOff. Client: Thaw if it ran, or Freeze.
     command::Command fault;
@@ -74,7 +74,7 @@ private:
         command::Command fault;
         command::Command none;
     };
-    using Changes = std::vector<std::pair<FaultPlace, Fault>>;
+    using Changes = std::vector<std::pair<FaultTarget, Fault>>;
 
     void onNode(const trace::Record& record, Changes& out) const;
     void onLink(const trace::Record& record, const trace::Tables& tables, Changes& out) const;
@@ -82,10 +82,10 @@ private:
     void onClientLink(const trace::ClientLinkChanged& changed, const trace::Tables& tables, Changes& out) const;
     void restoreDisk(NodeId node, const std::vector<FaultBefore>& wanted, Commands& out, Commands& deaths) const;
     /// The fault at the place now; `none` if the trace has told nothing about it.
-    command::Command at(const FaultPlace& place, const command::Command& none) const;
+    command::Command at(const FaultTarget& target, const command::Command& none) const;
 
-    std::map<FaultPlace, command::Command> m_faults;    ///< Clog: the time is that of the clog's end
-    std::map<FaultPlace, command::Command> m_supposed;  ///< what restore() ordered, and no record has told yet
+    std::map<FaultTarget, command::Command> m_faults;    ///< Clog: the time is that of the clog's end
+    std::map<FaultTarget, command::Command> m_supposed;  ///< what restore() ordered, and no record has told yet
     /// A command that lets processes die at their disks; the Noted records that it causes name the nodes.
     std::optional<command::DiskFault> m_deadly;
     std::uint64_t m_deadlySeq = 0;

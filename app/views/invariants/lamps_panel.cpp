@@ -31,7 +31,7 @@ LampsPanel::LampsPanel(QWidget* parent)
     connect(m_untested, &QToolButton::toggled, this, [this](bool on) {
         m_untested->setIcon(lineIcon(on ? Icon::Open : Icon::Forward));
         for (const auto& [id, row] : m_rows)
-            place(*row);
+            positionRow(*row);
     });
     m_scroll->setWidget(m_column->parentWidget());
     vbox(this, NoMargins, {m_summary, m_scroll})->setSpacing(0);
@@ -59,7 +59,7 @@ void LampsPanel::showEvent(QShowEvent* event) {
     if (m_index) takeNews();
 }
 
-void LampsPanel::place(LampRow& row) {
+void LampsPanel::positionRow(LampRow& row) {
     const bool untested = row.state() == LampState::NotExercised;
     const int fold = m_column->indexOf(m_untested);
     const int at = m_column->indexOf(&row);
@@ -98,7 +98,7 @@ void LampsPanel::setChecks(const std::vector<trace::CheckerStatus>& checks) {
     for (const trace::CheckerStatus& status : checks) {
         LampRow* row = rowOf(std::string(status.id));
         row->setStatus(status);
-        place(*row);
+        positionRow(*row);
     }
     summarise();
 }

@@ -43,7 +43,7 @@ protected:
 private:
     void takeNews();
     /// Places the row by its state: what is not tested yet stands last, and is hidden unless the user wants to see it.
-    void place(LampRow& row);
+    void positionRow(LampRow& row);
     LampRow* rowOf(const std::string& id);
     void summarise();
 

@@ -45,7 +45,7 @@ std::vector<QRectF> cardObstacles(const Scene& scene, const Layout& layout, Node
 }  // namespace
 
 void CardLayer::reset() {
-    m_places.clear();
+    m_positions.clear();
     m_attempted = {};
 }
 
@@ -63,11 +63,11 @@ void CardLayer::place(Scene& scene, const Scene& painted, const Layout& layout, 
         const std::vector<QRectF> obstacles = cardObstacles(scene, layout, nodes, isLeaderless);
         std::vector<QRectF> withFaults = linkFaultBoxes(scene, layout);
         withFaults.insert(withFaults.end(), obstacles.begin(), obstacles.end());
-        placeCards(m_places, scene.cards, layout, area, withFaults);
-        placeCards(m_places, scene.cards, layout, area, obstacles);  // The remaining cards may cover fault labels.
+        placeCards(m_positions, scene.cards, layout, area, withFaults);
+        placeCards(m_positions, scene.cards, layout, area, obstacles);  // The remaining cards may cover fault labels.
     }
     for (const ClientCard& card : scene.cards) {
-        if (m_places.contains(card.node)) continue;
+        if (m_positions.contains(card.node)) continue;
         const auto node = std::ranges::find(scene.nodes, card.node, &NodeItem::id);
         if (node != scene.nodes.end()) node->clients.push_back(card.symbol);
     }
@@ -76,27 +76,27 @@ void CardLayer::place(Scene& scene, const Scene& painted, const Layout& layout, 
 std::vector<QRectF> CardLayer::dirtyBoxes(const std::vector<ClientCard>& cards, const Layout& layout) const {
     std::vector<QRectF> boxes;
     if (cards == m_paintedCards) return boxes;
-    for (const CardPlaces* places : {&m_paintedPlaces, &m_places})
-        for (const auto& [node, place] : *places)
-            boxes.push_back(cardBox(place, layout.centres.at(node)));
+    for (const CardPositions* positions : {&m_paintedPositions, &m_positions})
+        for (const auto& [node, rect] : *positions)
+            boxes.push_back(cardBox(rect, layout.centres.at(node)));
     return boxes;
 }
 
 void CardLayer::markPainted(const std::vector<ClientCard>& cards) {
     m_paintedCards = cards;
-    m_paintedPlaces = m_places;
+    m_paintedPositions = m_positions;
 }
 
 const ClientCard* CardLayer::at(QPointF point) const {
     for (const ClientCard& card : m_paintedCards) {
-        const auto place = m_paintedPlaces.find(card.node);
-        if (place != m_paintedPlaces.end() && place->second.contains(point)) return &card;
+        const auto rect = m_paintedPositions.find(card.node);
+        if (rect != m_paintedPositions.end() && rect->second.contains(point)) return &card;
     }
     return nullptr;
 }
 
 bool CardLayer::intersects(const QRectF& box) const {
-    return std::ranges::any_of(m_paintedPlaces, [&box](const auto& card) { return card.second.intersects(box); });
+    return std::ranges::any_of(m_paintedPositions, [&box](const auto& card) { return card.second.intersects(box); });
 }
 
 }  // namespace qs::app

@@ -13,7 +13,7 @@ public:
     /// Positions the new cards of `scene` within `area`. If a card does not fit, the client's symbol is added to its
     /// node instead. `painted` is the scene on the screen.
     void place(Scene& scene, const Scene& painted, const Layout& layout, const QRectF& area, bool isLeaderless);
-    const CardPlaces& places() const { return m_places; }
+    const CardPositions& positions() const { return m_positions; }
 
     /// Returns the boxes to repaint so that the screen shows `cards`.
     std::vector<QRectF> dirtyBoxes(const std::vector<ClientCard>& cards, const Layout& layout) const;
@@ -24,10 +24,10 @@ public:
     bool intersects(const QRectF& box) const;
 
 private:
-    CardPlaces m_places;
+    CardPositions m_positions;
     NodeSet m_attempted;  ///< The nodes that had cards when positions were last computed.
     std::vector<ClientCard> m_paintedCards;
-    CardPlaces m_paintedPlaces;
+    CardPositions m_paintedPositions;
 };
 
 }  // namespace qs::app

@@ -47,9 +47,9 @@ QRectF roomOf(NodeId node, const Layout& layout, const QRectF& area) {
 }
 
 /// Looks for the best free place for the card of one node.
-class PlaceSearch {
+class PositionSearch {
 public:
-    PlaceSearch(NodeId node, const Layout& layout, const std::vector<QRectF>& taken)
+    PositionSearch(NodeId node, const Layout& layout, const std::vector<QRectF>& taken)
         : m_centre(layout.centres.at(node)), m_layout(layout), m_taken(taken) {
         const std::vector<NodeId> members = layout.sideOf(node).nodes.nodes();
         for (const NodeId a : members)
@@ -58,7 +58,7 @@ public:
     }
 
     struct Found {
-        QRectF place;
+        QRectF rect;
         bool isOnLink = false;  ///< the card hides messages
     };
     /// None: there is no room.
@@ -71,27 +71,27 @@ public:
     }
 
 private:
-    void attempt(const QRectF& place) {
+    void attempt(const QRectF& rect) {
         const qreal gap = CardGap * m_layout.scale;
-        const QRectF wide = place.adjusted(-gap, -gap, gap, gap);
-        const QPointF way = place.center() - m_centre;
+        const QRectF wide = rect.adjusted(-gap, -gap, gap, gap);
+        const QPointF way = rect.center() - m_centre;
         qreal cost = std::hypot(way.x(), way.y());
         if (m_best && cost >= m_cost) return;
         const auto hits = [&wide](const QRectF& box) { return box.intersects(wide); };
         if (std::any_of(m_taken.begin(), m_taken.end(), hits)) return;
         // A tie through another node would seem to belong to that one.
-        const QLineF tie(m_centre, place.center());
+        const QLineF tie(m_centre, rect.center());
         for (const auto& [id, centre] : m_layout.centres)
             if (centre != m_centre && distanceToSegment(centre, tie) < m_layout.nodeRadius + gap / 2) return;
         // Messages travel along the links, and the tie should not run through labels.
         const qreal half = MessageHalf * m_layout.scale;
-        const QRectF near = place.adjusted(-half, -half, half, half);
+        const QRectF near = rect.adjusted(-half, -half, half, half);
         const bool isOnLink = std::ranges::any_of(m_links, [&](const QLineF& link) { return crosses(link, near); });
         if (isOnLink) cost += LinkCost * m_layout.scale;
         for (const QRectF& box : m_taken)
             if (!box.contains(m_centre) && crosses(tie, box)) cost += LabelCost * m_layout.scale;
         if (m_best && cost >= m_cost) return;
-        m_best = {place, isOnLink};
+        m_best = {rect, isOnLink};
         m_cost = cost;
     }
 
@@ -131,12 +131,12 @@ void writeIn(QPainter& p, const QRectF& line, const QString& text, const QFont& 
                QFontMetricsF(font).elidedText(text, Qt::ElideMiddle, line.width()));
 }
 
-void paintCard(QPainter& p, const ClientCard& card, const QRectF& place, qreal scale, const Theme& theme) {
+void paintCard(QPainter& p, const ClientCard& card, const QRectF& rect, qreal scale, const Theme& theme) {
     p.setPen(QPen(theme.request, 1.6));
     p.setBrush(theme.surface);
-    p.drawRoundedRect(place, 6, 6);
-    const QRectF inside = place.adjusted(CardPadding * scale, CardPadding * scale * 0.7, -CardPadding * scale,
-                                         -CardPadding * scale * 0.7);
+    p.drawRoundedRect(rect, 6, 6);
+    const QRectF inside =
+        rect.adjusted(CardPadding * scale, CardPadding * scale * 0.7, -CardPadding * scale, -CardPadding * scale * 0.7);
     const qreal height = inside.height() / 3;
     const auto line = [&](int row, qreal indent) {
         return QRectF(inside.left() + indent, inside.top() + height * row, inside.width() - indent, height);
@@ -162,65 +162,65 @@ void paintCard(QPainter& p, const ClientCard& card, const QRectF& place, qreal s
 
 /// The place for a card: the widest that is on no link, unless a narrower one is much nearer to its node. No card is so
 /// narrow that its answer is cut, unless the island is. None: there is no room.
-std::optional<QRectF> placeFor(const ClientCard& card, const Layout& layout, const QRectF& room,
-                               const std::vector<QRectF>& taken) {
+std::optional<QRectF> findPosition(const ClientCard& card, const Layout& layout, const QRectF& room,
+                                   const std::vector<QRectF>& taken) {
     const QPointF node = layout.centres.at(card.node);
-    const auto distance = [&node](const QRectF& place) { return QLineF(node, place.center()).length(); };
+    const auto distance = [&node](const QRectF& rect) { return QLineF(node, rect.center()).length(); };
     std::vector<qreal> widths{widthOf(card, layout.scale)};
     const qreal minWidth = minWidthOf(card, layout.scale);
     for (const qreal width : CardWidths)
         widths.push_back(std::max(minWidth, width * layout.scale));
-    std::optional<PlaceSearch::Found> best;
+    std::optional<PositionSearch::Found> best;
     for (const qreal width : widths) {
         const QSizeF size(std::min(width, room.width()), CardHeight * layout.scale);
-        const auto found = PlaceSearch(card.node, layout, taken).in(room, size);
+        const auto found = PositionSearch(card.node, layout, taken).in(room, size);
         if (!found || (best && found->isOnLink && !best->isOnLink)) continue;
         const bool isFreer = best && best->isOnLink && !found->isOnLink;
-        if (!best || isFreer || distance(found->place) < MuchNearer * distance(best->place)) best = found;
+        if (!best || isFreer || distance(found->rect) < MuchNearer * distance(best->rect)) best = found;
     }
-    return best ? std::optional(best->place) : std::nullopt;
+    return best ? std::optional(best->rect) : std::nullopt;
 }
 
 }  // namespace
 
-void placeCards(CardPlaces& places, const std::vector<ClientCard>& cards, const Layout& layout, const QRectF& area,
-                const std::vector<QRectF>& taken) {
-    std::erase_if(places, [&](const auto& place) {
-        return std::none_of(cards.begin(), cards.end(), [&](const auto& card) { return card.node == place.first; });
+void placeCards(CardPositions& positions, const std::vector<ClientCard>& cards, const Layout& layout,
+                const QRectF& area, const std::vector<QRectF>& taken) {
+    std::erase_if(positions, [&](const auto& rect) {
+        return std::none_of(cards.begin(), cards.end(), [&](const auto& card) { return card.node == rect.first; });
     });
     std::vector<QRectF> boxes = taken;
-    for (const auto& [node, place] : places)
-        boxes.push_back(place);
+    for (const auto& [node, rect] : positions)
+        boxes.push_back(rect);
     for (const ClientCard& card : cards) {
-        if (places.contains(card.node)) continue;
-        const std::optional<QRectF> found = placeFor(card, layout, roomOf(card.node, layout, area), boxes);
+        if (positions.contains(card.node)) continue;
+        const std::optional<QRectF> found = findPosition(card, layout, roomOf(card.node, layout, area), boxes);
         if (!found) continue;
-        places[card.node] = *found;
+        positions[card.node] = *found;
         boxes.push_back(*found);
     }
 }
 
-QRectF cardBox(const QRectF& place, QPointF node) {
-    return (place | QRectF(node, QSizeF(1, 1))).adjusted(-2, -2, 2, 2);
+QRectF cardBox(const QRectF& rect, QPointF node) {
+    return (rect | QRectF(node, QSizeF(1, 1))).adjusted(-2, -2, 2, 2);
 }
 
-void paintTies(QPainter& p, const std::vector<ClientCard>& cards, const CardPlaces& places, const Layout& layout,
+void paintTies(QPainter& p, const std::vector<ClientCard>& cards, const CardPositions& positions, const Layout& layout,
                const Theme& theme) {
     p.setRenderHint(QPainter::Antialiasing);
     for (const ClientCard& card : cards) {
-        const auto place = places.find(card.node);
-        if (place == places.end()) continue;
+        const auto rect = positions.find(card.node);
+        if (rect == positions.end()) continue;
         p.setPen(QPen(theme.request, 1.8, card.symbol.connection ? Qt::SolidLine : Qt::DotLine));
-        p.drawLine(layout.centres.at(card.node), place->second.center());
+        p.drawLine(layout.centres.at(card.node), rect->second.center());
     }
 }
 
-void paintCards(QPainter& p, const std::vector<ClientCard>& cards, const CardPlaces& places, const Layout& layout,
+void paintCards(QPainter& p, const std::vector<ClientCard>& cards, const CardPositions& positions, const Layout& layout,
                 const Theme& theme) {
     p.setRenderHint(QPainter::Antialiasing);
     for (const ClientCard& card : cards) {
-        const auto place = places.find(card.node);
-        if (place != places.end()) paintCard(p, card, place->second, layout.scale, theme);
+        const auto rect = positions.find(card.node);
+        if (rect != positions.end()) paintCard(p, card, rect->second, layout.scale, theme);
     }
 }
 

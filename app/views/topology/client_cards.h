@@ -53,19 +53,19 @@ struct CardMoment {
 std::vector<ClientCard> takeCards(std::vector<PlacedClient>& clients, const CardMoment& moment, NodeId selected);
 
 /// Places of cards by node, in scene coordinates.
-using CardPlaces = std::map<NodeId, QRectF>;
+using CardPositions = std::map<NodeId, QRectF>;
 /// Finds a place for each card that has none in `places`, and forgets the places of cards that are gone. A card without
 /// room on its island gets none. `area`: the scene, for an ensemble that is whole; `taken`: boxes of nodes, labels
 /// and proposals.
-void placeCards(CardPlaces& places, const std::vector<ClientCard>& cards, const Layout& layout, const QRectF& area,
-                const std::vector<QRectF>& taken);
+void placeCards(CardPositions& positions, const std::vector<ClientCard>& cards, const Layout& layout,
+                const QRectF& area, const std::vector<QRectF>& taken);
 
-void paintCards(QPainter& p, const std::vector<ClientCard>& cards, const CardPlaces& places, const Layout& layout,
+void paintCards(QPainter& p, const std::vector<ClientCard>& cards, const CardPositions& positions, const Layout& layout,
                 const Theme& theme);
 /// Paints the lines that tie the cards to their nodes, dotted for clients without a connection.
-void paintTies(QPainter& p, const std::vector<ClientCard>& cards, const CardPlaces& places, const Layout& layout,
+void paintTies(QPainter& p, const std::vector<ClientCard>& cards, const CardPositions& positions, const Layout& layout,
                const Theme& theme);
 /// Bounding box of the card at `place` and of the line that ties it to its node.
-QRectF cardBox(const QRectF& place, QPointF node);
+QRectF cardBox(const QRectF& rect, QPointF node);
 
 }  // namespace qs::app

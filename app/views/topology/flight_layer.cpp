@@ -84,7 +84,7 @@ void FlightLayer::nameLanes(const Look& look) {
 void FlightLayer::paintLabels(QPainter& p, const Look& look) {
     nameLanes(look);
     m_said.clear();
-    m_places.begin(look.scene, look.layout, look.taken, look.covered, look.ties);
+    m_labelPlacer.begin(look.scene, look.layout, look.taken, look.covered, look.ties);
     for (const DirectedLink& link : m_named)
         paintLabel(p, link, m_lanes[laneIndex(link)], look);
 }
@@ -96,10 +96,10 @@ void FlightLayer::paintLabel(QPainter& p, DirectedLink link, const Lane& lane, c
     const bool isRepeated = std::ranges::count(m_said, said.label, &Said::label) > 0;
     const QPixmap more = lane.others == 0 ? QPixmap() : m_glyphs.more(lane.others);
     const QSizeF size = lane.named->size + QSizeF(more.deviceIndependentSize().width(), 0);
-    const std::optional<QRectF> place = m_places.add(link, size / look.camera.scale, isRepeated);
-    if (!place) return;
+    const std::optional<QRectF> rect = m_labelPlacer.add(link, size / look.camera.scale, isRepeated);
+    if (!rect) return;
     m_said.push_back(said);
-    const QPoint corner = look.camera.toView(place->topLeft()).toPoint();
+    const QPoint corner = look.camera.toView(rect->topLeft()).toPoint();
     p.fillRect(QRectF(corner, size), groundOf(look.scene, link.first, m_theme));
     p.drawPixmap(corner, lane.named->label);
     if (!more.isNull()) p.drawPixmap(corner + QPointF(lane.named->size.width(), 0), more);

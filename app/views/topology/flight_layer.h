@@ -1,5 +1,5 @@
 // Paints the messages in flight on the topology canvas, as far as Passages shows them. Each message is a symbol that
-// moves along its link, and its label stands beside the link (label_places.h). With reduced motion nothing moves:
+// moves along its link, and its label stands beside the link (label_placer.h). With reduced motion nothing moves:
 // badges with counts stand at the ends of the links. The messages of Paxos are cards (message_cards.h).
 #pragma once
 
@@ -11,7 +11,7 @@
 #include "app/model/history/trace_index.h"
 #include "app/model/store/view_state.h"
 #include "app/views/topology/geometry.h"
-#include "app/views/topology/label_places.h"
+#include "app/views/topology/label_placer.h"
 #include "app/views/topology/message_cards.h"
 #include "app/views/topology/message_glyphs.h"
 #include "app/views/topology/scene.h"
@@ -53,7 +53,7 @@ public:
     Traffic traffic(const Passages& passages) const;
 
     /// The labels that were painted last.
-    const std::vector<LabelPlaces::Label>& labels() const { return m_places.labels(); }
+    const std::vector<LabelPlacer::Label>& labels() const { return m_labelPlacer.labels(); }
 
     /// Discards the cached symbols and prepares for another theme, font, resolution or scale.
     void reset(const Theme& theme, const QFont& font, qreal devicePixelRatio, qreal scale);
@@ -100,7 +100,7 @@ private:
     /// One face for each message in flight, in the order of TraceIndex::flights(): a linear walk is fast enough for
     /// thousands per frame.
     std::vector<Face> m_faces;
-    LabelPlaces m_places;
+    LabelPlacer m_labelPlacer;
     std::vector<DirectedLink> m_named;  ///< the links whose messages have labels, by the age of the first message
     struct Said {
         NodeId from;

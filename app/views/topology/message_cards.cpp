@@ -81,7 +81,7 @@ bool MessageCards::isFree(const QRectF& box) const {
 
 /// The place of a card that has done the part `done` of its line, or the nearest one on the line that is free and, if
 /// there is a condition, suits.
-std::optional<QRectF> MessageCards::freePlace(const QLineF& line, QSizeF size, qreal done, const Suits& suits) const {
+std::optional<QRectF> MessageCards::findFreeBox(const QLineF& line, QSizeF size, qreal done, const Suits& suits) const {
     constexpr qreal Step = 0.1;
     for (qreal aside = 0; aside <= 1; aside += Step) {
         for (const qreal part : {done + aside, done - aside}) {
@@ -127,12 +127,12 @@ std::optional<QRectF> MessageCards::clear(const QRectF& box, const Layout& layou
 
 /// Places a card that has done the part `done` of its link. A card that stands keeps clear of other links: those of one
 /// proposer lie apart at the acceptors. Returns whether there is a place.
-bool MessageCards::setPlace(Card& card, const FlightView& flight, const Scene& scene, const Layout& layout, qreal done,
-                            bool moves) const {
+bool MessageCards::positionCard(Card& card, const FlightView& flight, const Scene& scene, const Layout& layout,
+                                qreal done, bool moves) const {
     const QLineF line = linkLine(layout, {flight.from, flight.message.to});
     card.heading = std::round(std::atan2(line.dy(), line.dx()) / M_PI_2) * M_PI_2;  // a small arrow askew is no arrow
     const auto isClear = [&](const QRectF& box) { return moves || !isOnOtherLine(box, flight, scene, layout); };
-    const std::optional<QRectF> own = freePlace(line, sizeOf(card.text, flight), done, isClear);
+    const std::optional<QRectF> own = findFreeBox(line, sizeOf(card.text, flight), done, isClear);
     card.isNamed = !own;
     if (own) {
         card.box = *own;
@@ -145,7 +145,7 @@ bool MessageCards::setPlace(Card& card, const FlightView& flight, const Scene& s
     // The links to the acceptors lie apart there, and meet at the others.
     const bool isToAcceptor = scene.paxos->rules.acceptors.contains(flight.message.to);
     const qreal part = moves ? done : isToAcceptor ? 1 : 0;
-    std::optional<QRectF> wider = freePlace(line, size, part);
+    std::optional<QRectF> wider = findFreeBox(line, size, part);
     if (!wider) wider = clear(boxAt(line, size, part), layout);
     card.box = wider.value_or(QRectF());
     return wider.has_value();
@@ -153,7 +153,7 @@ bool MessageCards::setPlace(Card& card, const FlightView& flight, const Scene& s
 
 /// Leaves the card where it stood among the cards `before`, if its message has not moved and nothing else stands there
 /// now. So a click that delivers one message moves no other one. Returns whether the card has its place.
-bool MessageCards::keepPlace(Card& card, const std::vector<Card>& before) const {
+bool MessageCards::keepPosition(Card& card, const std::vector<Card>& before) const {
     const auto was = std::ranges::find(before, card.sent, &Card::sent);
     if (was == before.end() || was->wanted.size() != card.wanted.size()) return false;
     if (QLineF(was->wanted.center(), card.wanted.center()).length() > 1 || !isFree(was->box)) return false;
@@ -236,14 +236,14 @@ void MessageCards::place(const Scene& scene, const Layout& layout, VirtualTime m
                   false,        0};
         card.wanted =
             boxAt(linkLine(layout, {flight->from, flight->message.to}), sizeOf(card.text, *flight), doneBy(*flight));
-        if (!moves(*flight) && keepPlace(card, before)) {
+        if (!moves(*flight) && keepPosition(card, before)) {
             m_cards.push_back(std::move(card));
         } else {
             others.emplace_back(flight, std::move(card));
         }
     }
     for (auto& [flight, card] : others) {
-        if (setPlace(card, *flight, scene, layout, doneBy(*flight), moves(*flight))) {
+        if (positionCard(card, *flight, scene, layout, doneBy(*flight), moves(*flight))) {
             m_cards.push_back(std::move(card));
         } else if (card.sent == marked && !m_cards.empty()) {
             m_cards.clear();  // the cards that kept their places leave it none

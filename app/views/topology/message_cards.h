@@ -57,15 +57,15 @@ private:
     void followSentence();
     /// The message, whether it is under way or has a card after its arrival; null: neither.
     const FlightView* find(std::uint64_t sent) const;
-    bool keepPlace(Card& card, const std::vector<Card>& before) const;
+    bool keepPosition(Card& card, const std::vector<Card>& before) const;
     std::vector<Card>::const_iterator below(const QRectF& box) const;
     bool isFree(const QRectF& box) const;
     using Suits = std::function<bool(const QRectF&)>;
-    std::optional<QRectF> freePlace(const QLineF& line, QSizeF size, qreal done, const Suits& suits = {}) const;
+    std::optional<QRectF> findFreeBox(const QLineF& line, QSizeF size, qreal done, const Suits& suits = {}) const;
     QRectF avoidText(QRectF box) const;
     std::optional<QRectF> clear(const QRectF& box, const Layout& layout) const;
-    bool setPlace(Card& card, const FlightView& flight, const Scene& scene, const Layout& layout, qreal done,
-                  bool moves) const;
+    bool positionCard(Card& card, const FlightView& flight, const Scene& scene, const Layout& layout, qreal done,
+                      bool moves) const;
 
     const TraceIndex& m_index;
     const ViewState& m_state;

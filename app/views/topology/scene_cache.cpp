@@ -38,14 +38,14 @@ const QPixmap& SceneCache::render(const Scene& scene, const CardLayer& cards, co
             m_taken = paintPaxos(p, scene, layout, theme);
             paintLinkFaults(p, scene, layout, theme);
         } else {
-            paintTies(p, scene.cards, cards.places(), layout, theme);
+            paintTies(p, scene.cards, cards.positions(), layout, theme);
             paintNodes(p, scene, layout, theme, changed);
             paintPies(p, scene, layout, theme);
             paintLinkFaults(p, scene, layout, theme);
-            paintCards(p, scene.cards, cards.places(), layout, theme);
+            paintCards(p, scene.cards, cards.positions(), layout, theme);
             m_taken = takenBoxes(scene, layout);
             m_ties.clear();
-            for (const auto& [node, place] : cards.places()) {
+            for (const auto& [node, place] : cards.positions()) {
                 m_taken.push_back(place);
                 m_ties.emplace_back(layout.centres.at(node), place.center());
             }

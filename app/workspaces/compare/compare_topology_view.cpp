@@ -56,7 +56,7 @@ void CompareTopologyView::showSystem(const ComparedSystem& system, bool glides) 
     m_status = system.status;
     m_values = system.values;
     m_key = system.key;
-    if (!stays || isFirst) place(glides && !isFirst);
+    if (!stays || isFirst) relayout(glides && !isFirst);
     setAccessibleDescription(accessibleText());
     update();
     renewTip(*this);
@@ -70,7 +70,7 @@ QString CompareTopologyView::accessibleText() const {
 }
 
 /// Without a cut, a sentence stands above the nodes, and the value below them.
-void CompareTopologyView::place(bool glides) {
+void CompareTopologyView::relayout(bool glides) {
     m_glide.stop();
     m_from = m_layout;
     std::vector<NodeSet> sides;
@@ -220,12 +220,12 @@ void CompareTopologyView::focusInEvent(QFocusEvent* event) {
 }
 
 void CompareTopologyView::resizeEvent(QResizeEvent*) {
-    if (!m_scene.nodes.empty()) place(false);
+    if (!m_scene.nodes.empty()) relayout(false);
 }
 
 void CompareTopologyView::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange && !m_scene.nodes.empty()) place(false);
+    if (event->type() == QEvent::FontChange && !m_scene.nodes.empty()) relayout(false);
 }
 
 }  // namespace qs::app

@@ -18,7 +18,7 @@ public:
 
     /// `glides`: nodes move to new places in view.
     void showSystem(const ComparedSystem& system, bool glides);
-    const Layout& places() const { return m_layout; }
+    const Layout& nodeLayout() const { return m_layout; }
 
 signals:
     /// The user has chosen a fault, or its end, in the menu of a node or a link. `command`: its text.
@@ -33,7 +33,7 @@ protected:
     void focusInEvent(QFocusEvent* event) override;
 
 private:
-    void place(bool glides);
+    void relayout(bool glides);
     Layout layoutNow() const;
     void offer(QMenu& menu, const FaultAct& act);
     void fillMenu(QMenu& menu, NodeId node);

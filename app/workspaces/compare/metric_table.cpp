@@ -79,9 +79,9 @@ MetricTable::Columns MetricTable::columns() const {
 
 QRect MetricTable::rowAt(std::size_t row) const {
     const int abreast = m_isBrief ? 2 : 1;
-    const int place = static_cast<int>(row);
+    const int position = static_cast<int>(row);
     const QSize size(width() / abreast, height() / ((static_cast<int>(m_lines.size()) + abreast - 1) / abreast));
-    return {QPoint(place % abreast * size.width(), place / abreast * size.height()), size};
+    return {QPoint(position % abreast * size.width(), position / abreast * size.height()), size};
 }
 
 QStringList MetricTable::shortened() const {

@@ -19,14 +19,14 @@ std::string selectionOf(const NodeSet& nodes) {
 }
 
 /// The nodes of an ensemble, as the presets name them.
-struct Places {
+struct NodeGroups {
     NodeSet leader;
     NodeSet others;
     NodeSet two;  ///< the first two of the others
 };
 
-Places placesIn(const ComparedMoment& moment) {
-    Places out;
+NodeGroups nodeGroupsOf(const ComparedMoment& moment) {
+    NodeGroups out;
     out.leader.insert(leaderIn(moment));
     for (const NodeItem& node : moment.systems.front().scene.nodes)
         if (!out.leader.contains(node.id)) out.others.insert(node.id);
@@ -36,7 +36,7 @@ Places placesIn(const ComparedMoment& moment) {
 }
 
 /// The sides of a cut; empty: the preset is none.
-std::vector<NodeSet> sidesOf(Preset preset, const Places& at) {
+std::vector<NodeSet> sidesOf(Preset preset, const NodeGroups& at) {
     NodeSet withLeader = at.leader;
     withLeader.insert(at.others.nodes().back());
     switch (preset) {
@@ -69,7 +69,7 @@ std::vector<compare::TimedCommand> cutInto(const std::vector<NodeSet>& sides) {
 }
 
 /// The link is away for longer than the leader waits for a follower.
-std::vector<compare::TimedCommand> flapping(const Places& at) {
+std::vector<compare::TimedCommand> flapping(const NodeGroups& at) {
     constexpr VirtualTime Away = VirtualTime::ofMs(3000);
     const std::string link = selectionOf(at.leader) + "<->" + toString(at.others.nodes().front());
     std::vector<compare::TimedCommand> out;
@@ -115,16 +115,16 @@ std::vector<std::pair<Preset, QString>> presetMenu() {
 }
 
 std::vector<compare::TimedCommand> ordersOf(Preset preset, const ComparedMoment& moment) {
-    const Places places = placesIn(moment);
-    const std::vector<NodeSet> sides = sidesOf(preset, places);
+    const NodeGroups groups = nodeGroupsOf(moment);
+    const std::vector<NodeSet> sides = sidesOf(preset, groups);
     const compare::Cut* cut = moment.cut();
     if (cut && std::ranges::is_permutation(sides, cut->sides)) return {};
     std::vector<compare::TimedCommand> out = cutInto(sides);
-    if (preset == Preset::FlappingLink) out = flapping(places);
+    if (preset == Preset::FlappingLink) out = flapping(groups);
     if (preset == Preset::TwoFar)
         out = {{{},
-                delay(selectionOf(places.two) + "<->" + selectionOf(places.others.without(places.two)) + "," +
-                          selectionOf(places.leader),
+                delay(selectionOf(groups.two) + "<->" + selectionOf(groups.others.without(groups.two)) + "," +
+                          selectionOf(groups.leader),
                       100)}};
     if (preset == Preset::Apart) out = movingApart();
     if (!moment.faults.isEmpty()) out.insert(out.begin(), {{}, "heal all"});

@@ -26,19 +26,19 @@ ClientFaults::ClientFaults(const Context& context, QWidget* parent)
     : QWidget(parent),
       m_context(context),
       m_title(named(new ElidedLabel(this), u"testedClient"_s)),
-      m_place(new Label(this)),
+      m_location(new Label(this)),
       m_column(new QVBoxLayout(this)),
-      m_commands(PlaceCount) {
-    m_place->setForegroundRole(QPalette::PlaceholderText);
-    auto* head = hbox({{m_title, 1}, m_place});
+      m_commands(ButtonCount) {
+    m_location->setForegroundRole(QPalette::PlaceholderText);
+    auto* head = hbox({{m_title, 1}, m_location});
     m_column->setContentsMargins(16, 8, 16, 8);
     m_column->addLayout(head);
     for (const QString& name : {u"faultBreak"_s, u"faultExpire"_s, u"faultDelay"_s, u"faultCut"_s, u"faultCutAll"_s,
                                 u"faultCrash"_s, u"faultHeal"_s}) {
         auto* button = named(new PageButton({}, this), name);
         button->setFocusPolicy(Qt::TabFocus);  // a click leaves the keyboard where it was
-        const auto place = static_cast<Place>(m_buttons.size());
-        connect(button, &QAbstractButton::clicked, this, [this, place] { press(place); });
+        const auto id = static_cast<ButtonId>(m_buttons.size());
+        connect(button, &QAbstractButton::clicked, this, [this, id] { press(id); });
         m_column->addWidget(button);
         m_buttons.append(button);
     }
@@ -61,13 +61,13 @@ void ClientFaults::resizeEvent(QResizeEvent* event) {
     refresh();
 }
 
-void ClientFaults::press(Place place) {
-    if (place == Heal) return healEverything(m_context);
-    if (m_commands[place]) m_context.sink.submit(*m_commands[place]);
+void ClientFaults::press(ButtonId id) {
+    if (id == Heal) return healEverything(m_context);
+    if (m_commands[id]) m_context.sink.submit(*m_commands[id]);
 }
 
-void ClientFaults::offer(Place place, const ClientAction& action, const QString& whyNot) {
-    PageButton& button = *m_buttons.at(place);
+void ClientFaults::offer(ButtonId id, const ClientAction& action, const QString& whyNot) {
+    PageButton& button = *m_buttons.at(id);
     button.setPlainText(action.text);
     button.setLineIcon(action.icon);
     // A note gives way to the words. A blank one keeps them at the left, below those of the other buttons.
@@ -77,7 +77,7 @@ void ClientFaults::offer(Place place, const ClientAction& action, const QString&
     button.setNote(needed <= button.width() ? action.note : u" "_s);
     button.setEnabled(whyNot.isEmpty());
     button.setToolTip(whyNot.isEmpty() ? commandText(action.command) : whyNot);
-    m_commands[place] = whyNot.isEmpty() ? std::optional(action.command) : std::nullopt;
+    m_commands[id] = whyNot.isEmpty() ? std::optional(action.command) : std::nullopt;
 }
 
 void ClientFaults::showClient(const PlacedClient* client) {
@@ -142,9 +142,9 @@ void ClientFaults::refresh() {
     const std::string& name = m_context.run.state.selectedClient();
     const std::optional<PlacedClient> client = clientNamed(name, m_context.run);
     m_title->setText(name.empty() ? tr("Test a program") : tr("Test %1").arg(listedName(name)));
-    m_place->setText(!client              ? QString()
-                     : client->connection ? tr("on node %1").arg(client->node.value)
-                                          : tr("not connected"));
+    m_location->setText(!client              ? QString()
+                        : client->connection ? tr("on node %1").arg(client->node.value)
+                                             : tr("not connected"));
     showClient(client ? &*client : nullptr);
     showEnsemble();
 }

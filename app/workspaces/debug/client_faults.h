@@ -28,16 +28,16 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    enum Place { Break, Expire, Delay, Cut, CutAll, Crash, Heal, PlaceCount };
+    enum ButtonId { Break, Expire, Delay, Cut, CutAll, Crash, Heal, ButtonCount };
 
-    void offer(Place place, const ClientAction& action, const QString& whyNot);
+    void offer(ButtonId id, const ClientAction& action, const QString& whyNot);
     void showClient(const PlacedClient* client);
     void showEnsemble();
-    void press(Place place);
+    void press(ButtonId id);
 
     const Context m_context;
     QLabel* m_title;
-    QLabel* m_place;
+    QLabel* m_location;
     QVBoxLayout* m_column;
     QList<PageButton*> m_buttons;                             ///< by Place
     std::vector<std::optional<command::Command>> m_commands;  ///< by Place; none: the button is disabled, or is Heal

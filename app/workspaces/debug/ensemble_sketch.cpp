@@ -45,11 +45,11 @@ void EnsembleSketch::refresh() {
     if (stays && scene == m_scene) return;
     m_scene = std::move(scene);
     m_clients = std::move(clients);
-    if (!stays || m_layout.centres.empty()) place();
+    if (!stays || m_layout.centres.empty()) relayout();
     update();
 }
 
-void EnsembleSketch::place() {
+void EnsembleSketch::relayout() {
     std::vector<NodeSet> sides;
     for (const SideItem& side : m_scene.sides)
         sides.push_back(side.nodes);
@@ -58,11 +58,11 @@ void EnsembleSketch::place() {
     m_layout.scale = typeScale();
     m_names.clear();
     for (const auto& [node, clients] : m_clients)
-        placeNames(node, clients);
+        layoutClientLabels(node, clients);
 }
 
 /// Puts the names where the node has its label in the large picture, one below the other.
-void EnsembleSketch::placeNames(NodeId node, const std::vector<std::string>& clients) {
+void EnsembleSketch::layoutClientLabels(NodeId node, const std::vector<std::string>& clients) {
     const QFontMetricsF metrics(typeFont(Type::Small, true));
     const QPointF centre = m_layout.centres.at(node);
     const LabelSide side = m_layout.labels.at(node);
@@ -152,12 +152,12 @@ bool EnsembleSketch::event(QEvent* event) {
 }
 
 void EnsembleSketch::resizeEvent(QResizeEvent*) {
-    place();
+    relayout();
 }
 
 void EnsembleSketch::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange) place();
+    if (event->type() == QEvent::FontChange) relayout();
 }
 
 }  // namespace qs::app

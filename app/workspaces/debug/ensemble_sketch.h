@@ -36,8 +36,8 @@ private:
         QRectF box;
     };
 
-    void place();
-    void placeNames(NodeId node, const std::vector<std::string>& clients);
+    void relayout();
+    void layoutClientLabels(NodeId node, const std::vector<std::string>& clients);
     const Name* nameAt(QPointF point) const;
 
     const Context m_context;

@@ -31,8 +31,8 @@ void LockLine::refresh() {
     Run& run = m_context.run;
     const VirtualTime now = run.index.now();
     const std::vector<Tenure>& tenures = run.clients.locks.tenures();
-    const std::vector<LostPlace> losses = lostPlacesOf({}, run.index, run.clients);
-    const auto lost = std::ranges::find_if(losses, &LostPlace::isLock);
+    const std::vector<LostLock> losses = lostLocks({}, run.index, run.clients);
+    const auto lost = std::ranges::find_if(losses, &LostLock::isLock);
     const bool isLost = lost != losses.end();
     const auto newest = std::find_if(tenures.rbegin(), tenures.rend(), [&](const Tenure& each) {
         return each.isLock && each.from <= now && (!isLost || each.path == lost->path);

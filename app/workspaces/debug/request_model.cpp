@@ -95,14 +95,14 @@ void RequestModel::refilterCompleted() {
 }
 
 void RequestModel::insertFound(std::uint32_t call) {
-    const auto place = std::ranges::lower_bound(m_found, call);
-    const auto row = static_cast<int>(place - m_found.begin());
+    const auto position = std::ranges::lower_bound(m_found, call);
+    const auto row = static_cast<int>(position - m_found.begin());
     if (row >= m_rows) {
-        m_found.insert(place, call);
+        m_found.insert(position, call);
         return;
     }
     beginInsertRows({}, row, row);
-    m_found.insert(place, call);
+    m_found.insert(position, call);
     ++m_rows;
     endInsertRows();
 }

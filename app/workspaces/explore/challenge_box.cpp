@@ -56,7 +56,7 @@ ChallengeBox::ChallengeBox(const Context& context, const Challenge& challenge, i
                            .arg(QKeySequence(QKeySequence::Undo).toString(QKeySequence::NativeText)));
     m_play->setToolTip(tr("Start over and play the shortest known solution"));
     m_play->hide();
-    placeAll();
+    setUpLayout();
     dress();
     m_soon.setSingleShot(true);
     connect(&m_soon, &QTimer::timeout, this, &ChallengeBox::refresh);
@@ -91,7 +91,7 @@ QComboBox* ChallengeBox::makeRules() {
     return box;
 }
 
-void ChallengeBox::placeAll() {
+void ChallengeBox::setUpLayout() {
     auto* head = hbox({{m_title, 1}, m_try});
     auto* buttons = new QGridLayout;
     buttons->setHorizontalSpacing(8);

@@ -43,7 +43,7 @@ private:
     using Verdict = ChallengeEvaluator::Verdict;
 
     QComboBox* makeRules();
-    void placeAll();
+    void setUpLayout();
     void dress();
     void refresh();
     void refreshBreaking();

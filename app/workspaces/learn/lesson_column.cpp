@@ -24,7 +24,7 @@
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
-using Stage = LessonPlace::Stage;
+using Stage = LessonPosition::Stage;
 
 namespace {
 
@@ -168,22 +168,22 @@ void LessonColumn::makeFoot(QVBoxLayout& column) {
 }
 
 void LessonColumn::goOn() {
-    if (m_lesson.place().stage == Stage::Over) return emit listAsked();
+    if (m_lesson.position().stage == Stage::Over) return emit listAsked();
     m_lesson.next();
 }
 
 int LessonColumn::pageBehind() const {
-    const bool untouched = m_lesson.place().stage == Stage::Asked && m_lesson.guess() < 0;
-    return static_cast<int>(m_lesson.place().page) - (untouched ? 1 : 0);
+    const bool untouched = m_lesson.position().stage == Stage::Asked && m_lesson.guess() < 0;
+    return static_cast<int>(m_lesson.position().page) - (untouched ? 1 : 0);
 }
 
 void LessonColumn::refresh() {
-    const LessonPlace& place = m_lesson.place();
+    const LessonPosition& position = m_lesson.position();
     const bool hadKeyboard = isAncestorOf(QApplication::focusWidget());
     // Qt would hand the keyboard on to Back as soon as the choices are disabled.
-    if (hadKeyboard && place.stage == Stage::Playing) setFocus(Qt::OtherFocusReason);
-    if (place.page != m_filled) fillPage();
-    if (place.stage == Stage::Explained) keepProgress();
+    if (hadKeyboard && position.stage == Stage::Playing) setFocus(Qt::OtherFocusReason);
+    if (position.page != m_filled) fillPage();
+    if (position.stage == Stage::Explained) keepProgress();
     refreshChoices();
     refreshText();
     refreshButtons();
@@ -192,7 +192,7 @@ void LessonColumn::refresh() {
 }
 
 void LessonColumn::keepProgress() {
-    const auto page = static_cast<int>(m_lesson.place().page);
+    const auto page = static_cast<int>(m_lesson.position().page);
     const int guess = m_lesson.guess();
     keepPagesDone(m_lesson.lesson().file, page);
     keepGuess(m_lesson.lesson().file, page,
@@ -212,7 +212,7 @@ void LessonColumn::keepKeyboard() {
     const bool isUsable = focused != this && isAncestorOf(focused) && focused->isEnabled();
     if (isUsable && m_next->isEnabled() == m_next->hasFocus()) return;
     const bool mayChoose = !m_choices.isEmpty() && m_choices.first()->isEnabled() && m_lesson.guess() < 0;
-    const bool hasFailed = m_lesson.place().stage == Stage::Failed;
+    const bool hasFailed = m_lesson.position().stage == Stage::Failed;
     QWidget* next = m_next->isEnabled()   ? static_cast<QWidget*>(m_next)
                     : mayChoose           ? m_choices.first()
                     : m_doIt->isVisible() ? static_cast<QWidget*>(m_doIt)
@@ -223,7 +223,7 @@ void LessonColumn::keepKeyboard() {
 
 /// Replaces question, choices and task by those of the present page.
 void LessonColumn::fillPage() {
-    m_filled = m_lesson.place().page;
+    m_filled = m_lesson.position().page;
     const LessonPage& page = *m_lesson.page();
     const QString question = withWholePaths(inWindowLanguage(page.question));
     const qsizetype last = lastSentence(question);
@@ -252,7 +252,7 @@ void LessonColumn::fillPage() {
 }
 
 void LessonColumn::refreshChoices() {
-    const Stage stage = m_lesson.place().stage;
+    const Stage stage = m_lesson.position().stage;
     const bool open = stage == Stage::Asked || stage == Stage::Task;
     const bool judged = stage == Stage::Explained;
     for (int i = 0; i < m_choices.size(); ++i) {
@@ -269,7 +269,7 @@ void LessonColumn::refreshChoices() {
 
 void LessonColumn::refreshText() {
     const LessonPage* page = m_lesson.page();
-    const Stage stage = m_lesson.place().stage;
+    const Stage stage = m_lesson.position().stage;
     const bool hasTask = page && !page->task.text.empty() && stage != Stage::Over && stage != Stage::Failed;
     m_task->setVisible(hasTask);
     m_task->setState(stage == Stage::Asked  ? TaskCard::State::Later
@@ -311,8 +311,8 @@ void LessonColumn::refreshText() {
 }
 
 void LessonColumn::refreshButtons() {
-    const Stage stage = m_lesson.place().stage;
-    const bool last = m_lesson.place().page == m_lesson.lesson().pages.size();
+    const Stage stage = m_lesson.position().stage;
+    const bool last = m_lesson.position().page == m_lesson.lesson().pages.size();
     m_next->setText(stage == Stage::Over                ? tr("All lessons")
                     : last && stage == Stage::Explained ? tr("Finish")
                                                         : tr("Next"));
@@ -324,14 +324,14 @@ void LessonColumn::refreshButtons() {
     m_back->setToolTip(pageBehind() > 0 ? tr("Replay the lesson up to step %1").arg(pageBehind()) : QString());
     m_doIt->setVisible(stage == Stage::Task);
     QStringList commands;
-    for (const std::string& each : m_lesson.place().task)
+    for (const std::string& each : m_lesson.position().task)
         commands << spelt(each);
     m_doIt->setToolTip(commands.join(u'\n'));
 }
 
 /// Hides what a low window has no room for once the guess is judged: the other choices, the task and the situation.
 void LessonColumn::makeRoom() {
-    if (m_lesson.place().stage != Stage::Explained) return;
+    if (m_lesson.position().stage != Stage::Explained) return;
     const auto stays = [&](int i) {
         return i == m_lesson.guess() || m_lesson.page()->choices.at(static_cast<std::size_t>(i)).isRight();
     };

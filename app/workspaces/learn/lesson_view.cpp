@@ -14,7 +14,7 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-using Stage = LessonPlace::Stage;
+using Stage = LessonPosition::Stage;
 
 LessonView::LessonView(const Context& context, LessonState& lesson, const LearnHooks& hooks)
     : m_context(context),
@@ -62,16 +62,16 @@ void LessonView::changeEvent(QEvent* event) {
 
 /// Plays the lesson anew up to the next step if the pupil has broken something after the explanation.
 void LessonView::follow() {
-    const LessonPlace& place = m_lesson.place();
-    const Stage before = std::exchange(m_stage, place.stage);
-    if (before == Stage::Explained && place.stage == Stage::Failed)
-        return m_hooks.open(m_lesson.lesson().file, static_cast<int>(place.page));
+    const LessonPosition& position = m_lesson.position();
+    const Stage before = std::exchange(m_stage, position.stage);
+    if (before == Stage::Explained && position.stage == Stage::Failed)
+        return m_hooks.open(m_lesson.lesson().file, static_cast<int>(position.page));
     showHint();
 }
 
 void LessonView::showHint() {
     const TraceIndex& index = m_context.run.index;
-    m_hint->setHint(index.isLive() ? hintFor(m_lesson.place().task, index.tables()) : Hint{});
+    m_hint->setHint(index.isLive() ? hintFor(m_lesson.position().task, index.tables()) : Hint{});
 }
 
 void LessonView::showLock() {

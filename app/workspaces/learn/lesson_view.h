@@ -38,7 +38,8 @@ private:
     qreal m_type = 0;           ///< typeScale() for which the column was made
     QWidget* m_lock = nullptr;  ///< the lock, in the place of m_topologyView; null: the clients share none
     QWidget* m_list = nullptr;
-    LessonPlace::Stage m_stage = LessonPlace::Stage::Playing;  ///< stage of the lesson at the last call of follow()
+    LessonPosition::Stage m_stage =
+        LessonPosition::Stage::Playing;  ///< stage of the lesson at the last call of follow()
 };
 
 }  // namespace qs::app

@@ -102,8 +102,8 @@ QRect TaskHint::plate() const {
     for (const QPointF& corner :
          {QPointF(left, centre.y() - away - high), below, QPointF(centre.x() - away - wide, centre.y() - high / 2.0),
           QPointF(centre.x() + away, centre.y() - high / 2.0)}) {
-        const QRect place(corner.toPoint(), QSize(wide, high));
-        if (rect().contains(place) && !m_topologyView.hasCardIn(place)) return place;
+        const QRect candidate(corner.toPoint(), QSize(wide, high));
+        if (rect().contains(candidate) && !m_topologyView.hasCardIn(candidate)) return candidate;
     }
     return {below.toPoint(), QSize(wide, high)};
 }

@@ -31,7 +31,7 @@ RecipeCard cardOf(const ConfigState& config, std::size_t i, const QRectF& box) {
                 : isNow        ? ConfigScene::tr("not read yet")
                                : ConfigScene::tr("never read");
     out.look = isNow ? RecipeCard::Look::Good : value.isSeen ? RecipeCard::Look::Waiting : RecipeCard::Look::Late;
-    out.place = ConfigScene::tr("version %1").arg(value.version);
+    out.badge = ConfigScene::tr("version %1").arg(value.version);
     out.tip = ConfigScene::tr("zxid %1").arg(toText(value.zxid));
     return out;
 }
@@ -42,7 +42,7 @@ RecipeCard cardOf(const ConfigState& config, const ConfigReader& reader, const Q
     out.look = isRight ? RecipeCard::Look::Waiting : RecipeCard::Look::Bad;
     out.box = box;
     out.who = reader.who;
-    if (reader.isFrozen) out.place = ConfigScene::tr("frozen", "a client");
+    if (reader.isFrozen) out.badge = ConfigScene::tr("frozen", "a client");
     out.state = !reader.value ? ConfigScene::tr("has a stale value")
                 : isRight     ? ConfigScene::tr("up to date")
                               : ConfigScene::tr("still has %1").arg(configValueText(config.values[*reader.value]));
@@ -58,17 +58,17 @@ RecipeScene configSceneOf(const ConfigState& config, QSizeF size, qreal scale) {
                                                                "program's configuration appears here automatically."));
     FramedScene out(config.path, ConfigScene::tr("a watch event signals a change but does not carry the new value"),
                     size, scale);
-    const auto places = out.addFrame(ConfigScene::tr("Values, newest on the right"), {{184, 116}, {184, 96}},
-                                     values.size(), FramedScene::Fill::NewestRow);
-    const std::size_t first = values.size() - places.size();
-    for (std::size_t i = 0; i < places.size(); ++i)
-        out.addCard(cardOf(config, first + i, places[i]));
-    const auto clients = out.placeClients({{196, 84}, {196, 72}}, config.readers.size());
+    const auto boxes = out.addFrame(ConfigScene::tr("Values, newest on the right"), {{184, 116}, {184, 96}},
+                                    values.size(), FramedScene::Fill::NewestRow);
+    const std::size_t first = values.size() - boxes.size();
+    for (std::size_t i = 0; i < boxes.size(); ++i)
+        out.addCard(cardOf(config, first + i, boxes[i]));
+    const auto clients = out.layoutClients({{196, 84}, {196, 72}}, config.readers.size());
     for (std::size_t i = 0; i < clients.size(); ++i) {
         const ConfigReader& reader = config.readers[i];
         out.addCard(cardOf(config, reader, clients[i]));
         if (!reader.value || *reader.value < first) continue;
-        const QRectF& value = places[*reader.value - first];
+        const QRectF& value = boxes[*reader.value - first];
         out.addWatch(clients[i], {value.center().x(), value.bottom()});
     }
     return out.scene();

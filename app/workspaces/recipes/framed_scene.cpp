@@ -12,7 +12,7 @@ FramedScene::FramedScene(const std::string& path, const QString& rule, QSizeF ro
     m_out.rule = rule;
 }
 
-std::vector<QRectF> FramedScene::placesIn(const QRectF& area, QSizeF card) {
+std::vector<QRectF> FramedScene::gridIn(const QRectF& area, QSizeF card) {
     const auto fitting = [](qreal room, qreal each) {
         return std::max(1, static_cast<int>((room + Gap) / (each + Gap)));
     };
@@ -41,13 +41,13 @@ std::vector<QRectF> FramedScene::addFrame(const QString& title, const CardSize& 
     m_out.frames.push_back({frame, title});
     const QRectF inside = frame.adjusted(Inset, Head, -Inset, -Inset);
     if (fill == Fill::Row) return row(inside, size, count);
-    std::vector<QRectF> out = placesIn(inside, size);
+    std::vector<QRectF> out = gridIn(inside, size);
     out.resize(std::min(out.size(), count));
     return out;
 }
 
 /// Between the frame and the row there is room for arrows where the picture is high enough.
-std::vector<QRectF> FramedScene::placeClients(const CardSize& card, std::size_t count) {
+std::vector<QRectF> FramedScene::layoutClients(const CardSize& card, std::size_t count) {
     const QSizeF size = sizeOf(card);
     const qreal top = std::min(frameEnd() + (m_isLow ? 60 : 96), m_size.height() - size.height() - 8);
     return row({m_margin, top, m_size.width() - 2 * m_margin, size.height()}, size, count);
@@ -56,9 +56,9 @@ std::vector<QRectF> FramedScene::placeClients(const CardSize& card, std::size_t 
 /// A row of cards from the left edge of `area`. If some have no room, their number stands behind the row.
 std::vector<QRectF> FramedScene::row(const QRectF& area, QSizeF card, std::size_t count) {
     const QRectF line(area.topLeft(), QSizeF(area.width(), card.height()));
-    std::vector<QRectF> out = placesIn(line, card);
+    std::vector<QRectF> out = gridIn(line, card);
     if (out.size() < count) {
-        out = placesIn(line.adjusted(0, 0, -Rest, 0), card);
+        out = gridIn(line.adjusted(0, 0, -Rest, 0), card);
         const QRectF box(line.right() - Rest, line.top(), Rest, line.height());
         m_out.rests.push_back({box, count - out.size()});
     }

@@ -29,7 +29,7 @@ public:
     /// Adds the frame, and returns the places of its cards, at most `count`.
     std::vector<QRectF> addFrame(const QString& title, const CardSize& card, std::size_t count, Fill fill);
     /// Returns places for a row of clients below the frame, at most `count`. Requires: addFrame() was called.
-    std::vector<QRectF> placeClients(const CardSize& card, std::size_t count);
+    std::vector<QRectF> layoutClients(const CardSize& card, std::size_t count);
     void addCard(const RecipeCard& card) { m_out.cards.push_back(card); }
     /// Adds an arrow from the client at `client` up to `end`, with the word beside it.
     void addWatch(const QRectF& client, QPointF end, const QString& label = {});
@@ -51,7 +51,7 @@ private:
     static constexpr qreal Rest = 52;    ///< width of the number of those without a card
 
     /// Places for cards of one size in rows, from the upper left corner of `area`. At least one.
-    static std::vector<QRectF> placesIn(const QRectF& area, QSizeF card);
+    static std::vector<QRectF> gridIn(const QRectF& area, QSizeF card);
     QSizeF sizeOf(const CardSize& card) const { return m_isLow ? card.low : card.usual; }
     std::vector<QRectF> row(const QRectF& area, QSizeF card, std::size_t count);
 

@@ -81,7 +81,7 @@ public:
         addFile();
         addLate();
         if (m_lock.told > 0) m_out.rule = tr("%n client(s) notified that a znode was deleted", nullptr, m_lock.told);
-        if (const auto lost = std::ranges::find(m_lock.lost, m_lock.queue.front().token, &LostPlace::nextToken);
+        if (const auto lost = std::ranges::find(m_lock.lost, m_lock.queue.front().token, &LostLock::nextToken);
             lost != m_lock.lost.end())
             m_out.rule = (isElection() ? tr("%1 became leader because %2's session expired")
                                        : tr("%1 acquired the lock because %2's session expired"))
@@ -108,10 +108,10 @@ private:
 
     /// Places in the queue that get a card: the first ones and, if only clients of this program do, in the last card
     /// the first client of another program, which the user looks for.
-    std::vector<std::size_t> placesShown() const {
+    std::vector<std::size_t> visiblePositions() const {
         std::vector<std::size_t> out(std::min(fitting(), m_lock.queue.size()));
         std::iota(out.begin(), out.end(), 0);
-        const auto isOther = [this](const LockPlace& place) { return !m_tracker.clientOf(place.session); };
+        const auto isOther = [this](const LockEntry& entry) { return !m_tracker.clientOf(entry.session); };
         const auto other = std::ranges::find_if(m_lock.queue, isOther);
         const auto at = static_cast<std::size_t>(other - m_lock.queue.begin());
         if (other != m_lock.queue.end() && at >= out.size() && out.size() > 1) out.back() = at;
@@ -119,13 +119,13 @@ private:
     }
 
     void addCards() {
-        m_places = placesShown();
-        const std::size_t shown = m_places.size();
+        m_positions = visiblePositions();
+        const std::size_t shown = m_positions.size();
         qreal x = m_at.margin;
         for (std::size_t i = 0; i < shown; ++i) {
             const QSizeF size = i == 0 ? m_at.holder : m_at.card;
             const qreal y = m_at.top + (m_at.holder.height() - size.height()) / 2;
-            m_out.cards.push_back(cardOf(m_places[i], m_at.box(x, y, size)));
+            m_out.cards.push_back(cardOf(m_positions[i], m_at.box(x, y, size)));
             x += size.width() + Measures::Gap;
         }
         if (shown == m_lock.length) return;
@@ -135,36 +135,36 @@ private:
     }
 
     RecipeCard cardOf(std::size_t i, const QRectF& box) const {
-        const LockPlace& place = m_lock.queue[i];
-        const RecipeClient* own = m_tracker.clientOf(place.session);
+        const LockEntry& entry = m_lock.queue[i];
+        const RecipeClient* own = m_tracker.clientOf(entry.session);
         RecipeCard out;
-        const bool isTold = !own || own->token == place.token;  // other programs tell nothing of what they know
-        const bool wasTold = isTold || own->lastToken == place.token;
-        out.look = place.holds && wasTold ? RecipeCard::Look::Holder : RecipeCard::Look::Waiting;
+        const bool isTold = !own || own->token == entry.token;  // other programs tell nothing of what they know
+        const bool wasTold = isTold || own->lastToken == entry.token;
+        out.look = entry.holds && wasTold ? RecipeCard::Look::Holder : RecipeCard::Look::Waiting;
         out.box = box;
         if (out.look == RecipeCard::Look::Holder) out.icon = isElection() ? Icon::Tick : Icon::Key;
-        out.who = place.who;
-        out.znode = spelt(place.znode);
-        out.data = place.data;
-        if (i == 1 && !place.holds) out.place = tr("next", "in the queue");
-        if (i > 1 && !place.holds) out.place = tr("position %1", "in the queue").arg(i + 1);
-        out.state = !place.holds   ? tr("waiting")
+        out.who = entry.who;
+        out.znode = spelt(entry.znode);
+        out.data = entry.data;
+        if (i == 1 && !entry.holds) out.badge = tr("next", "in the queue");
+        if (i > 1 && !entry.holds) out.badge = tr("position %1", "in the queue").arg(i + 1);
+        out.state = !entry.holds   ? tr("waiting")
                     : !wasTold     ? tr("first, not notified")
                     : !isTold      ? (isElection() ? tr("resigning") : tr("releasing the lock"))
-                    : place.reads  ? tr("holds a read lock")
+                    : entry.reads  ? tr("holds a read lock")
                     : isElection() ? tr("leader")
                                    : tr("holds the lock");
-        if (place.life.isCutOff)
-            out.state = !place.holds   ? tr("waiting, isolated")
+        if (entry.life.isCutOff)
+            out.state = !entry.holds   ? tr("waiting, isolated")
                         : isElection() ? tr("leader, isolated")
                                        : tr("holder, isolated");
         if (own && own->state == trace::ClientState::Frozen) out.state = tr("frozen");
         if (own && own->state == trace::ClientState::Dead) out.state = tr("crashed");
-        if (own && place.holds && isTold) out.since = secondsSince(own->heldSince);
-        const qreal timeout = std::max(1, place.timeoutMs);
-        out.showLife(place.life, place.timeoutMs);
+        if (own && entry.holds && isTold) out.since = secondsSince(own->heldSince);
+        const qreal timeout = std::max(1, entry.timeoutMs);
+        out.showLife(entry.life, entry.timeoutMs);
         out.tip = tr("%1\nsession %2, timeout %3 s\ntoken (czxid) %4")
-                      .arg(out.znode, toText(place.session), QString::number(timeout / 1000), toText(place.token));
+                      .arg(out.znode, toText(entry.session), QString::number(timeout / 1000), toText(entry.token));
         if (!out.data.isEmpty()) out.tip += u'\n' + out.data;
         return out;
     }
@@ -175,9 +175,9 @@ private:
     void addWatches() {
         std::set<std::size_t> far;
         for (std::size_t i = 1; i < m_out.cards.size(); ++i) {
-            const auto watched = m_lock.queue[m_places[i]].watches;
-            const auto card = std::ranges::find(m_places, watched.value_or(m_places[i]));
-            const auto at = static_cast<std::size_t>(card - m_places.begin());
+            const auto watched = m_lock.queue[m_positions[i]].watches;
+            const auto card = std::ranges::find(m_positions, watched.value_or(m_positions[i]));
+            const auto at = static_cast<std::size_t>(card - m_positions.begin());
             if (at >= i) continue;  // it watches nobody, or one without a card
             const QRectF from = m_out.cards[i].box;
             const QRectF to = m_out.cards[at].box;
@@ -215,7 +215,7 @@ private:
     void addFile() {
         LockedFile file;
         file.box = m_at.box(m_at.margin, m_at.fileTop(), {fileWidth(), m_at.file});
-        const LockPlace& holder = m_lock.queue.front();
+        const LockEntry& holder = m_lock.queue.front();
         if (!hasFile()) {
             file.isFile = false;
             file.title = tr("Fencing token %1").arg(toText(holder.token));
@@ -246,7 +246,7 @@ private:
         card.box = box;
         card.who = who;
         card.isText = true;
-        card.place = (isElection() ? tr("ex-leader, token %1") : tr("ex-holder, token %1")).arg(toText(token));
+        card.badge = (isElection() ? tr("ex-leader, token %1") : tr("ex-holder, token %1")).arg(toText(token));
         card.tip = card.state = state;
         m_out.cards.push_back(card);
     }
@@ -263,7 +263,7 @@ private:
         const std::size_t shown = std::min(all, fit(room));
         for (std::size_t i = 0; i < shown; ++i) {
             const qreal width = std::min(LostWidth * 1.25, (room + Gap) / static_cast<qreal>(shown) - Gap);
-            const LostPlace& lost = m_lock.lost[i];
+            const LostLock& lost = m_lock.lost[i];
             addLateCard(m_at.box(left, top, {width, m_at.file}), lost.who, lost.token, describeLoss(lost));
             left += width + Gap;
         }
@@ -326,7 +326,7 @@ private:
     static constexpr qreal WriteWidth = 204;  ///< room between the file and the client that writes too late
 
     const LockState& m_lock;
-    std::vector<std::size_t> m_places;  ///< for each card of the queue, its index in m_lock.queue
+    std::vector<std::size_t> m_positions;  ///< for each card of the queue, its index in m_lock.queue
     const command::Recipe m_recipe;
     const TraceIndex& m_index;
     const RecipeTracker& m_tracker;

@@ -28,7 +28,7 @@ RecipeCard cardOf(const GivenName& name, const QRectF& box) {
     out.look = name.isTwice ? RecipeCard::Look::Bad : name.isGone ? RecipeCard::Look::Late : RecipeCard::Look::Waiting;
     out.box = box;
     out.who = QString::number(name.number);
-    out.place = name.who;
+    out.badge = name.who;
     out.state = stateOf(name);
     out.tip = name.znode;
     return out;
@@ -44,10 +44,10 @@ RecipeScene namesSceneOf(const NamesState& names, QSizeF size, qreal scale) {
                 "No names have been assigned yet. Any program's sequential znodes appear here automatically."));
     const QString rule = NamesScene::tr("the ensemble assigns sequence numbers, which are unique as long as %1 exists");
     FramedScene out(names.path, rule.arg(spelt(names.path)), size, scale);
-    const auto places =
+    const auto boxes =
         out.addFrame(titleText(names), {{200, 84}, {184, 72}}, names.names.size(), FramedScene::Fill::Newest);
-    for (std::size_t i = 0; i < places.size(); ++i)
-        out.addCard(cardOf(names.names[i], places[i]));
+    for (std::size_t i = 0; i < boxes.size(); ++i)
+        out.addCard(cardOf(names.names[i], boxes[i]));
     return out.scene();
 }
 

@@ -57,15 +57,15 @@ void RecipeCanvas::refresh() {
     }
     const bool isSame = scene == m_scene;
     m_scene = std::move(scene);
-    place(*m_goOn, m_scene.waits);
-    place(*m_begin, m_scene.offers);
+    positionButton(*m_goOn, m_scene.waits);
+    positionButton(*m_begin, m_scene.offers);
     if (isSame) return;
     setAccessibleDescription(accessibleText());
     update();
 }
 
 /// Below the words in an empty picture, else at the right end of the first line.
-void RecipeCanvas::place(QPushButton& button, bool isShown) {
+void RecipeCanvas::positionButton(QPushButton& button, bool isShown) {
     if (!isShown && button.hasFocus()) setFocus(Qt::OtherFocusReason);  // else it jumps to some other button
     button.setVisible(isShown);
     const QSize size = button.sizeHint() + QSize(scaled(20), 0);

@@ -48,7 +48,7 @@ private:
 
     Maker m_make;
     RecipeScene m_scene;
-    void place(QPushButton& button, bool isShown);
+    void positionButton(QPushButton& button, bool isShown);
 
     QCheckBox* m_fence;
     QPushButton* m_goOn;

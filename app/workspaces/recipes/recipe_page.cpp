@@ -60,7 +60,7 @@ RecipePage::RecipePage(const Context& context, std::shared_ptr<ShownRecipe> show
       m_context(context),
       m_shown(std::move(shown)),
       m_hooks(std::move(hooks)),
-      m_places(named(new QComboBox(this), u"recipePaths"_s)),
+      m_pathBox(named(new QComboBox(this), u"recipePaths"_s)),
       m_canvas(new RecipeCanvas(this)),
       m_wake(new WakePanel(context, this)),
       m_code(new CodePanel(context.live, this)),
@@ -106,10 +106,10 @@ QWidget* RecipePage::makeHead() {
     addChoice(*row, Recipe::Config, tr("Config management"), tr("Config", "a recipe"));
     addChoice(*row, Recipe::Names, tr("Naming service"), tr("Naming", "a recipe"));
     addChoice(*row, Recipe::Election, tr("Leader election"), tr("Election", "a recipe"));
-    m_places->setAccessibleName(tr("Path"));
-    m_places->hide();
-    connect(m_places, &QComboBox::activated, this, [this](int) {
-        m_chosen[m_shown->recipe] = m_places->currentText().toStdString();
+    m_pathBox->setAccessibleName(tr("Path"));
+    m_pathBox->hide();
+    connect(m_pathBox, &QComboBox::activated, this, [this](int) {
+        m_chosen[m_shown->recipe] = m_pathBox->currentText().toStdString();
         emit m_context.live.refreshAsked();
     });
     auto* open = named(new QToolButton(head), u"openInExplore"_s);
@@ -118,7 +118,7 @@ QWidget* RecipePage::makeHead() {
     m_showsCode->setText(tr("Show code"));
     m_showsCode->setCheckable(true);
     connect(m_showsCode, &QToolButton::toggled, this, &RecipePage::choosePanel);
-    row->addWidget(m_places);
+    row->addWidget(m_pathBox);
     row->addStretch(1);
     row->addWidget(m_showsCode);
     row->addWidget(open);
@@ -215,17 +215,17 @@ void RecipePage::listPaths(const std::vector<std::string>& paths) {
     for (const std::string& path : paths)
         names << spelt(path);
     names.sort();
-    const QSignalBlocker quiet(m_places);
+    const QSignalBlocker quiet(m_pathBox);
     QStringList listed;
-    for (int i = 0; i < m_places->count(); ++i)
-        listed << m_places->itemText(i);
+    for (int i = 0; i < m_pathBox->count(); ++i)
+        listed << m_pathBox->itemText(i);
     if (listed != names) {
-        m_places->clear();
-        m_places->addItems(names);
+        m_pathBox->clear();
+        m_pathBox->addItems(names);
     }
-    m_places->setCurrentText(spelt(m_shown->path));
-    if (m_places->isVisible() == (names.size() > 1)) return;
-    m_places->setVisible(names.size() > 1);
+    m_pathBox->setCurrentText(spelt(m_shown->path));
+    if (m_pathBox->isVisible() == (names.size() > 1)) return;
+    m_pathBox->setVisible(names.size() > 1);
     fitHead();
 }
 

@@ -95,7 +95,7 @@ private:
     };
     std::map<command::Recipe, Choice> m_choices;
     QWidget* m_head = nullptr;
-    QComboBox* m_places;
+    QComboBox* m_pathBox;
     RecipeCanvas* m_canvas;
     WakePanel* m_wake;
     CodePanel* m_code;

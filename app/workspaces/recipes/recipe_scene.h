@@ -28,7 +28,7 @@ struct RecipeCard {
     QRectF box;
     std::optional<Icon> icon;  ///< before `who`
     QString who;
-    QString place;              ///< beside `who`
+    QString badge;              ///< beside `who`
     QString znode;              ///< may be empty
     QString data;               ///< text in the znode, below its name; may be empty
     QString state;              ///< in a card that `isText` a sentence, which may take several lines

@@ -34,7 +34,7 @@ RecipeCard cardOf(const ListedService& service, const QRectF& box) {
                 : service.state == Frozen ? RegistryScene::tr("frozen, registered")
                 : out.runsOut             ? RegistryScene::tr("no heartbeat, registered")
                                           : RegistryScene::tr("registered");
-    if (out.runsOut) out.place = silent;
+    if (out.runsOut) out.badge = silent;
     const qreal timeout = std::max(1, service.timeoutMs);
     out.tip =
         RegistryScene::tr("session %1, timeout %2 s").arg(toText(service.session), QString::number(timeout / 1000));
@@ -48,7 +48,7 @@ RecipeCard cardOf(const RegistryConsumer& consumer, const QRectF& box) {
     out.box = box;
     out.isText = true;
     out.who = consumer.who;
-    out.place = consumer.isFrozen ? RegistryScene::tr("frozen", "a client") : RegistryScene::tr("consumer", "a client");
+    out.badge = consumer.isFrozen ? RegistryScene::tr("frozen", "a client") : RegistryScene::tr("consumer", "a client");
     out.state = beliefOf(consumer);
     return out;
 }
@@ -68,10 +68,10 @@ RecipeScene registrySceneOf(const RegistryState& registry, QSizeF size, qreal sc
                     scale);
     const QString title = services.empty() ? RegistryScene::tr("No registered instances")
                                            : RegistryScene::tr("Registered instances: %1").arg(services.size());
-    const auto places = out.addFrame(title, {{200, 136}, {184, 104}}, services.size(), FramedScene::Fill::Row);
-    for (std::size_t i = 0; i < places.size(); ++i)
-        out.addCard(cardOf(services[i], places[i]));
-    const auto clients = out.placeClients({{300, 104}, {284, 88}}, consumers.size());
+    const auto boxes = out.addFrame(title, {{200, 136}, {184, 104}}, services.size(), FramedScene::Fill::Row);
+    for (std::size_t i = 0; i < boxes.size(); ++i)
+        out.addCard(cardOf(services[i], boxes[i]));
+    const auto clients = out.layoutClients({{300, 104}, {284, 88}}, consumers.size());
     for (std::size_t i = 0; i < clients.size(); ++i) {
         out.addCard(cardOf(consumers[i], clients[i]));
         out.addWatch(clients[i], {clients[i].center().x(), out.frameEnd()}, RegistryScene::tr("watches"));

@@ -123,9 +123,9 @@ private:
         const qreal step = inside.height() / static_cast<qreal>(2 + optional.size() - optional.count(QString()));
         QRectF line(inside.left(), inside.top(), inside.width(), step);
         const QFont small = typeFont(Type::Small);
-        const qreal corner = QFontMetricsF(small).horizontalAdvance(card.place);
-        text(line, card.place, small, m_theme.muted, Qt::AlignRight | Qt::AlignVCenter);
-        QRectF name = line.adjusted(0, 0, card.place.isEmpty() ? 0 : -corner - scaled(6), 0);
+        const qreal corner = QFontMetricsF(small).horizontalAdvance(card.badge);
+        text(line, card.badge, small, m_theme.muted, Qt::AlignRight | Qt::AlignVCenter);
+        QRectF name = line.adjusted(0, 0, card.badge.isEmpty() ? 0 : -corner - scaled(6), 0);
         if (card.icon) {
             const int side = scaled(20);
             paintIcon(m_p, *card.icon, QRectF(name.left(), name.center().y() - side / 2.0, side, side), colour);
@@ -167,7 +167,7 @@ private:
         QRectF inside = card.box.adjusted(scaled(Inset), scaled(10), -scaled(Inset), -scaled(8));
         QRectF line(inside.left(), inside.top(), inside.width(), scaled(24));
         line.setLeft(text(line, card.who, typeFont(Type::Sentence, true), m_theme.text) + scaled(10));
-        text(line, card.place, typeFont(Type::Table), m_theme.muted);
+        text(line, card.badge, typeFont(Type::Table), m_theme.muted);
         inside.setTop(line.bottom() + scaled(4));
         const QRectF needed = QFontMetricsF(typeFont(Type::Text)).boundingRect(inside, Qt::TextWordWrap, card.state);
         m_p.setFont(typeFont(needed.height() <= inside.height() ? Type::Text : Type::Small));

@@ -31,7 +31,7 @@ SessionTable::SessionTable(const std::vector<client::ServerAddress>& servers, co
 
 // --- Questions -----------------------------------------------------------------------------------------------------
 
-ServerPlace SessionTable::placeOf(std::size_t server) const {
+ServerEndpoint SessionTable::endpointOf(std::size_t server) const {
     const client::ServerAddress& address = m_servers[server].address;
     return {QString::fromStdString(address.host), address.port};
 }
@@ -52,7 +52,7 @@ void SessionTable::noteProblem(std::size_t server, const QString& problem) {
 }
 
 void SessionTable::askWords(std::size_t server) {
-    askWord(placeOf(server), m_tls, "cons", MaxListingBytes, this,
+    askWord(endpointOf(server), m_tls, "cons", MaxListingBytes, this,
             [this, server](const QByteArray& response, const QString& problem) {
                 noteProblem(server, problem);
                 m_servers[server].clients = parseConnections(response);
@@ -60,7 +60,7 @@ void SessionTable::askWords(std::size_t server) {
                 if (m_servers[server].isSilent) return askAdmin(server);
                 if (response.isEmpty() || m_hasOwners) return end();
                 m_hasOwners = true;
-                askWord(placeOf(server), m_tls, "dump", MaxListingBytes, this,
+                askWord(endpointOf(server), m_tls, "dump", MaxListingBytes, this,
                         [this, server](const QByteArray& dump, const QString& dumpProblem) {
                             noteProblem(server, dumpProblem);
                             if (dump.isEmpty() || isForbidden(dump)) {
@@ -97,7 +97,7 @@ void SessionTable::askAdmin(std::size_t server, const QString& command,
                             const std::function<void(const QByteArray&)>& then) {
     QUrl url;
     url.setScheme(u"http"_s);
-    url.setHost(placeOf(server).host);
+    url.setHost(endpointOf(server).host);
     url.setPort(AdminPort);
     url.setPath(u"/commands/"_s + command);
     QNetworkRequest request(url);

@@ -55,7 +55,7 @@ private:
         QString server;  ///< empty: no server tells who has the session
     };
 
-    ServerPlace placeOf(std::size_t server) const;
+    ServerEndpoint endpointOf(std::size_t server) const;
     void noteProblem(std::size_t server, const QString& problem);
     void askWords(std::size_t server);
     void askAdmin(std::size_t server);

@@ -12,31 +12,31 @@ namespace qs::app {
 EnsembleButton::EnsembleButton(const QString& label, int voters, QWidget* parent)
     : PageButton(label, parent), m_voters(voters) {}
 
-void EnsembleButton::paintIllustration(QPainter& painter, const QRectF& place) const {
+void EnsembleButton::paintIllustration(QPainter& painter, const QRectF& bounds) const {
     constexpr qreal MinSide = 32;  // in less room the nodes run together
     const qreal maxSide = scaled(132);
     const qreal iconSide = scaled(36);
-    const qreal side = std::min({place.width() - 24, place.height() - 16, maxSide});
+    const qreal side = std::min({bounds.width() - 24, bounds.height() - 16, maxSide});
     if (side < MinSide) return;
     const Theme theme = themeOf(palette());
     const QColor ink = underMouse() || hasFocus() ? theme.accent : theme.muted;
     if (m_voters == 0) {
         const qreal half = std::min(side, iconSide) / 2;
-        return paintIcon(painter, Icon::Settings, QRectF(place.center(), QSizeF()).adjusted(-half, -half, half, half),
+        return paintIcon(painter, Icon::Settings, QRectF(bounds.center(), QSizeF()).adjusted(-half, -half, half, half),
                          ink);
     }
     painter.setRenderHint(QPainter::Antialiasing);
     const qreal node = side / 9;
-    if (m_voters == ThreeRoles) return paintRoles(painter, place.center(), side, theme, ink);
+    if (m_voters == ThreeRoles) return paintRoles(painter, bounds.center(), side, theme, ink);
     const qreal ring = side / 2 - node;
     painter.setBrush(Qt::NoBrush);
     painter.setPen(QPen(theme.border, 1.5));
-    painter.drawEllipse(place.center(), ring, ring);
+    painter.drawEllipse(bounds.center(), ring, ring);
     painter.setPen(QPen(ink, 1.8));
     painter.setBrush(theme.surface);
     for (int i = 0; i < m_voters; ++i) {
         const qreal angle = 2 * M_PI * i / m_voters;
-        painter.drawEllipse(place.center() + QPointF(ring * qSin(angle), -ring * qCos(angle)), node, node);
+        painter.drawEllipse(bounds.center() + QPointF(ring * qSin(angle), -ring * qCos(angle)), node, node);
     }
 }
 

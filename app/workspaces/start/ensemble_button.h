@@ -16,7 +16,7 @@ public:
     EnsembleButton(const QString& label, int voters, QWidget* parent = nullptr);
 
 protected:
-    void paintIllustration(QPainter& painter, const QRectF& place) const override;
+    void paintIllustration(QPainter& painter, const QRectF& bounds) const override;
 
 private:
     static void paintRoles(QPainter& painter, QPointF centre, qreal side, const Theme& theme, const QColor& ink);

@@ -38,7 +38,7 @@ void Lock::begin(Actions& out) {
 
 /// After a lost answer the znode may exist or not. The list of the children tells, as it holds the client's name.
 void Lock::resume(Actions& out) {
-    m_stage == Stage::Leaving ? giveUpPlace(out) : list(out);
+    m_stage == Stage::Leaving ? leaveQueue(out) : list(out);
 }
 
 void Lock::onEnd(Actions& out) {
@@ -56,7 +56,7 @@ void Lock::go(Stage stage, Verb verb, std::string path, Actions& out, bool watch
     ask(verb, std::move(path), out, watch);
 }
 
-void Lock::giveUpPlace(Actions& out) {
+void Lock::leaveQueue(Actions& out) {
     disbelieve(out);
     go(Stage::Leaving, Verb::Delete, pathOf(m_own), out);
 }
@@ -100,13 +100,13 @@ void Lock::onChildren(const std::vector<std::string>& names, Actions& out) {
     }
     std::ranges::sort(queue);
     const std::string own = client() + std::string(Mark);
-    const auto place = std::ranges::find_if(
+    const auto position = std::ranges::find_if(
         queue, [&](const auto& each) { return m_own.empty() ? each.second.starts_with(own) : each.second == m_own; });
-    if (place == queue.end()) return begin(out);
-    m_own = place->second;
-    if (place == queue.begin()) return go(Stage::Confirming, Verb::Exists, pathOf(m_own), out);
+    if (position == queue.end()) return begin(out);
+    m_own = position->second;
+    if (position == queue.begin()) return go(Stage::Confirming, Verb::Exists, pathOf(m_own), out);
     m_watchesHolder = m_wakesAll;
-    m_watched = pathOf(std::string((m_wakesAll ? queue.begin() : std::prev(place))->second));
+    m_watched = pathOf(std::string((m_wakesAll ? queue.begin() : std::prev(position))->second));
     go(Stage::Watching, Verb::Get, m_watched, out, true);
 }
 
@@ -126,7 +126,7 @@ void Lock::hold(Zxid token, Actions& out) {
 }
 
 void Lock::work(bool connected, Actions& out) {
-    if (m_stage == Stage::Refused) return giveUpPlace(out);
+    if (m_stage == Stage::Refused) return leaveQueue(out);
     if (m_token == Zxid{}) return;
     out.emplace_back(Rest{m_token});
     if (connected) out.emplace_back(WriteFile{m_token});
@@ -141,7 +141,7 @@ void Lock::onWritten(bool refused, Actions& out) {
 
 void Lock::release(Actions& out) {
     QS_CHECK(m_token != Zxid{});
-    giveUpPlace(out);
+    leaveQueue(out);
 }
 
 }  // namespace qs::recipe

@@ -63,7 +63,7 @@ private:
     void hold(Zxid token, Actions& out);
     void go(Stage stage, client::Verb verb, std::string path, Actions& out, bool watch = false);
     void list(Actions& out) { go(Stage::Listing, client::Verb::List, path(), out); }
-    void giveUpPlace(Actions& out);
+    void leaveQueue(Actions& out);
     void disbelieve(Actions& out);
 
     Work m_work;

@@ -185,9 +185,9 @@ namespace {
 
 /// Number of places in the committedWindow that the transaction fills. A long one fills many, so that the history in
 /// memory has a limit in bytes, too.
-std::size_t placesOf(const tree::Txn& txn) {
-    constexpr std::size_t OnePlace = std::size_t{64} << 10U;
-    return 1 + tree::memoryOf(txn.body) / OnePlace;
+std::size_t slotCount(const tree::Txn& txn) {
+    constexpr std::size_t SlotBytes = std::size_t{64} << 10U;
+    return 1 + tree::memoryOf(txn.body) / SlotBytes;
 }
 
 }  // namespace
@@ -228,15 +228,15 @@ void Core::fastForward(Zxid zxid, bool committed, Effects& out) {
     }
     const std::size_t window = config.committedWindow;
     std::size_t recent = due.size();  // index of the first of the last transactions that fill the window
-    for (std::size_t places = 0; recent > 0 && places < window;)
-        places += placesOf(*due[--recent]);
+    for (std::size_t usedSlots = 0; recent > 0 && usedSlots < window;)
+        usedSlots += slotCount(*due[--recent]);
     for (std::size_t i = 0; i < due.size(); ++i) {
         const tree::TxnPtr& txn = due[i];
         const bool closes = std::holds_alternative<tree::CloseSessionTxn>(txn->body);
         if (!QS_MUTANT(CloseSkippedInReplay) || !closes) m_tree.apply(*txn);
         fit.compare(txn->treeDigest, m_tree.digest());
         emitEvent(out, trace::Applied{{}, txn->zxid, m_tree.digest()}, txn);
-        m_sinceMark += placesOf(*txn);
+        m_sinceMark += slotCount(*txn);
         // Only the last two marks of this loop are kept, so earlier ones are not taken.
         if (committed && (i + 1 == recent || (i >= recent && m_sinceMark >= window))) mark(txn);
     }
@@ -254,7 +254,7 @@ void Core::deliver(const tree::TxnPtr& txn, Effects& out) {
     tree::Outcome outcome = hasBegun ? std::move(*m_ahead).finish(m_tree) : m_tree.apply(*txn);
     m_ahead.reset();
     m_applied = txn;
-    m_sinceMark += placesOf(*txn);
+    m_sinceMark += slotCount(*txn);
     if (m_sinceMark >= config.committedWindow) mark(txn);
     fit.compare(txn->treeDigest, m_tree.digest());
     emitEvent(out, trace::Applied{{}, txn->zxid, m_tree.digest()}, txn);

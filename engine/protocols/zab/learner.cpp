@@ -183,7 +183,7 @@ void Learner::beginSync(Core& core, Zxid committed, Effects& out) {
 
 void Learner::onDiff(Core& core, const Diff& m, Effects& out) {
     if (m_stage != Stage::Promised) return unexpected(say<Phrase::PacketOutOfTurn>("DIFF"));
-    if (m_hidesHistory) return unexpected(say<Phrase::DiffInPlaceOfSnap>(), trace::Refusal::Impossible);
+    if (m_hidesHistory) return unexpected(say<Phrase::DiffInsteadOfSnap>(), trace::Refusal::Impossible);
     if (!heedId(core, m.id, out)) return;
     beginSync(core, m.zxid, out);
 }

@@ -185,18 +185,18 @@ struct DataDirectory::Open {
 
     fs::path pathOf(const std::string& name) const { return (isLog(name) ? logs : data) / name; }
     static bool grows(const std::string& name) { return name.starts_with(storage::LogPrefix); }
-    GrowingFile& placeOf(const std::string& name) { return grows(name) ? log : other; }
+    GrowingFile& fileFor(const std::string& name) { return grows(name) ? log : other; }
 
     /// Opens the file `name`, unless it is open already. Returns null with errno set after an error.
     GrowingFile* use(const std::string& name, int flags = 0) {
-        GrowingFile& file = placeOf(name);
+        GrowingFile& file = fileFor(name);
         if (file.name() == name && (flags & O_TRUNC) == 0) return &file;
         const bool past = grows(name) && forceSync;
         const auto way = past ? GrowingFile::Way::PastIt : GrowingFile::Way::PageCache;
         return file.open(name, pathOf(name), flags, way) ? &file : nullptr;
     }
     void forget(const std::string& name) {
-        GrowingFile& file = placeOf(name);
+        GrowingFile& file = fileFor(name);
         if (file.name() == name) file.close();
     }
     bool append(const storage::Append& op) {
@@ -238,10 +238,10 @@ Result<DataDirectory> DataDirectory::open(const std::string& dataDir, const std:
     }
     if (fs::equivalent(out->data, out->logs, error)) out->logs = out->data;  // two names of one directory
     const auto until = std::chrono::steady_clock::now() + timeout;
-    const auto take = [until](const fs::path& path, Descriptor& place) -> std::optional<Error> {
-        place = Descriptor(::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-        if (!place.ok()) return systemError(path.string(), "cannot open directory");
-        while (::flock(place.get(), LOCK_EX | LOCK_NB) != 0) {
+    const auto take = [until](const fs::path& path, Descriptor& fd) -> std::optional<Error> {
+        fd = Descriptor(::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+        if (!fd.ok()) return systemError(path.string(), "cannot open directory");
+        while (::flock(fd.get(), LOCK_EX | LOCK_NB) != 0) {
             if (errno != EWOULDBLOCK) return systemError(path.string(), "cannot lock directory");
             if (std::chrono::steady_clock::now() >= until)
                 return Error{path.string(), "directory is in use by another server"};

@@ -58,7 +58,7 @@ public:
 
 private:
     struct Free {
-        void operator()(char* place) const { std::free(place); }
+        void operator()(char* memory) const { std::free(memory); }
     };
 
     bool readLastSector();

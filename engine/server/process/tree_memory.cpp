@@ -39,9 +39,9 @@ char* reserve(std::size_t bytes) {
 
 /// Gets memory for all pages of an area. Stops early when the process ends, or if madvise() fails, for example on a
 /// system without MADV_POPULATE_WRITE.
-void touch(char* place, std::size_t bytes, const std::stop_token& stop) {
+void touch(char* address, std::size_t bytes, const std::stop_token& stop) {
     for (std::size_t at = 0; at < bytes && !stop.stop_requested(); at += Piece)
-        if (::madvise(place + at, std::min(Piece, bytes - at), MADV_POPULATE_WRITE) != 0) return;
+        if (::madvise(address + at, std::min(Piece, bytes - at), MADV_POPULATE_WRITE) != 0) return;
 }
 
 }  // namespace
@@ -51,18 +51,18 @@ void expectTree(std::uint64_t snapshotBytes) {
     if (snapshotBytes < Unit || expected) return;
     const std::size_t bytes =
         roundedUp(snapshotBytes + snapshotBytes / 2);  // small znodes take more space in memory than in the file
-    char* const place = reserve(bytes);
-    if (!place) return;
+    char* const address = reserve(bytes);
+    if (!address) return;
     // The area is declared as not committed, so that the allocator returns freed memory to the system.
-    expected = mi_manage_os_memory(place, bytes, false, false, true, -1);
+    expected = mi_manage_os_memory(address, bytes, false, false, true, -1);
     if (!expected) {
-        ::munmap(place, bytes);
+        ::munmap(address, bytes);
         return;
     }
     // The thread touches the pages while the snapshot is read; otherwise the reader would wait for each page. The tree
     // needs at least `snapshotBytes`.
     static const std::jthread touching(
-        [place, snapshotBytes](const std::stop_token& stop) { touch(place, snapshotBytes / Piece * Piece, stop); });
+        [address, snapshotBytes](const std::stop_token& stop) { touch(address, snapshotBytes / Piece * Piece, stop); });
 }
 
 #else

@@ -24,15 +24,15 @@ bool mustStayOrdered(const LeaderQueue::Entry& a, const LeaderQueue::Entry& b) {
 
 void LeaderQueue::push(Entry next) {
     constexpr std::size_t MaxOvertaken = 4096;
-    auto place = m_entries.end();
-    for (auto it = place; it != m_entries.begin() && !next.isLong;) {
+    auto position = m_entries.end();
+    for (auto it = position; it != m_entries.begin() && !next.isLong;) {
         --it;
         if (mustStayOrdered(*it, next)) break;
         if (!it->isLong) continue;
         if (++it->overtaken > MaxOvertaken) break;
-        place = it;
+        position = it;
     }
-    m_entries.insert(place, std::move(next));
+    m_entries.insert(position, std::move(next));
 }
 
 LeaderQueue::Entry LeaderQueue::pop() {

@@ -8,7 +8,7 @@
 
 namespace qs::storage {
 
-std::optional<Error> Holes::look(Zxid last, const Place& next) {
+std::optional<Error> Holes::look(Zxid last, const Position& next) {
     std::optional<Error> torn = std::exchange(m_torn, std::nullopt);
     const bool sameEpoch = next.zxid.epoch() == last.epoch();
     if (!sameEpoch && QS_MUTANT(MissingLogPasses)) return std::nullopt;

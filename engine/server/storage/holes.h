@@ -33,7 +33,7 @@ namespace qs::storage {
 class Holes {
 public:
     /// A transaction in the logs.
-    struct Place {
+    struct Position {
         std::string text;  ///< file and offset, for errors
         Zxid zxid;
         bool first = false;          ///< it is the first of its file
@@ -42,7 +42,7 @@ public:
     /// Refuses every hole that begins before `zxid`, unless a digest clears it: the logs alone hold what was before.
     void refuseBefore(Zxid zxid) { m_whole = zxid; }
     /// Looks for a hole between `last` and the next transaction. Returns an error if one is missing for certain.
-    std::optional<Error> look(Zxid last, const Place& next);
+    std::optional<Error> look(Zxid last, const Position& next);
     /// Notes that the log read last ends in an incomplete write. `damage`: where that shows.
     void endsTorn(Error damage) { m_torn = std::move(damage); }
     /// Compares the digest that a transaction carries with the one of the tree after it. Requires: the calls are in the

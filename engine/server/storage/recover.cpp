@@ -85,7 +85,7 @@ public:
 private:
     bool good() const { return !m_error.has_value(); }
     void fail(const std::string& file, const Error& e) {
-        if (good()) m_error = Error{e.place.empty() ? file : file + ", " + e.place.english, e.text};
+        if (good()) m_error = Error{e.location.empty() ? file : file + ", " + e.location.english, e.text};
     }
 
     void refuse(const std::optional<Error>& e) {
@@ -206,7 +206,7 @@ private:
                 beginWith(std::move(tree).value(), zxid);
                 return;
             }
-            missSnapshot(zxid, {name + ", " + tree.error().place.english, tree.error().text});
+            missSnapshot(zxid, {name + ", " + tree.error().location.english, tree.error().text});
             m_leftovers.push_back(name);
             m_snapshots.pop_back();
         }
@@ -256,7 +256,7 @@ private:
         m_wasTorn = log.torn().has_value();
         if (!m_wasTorn) return;
         m_torn.push_back({name, log.validBytes()});
-        m_holes.endsTorn({name + ", " + log.torn()->place.english, log.torn()->text});
+        m_holes.endsTorn({name + ", " + log.torn()->location.english, log.torn()->text});
     }
 
     /// `before`: the transaction that the log names as the one before its first.
@@ -267,11 +267,11 @@ private:
             m_holes.compare(*txn, m_base.tree.digest());
         }
         if (zxid <= m_snapshotZxid) return;
-        const std::string place = "byte " + std::to_string(offset);
+        const std::string position = "byte " + std::to_string(offset);
         if (zxid <= m_lastZxid)
-            fail(name, {place, fmt::format("transaction {} is out of order after {}", zxid, m_lastZxid)});
+            fail(name, {position, fmt::format("transaction {} is out of order after {}", zxid, m_lastZxid)});
         const bool first = offset == codec::LogHeaderBytes;
-        refuse(m_holes.look(m_lastZxid, {name + ", " + place, zxid, first, first ? before : std::nullopt}));
+        refuse(m_holes.look(m_lastZxid, {name + ", " + position, zxid, first, first ? before : std::nullopt}));
         m_lastZxid = zxid;
         m_log.push_back(txn);
         ++m_taken;

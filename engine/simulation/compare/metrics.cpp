@@ -32,10 +32,10 @@ public:
             return;
         }
         // A read fits at any place from its write to the next one of the register, and the earliest is best.
-        m_isExplained = m_isExplained && (!op.isWrite || write->rank >= m_place);
-        m_place = std::max(m_place, write->rank);
+        m_isExplained = m_isExplained && (!op.isWrite || write->rank >= m_position);
+        m_position = std::max(m_position, write->rank);
         const std::optional<Lineage::Rank> next = m_lineage.nextOf(*write);
-        if (next && m_place >= *next) m_isExplained = false;
+        if (next && m_position >= *next) m_isExplained = false;
     }
     bool goesBack() const { return m_goesBack; }
     bool isExplained() const { return m_isExplained; }
@@ -43,7 +43,7 @@ public:
 private:
     const Lineage& m_lineage;
     std::map<std::uint32_t, KnownVersion> m_known;  ///< by register
-    Lineage::Rank m_place;
+    Lineage::Rank m_position;
     bool m_goesBack = false;
     bool m_isExplained = true;
 };

@@ -63,7 +63,7 @@ private:
         } else {
             return false;
         }
-        if (in.error()) m_error = Error{fmt::format("{}:{}", m_file, in.error()->place.english), in.error()->text};
+        if (in.error()) m_error = Error{fmt::format("{}:{}", m_file, in.error()->location.english), in.error()->text};
         return true;
     }
 

@@ -30,7 +30,7 @@ public:
         for (Step& step : m_steps) {
             step.source = m_sources.at({step.key, step.value}).step;
             step.next.assign(m_clients.size(), step.client == First ? 0 : None);
-            step.next[step.client] = step.place + 1;
+            step.next[step.client] = step.index + 1;
         }
         for (std::size_t i = 0; i < m_steps.size(); ++i)
             if (!m_steps[i].isWrite) follow(m_steps[i].source, i);
@@ -42,7 +42,7 @@ public:
         for (bool isNew = true; isNew;) {
             while (passOn()) {
             }
-            if (std::ranges::any_of(m_steps, [](const Step& s) { return s.next[s.client] <= s.place; })) return true;
+            if (std::ranges::any_of(m_steps, [](const Step& s) { return s.next[s.client] <= s.index; })) return true;
             isNew = false;
             for (std::size_t i = 0; i < m_steps.size(); ++i)
                 if (!m_steps[i].isWrite) isNew = keepApart(i) || isNew;
@@ -56,7 +56,7 @@ private:
 
     struct Step {
         std::size_t client = 0;
-        std::size_t place = 0;  ///< among the operations of the client
+        std::size_t index = 0;  ///< among the operations of the client
         std::uint32_t key = 0;
         bool isWrite = false;
         std::string value;
@@ -89,12 +89,12 @@ private:
     }
 
     bool isBefore(std::size_t one, std::size_t other) const {
-        return m_steps[one].next[m_steps[other].client] <= m_steps[other].place;
+        return m_steps[one].next[m_steps[other].client] <= m_steps[other].index;
     }
     /// Returns whether that is new.
     bool follow(std::size_t one, std::size_t other) {
         if (isBefore(one, other)) return false;
-        m_steps[one].next[m_steps[other].client] = m_steps[other].place;
+        m_steps[one].next[m_steps[other].client] = m_steps[other].index;
         return true;
     }
     /// The operations that follow one follow those before it, too.

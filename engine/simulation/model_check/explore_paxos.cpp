@@ -113,8 +113,8 @@ std::uint16_t PaxosModel::numberOf(paxos::Node node, const paxos::Durable& disk)
 }
 
 const PaxosModel::Reaction& PaxosModel::reaction(std::uint16_t acceptor, std::uint32_t message) {
-    const std::size_t place = acceptor * questions() + message;
-    if (m_reactions[place].isKnown) return m_reactions[place];
+    const std::size_t index = acceptor * questions() + message;
+    if (m_reactions[index].isKnown) return m_reactions[index];
     Acceptor after = m_acceptors[acceptor].value;
     const NodeId self = after.node.config().self;
     const SentMessage& question = m_messages[message].value;
@@ -124,7 +124,7 @@ const PaxosModel::Reaction& PaxosModel::reaction(std::uint16_t acceptor, std::ui
         if (!std::holds_alternative<paxos::Reject>(response.message))
             out.responses.insert(numberOf({self, std::move(response.message)}));
     out.acceptor = numberOf(std::move(after.node), after.disk);
-    return m_reactions[place] = out;
+    return m_reactions[index] = out;
 }
 
 // --- Events --------------------------------------------------------------------------------------------------------

@@ -16,7 +16,7 @@ void PaxosCoach::follow(const trace::Record& r, const trace::Tables& tables) {
     if (!isPart) return;
     std::visit(overload{
                    [&](const trace::NodeStarted&) {
-                       m_game.restart(m_now, r.node, m_now.members[PaxosGame::placeOf(r.node)]->disk);
+                       m_game.restart(m_now, r.node, m_now.members[PaxosGame::indexOf(r.node)]->disk);
                    },
                    [&](const trace::NodeKilled&) { m_game.stop(m_now, r.node); },
                    [&](const trace::VotesRead& e) { readVotes(r.node, e, tables); },
@@ -42,7 +42,7 @@ void PaxosCoach::follow(const trace::Record& r, const trace::Tables& tables) {
 
 /// A starting acceptor has read its disk, which may hold less than it wrote.
 void PaxosCoach::readVotes(NodeId node, const trace::VotesRead& e, const trace::Tables& tables) {
-    paxos::Durable disk = m_now.members[PaxosGame::placeOf(node)]->disk;
+    paxos::Durable disk = m_now.members[PaxosGame::indexOf(node)]->disk;
     disk.promised = e.promised;
     disk.accepted.reset();
     if (e.accepted) disk.accepted = paxos::Proposal{e.accepted, tables.text(e.value)};
@@ -76,7 +76,7 @@ std::vector<PaxosMove> PaxosCoach::way(const std::stop_token& stop) const {
 PaxosMove PaxosCoach::moveOf(const PaxosGame::State& state, const PaxosGame::Event& event) const {
     const auto name = [this](NodeId node) { return m_game.rules().nameOf(node); };
     if (event.kind == PaxosGame::Event::Kind::Deliver) {
-        const PaxosGame::Letter& letter = *state.letters[event.place];
+        const PaxosGame::Letter& letter = *state.letters[event.index];
         PaxosMove out{PaxosMove::Kind::Deliver, letter.to};
         const trace::Emitted said = describe(letter.message);
         const auto& sent = std::get<trace::MessageSent>(said.event);
@@ -88,7 +88,7 @@ PaxosMove PaxosCoach::moveOf(const PaxosGame::State& state, const PaxosGame::Eve
         if (letter.sent != 0) out.command += " sent=" + std::to_string(letter.sent);
         return out;
     }
-    const PaxosGame::Member& member = *state.members[event.place];
+    const PaxosGame::Member& member = *state.members[event.index];
     PaxosMove out;
     out.node = member.node.config().self;
     if (event.kind == PaxosGame::Event::Kind::Propose) {

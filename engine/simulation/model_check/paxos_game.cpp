@@ -93,7 +93,7 @@ const PaxosGame::Outcome& PaxosGame::delivered(const Member& member, const Lette
 
 void PaxosGame::put(State& state, const std::shared_ptr<const Member>& member) const {
     const NodeId node = member->node.config().self;
-    state.members[placeOf(node)] = member;
+    state.members[indexOf(node)] = member;
     const auto& accepted = member->disk.accepted;
     if (!accepted) return;
     const auto ballot = [](const Vote& v) { return v.proposal.ballot; };
@@ -104,7 +104,7 @@ void PaxosGame::put(State& state, const std::shared_ptr<const Member>& member) c
 }
 
 void PaxosGame::step(State& state, NodeId node, const paxos::Input& input) const {
-    put(state, outcomeOf(*state.members[placeOf(node)], input).member);
+    put(state, outcomeOf(*state.members[indexOf(node)], input).member);
 }
 
 void PaxosGame::restart(State& state, NodeId node, const paxos::Durable& disk) const {
@@ -112,13 +112,13 @@ void PaxosGame::restart(State& state, NodeId node, const paxos::Durable& disk) c
     config.self = node;
     config.rules = m_rules;
     config.backoff = Backoff::None;
-    state.members[placeOf(node)] = sealed({paxos::Node(config, disk), disk});
+    state.members[indexOf(node)] = sealed({paxos::Node(config, disk), disk});
 }
 
 void PaxosGame::stop(State& state, NodeId node) const {
-    Member next = *state.members[placeOf(node)];
+    Member next = *state.members[indexOf(node)];
     next.isRunning = false;
-    state.members[placeOf(node)] = sealed(std::move(next));
+    state.members[indexOf(node)] = sealed(std::move(next));
 }
 
 paxos::Value PaxosGame::nextValue(const State& state) {
@@ -130,7 +130,7 @@ paxos::Value PaxosGame::nextValue(const State& state) {
 // --- Messages ------------------------------------------------------------------------------------------------------
 
 const paxos::Proposer* PaxosGame::proposerOf(Ballot ballot, const State& state) {
-    const Member& member = *state.members[placeOf(ballot.proposer())];
+    const Member& member = *state.members[indexOf(ballot.proposer())];
     return member.isRunning && member.node.proposer()->ballot() == ballot ? &*member.node.proposer() : nullptr;
 }
 
@@ -147,7 +147,7 @@ bool PaxosGame::canMatter(const Letter& letter, const State& state) {
                               return isIn(m.ballot, PaxosPhase::Prepare) || isIn(m.ballot, PaxosPhase::Accept);
                           },
                           [&](const paxos::Accept& m) {
-                              const Member& acceptor = *state.members[placeOf(letter.to)];
+                              const Member& acceptor = *state.members[indexOf(letter.to)];
                               const Ballot ballot = m.proposal.ballot;
                               const bool isLate = acceptor.disk.accepted && acceptor.disk.accepted->ballot >= ballot;
                               const bool canVote = !isLate && acceptor.disk.promised <= ballot;
@@ -187,11 +187,11 @@ bool PaxosGame::isUnderWay(NodeId proposer, const State& state) {
 // --- Events --------------------------------------------------------------------------------------------------------
 
 void PaxosGame::enabled(const State& state, std::vector<Event>& out) const {
-    const auto add = [&](Event::Kind kind, std::size_t place) {
-        out.push_back({kind, static_cast<std::uint8_t>(place)});
+    const auto add = [&](Event::Kind kind, std::size_t index) {
+        out.push_back({kind, static_cast<std::uint8_t>(index)});
     };
     for (std::size_t i = 0; i < std::min<std::size_t>(state.letters.size(), UINT8_MAX); ++i)
-        if (state.members[placeOf(state.letters[i]->to)]->isRunning) add(Event::Kind::Deliver, i);
+        if (state.members[indexOf(state.letters[i]->to)]->isRunning) add(Event::Kind::Deliver, i);
     for (std::size_t i = 0; i < state.members.size(); ++i) {
         const Member& member = *state.members[i];
         if (!member.isRunning) {
@@ -214,11 +214,11 @@ PaxosGame::State PaxosGame::apply(const State& state, const Event& event) {
         out.letters.insert(out.letters.end(), outcome.letters.begin(), outcome.letters.end());
     };
     if (event.kind == Event::Kind::Deliver) {
-        const Letter& letter = *state.letters[event.place];
-        out.letters.erase(out.letters.begin() + event.place);
-        follow(delivered(*state.members[placeOf(letter.to)], letter));
+        const Letter& letter = *state.letters[event.index];
+        out.letters.erase(out.letters.begin() + event.index);
+        follow(delivered(*state.members[indexOf(letter.to)], letter));
     } else {
-        const Member& member = *state.members[event.place];
+        const Member& member = *state.members[event.index];
         if (event.kind == Event::Kind::Restart) {
             restart(out, member.node.config().self, member.disk);
         } else if (event.kind == Event::Kind::Repeat) {

@@ -53,7 +53,7 @@ public:
             Restart,  ///< a member starts again from its disk
         };
         Kind kind = Kind::Deliver;
-        std::uint8_t place = 0;
+        std::uint8_t index = 0;
     };
 
     /// Requires: each node has one role.
@@ -77,7 +77,7 @@ public:
 
     /// Whether the node is a proposer or an acceptor.
     bool has(NodeId node) const { return m_rules.proposers.contains(node) || m_rules.acceptors.contains(node); }
-    static std::size_t placeOf(NodeId node) { return node.value - std::size_t{1}; }
+    static std::size_t indexOf(NodeId node) { return node.value - std::size_t{1}; }
     /// Hands the input to the node. What the node sends is not put under way. Requires: has(node).
     void step(State& state, NodeId node, const paxos::Input& input) const;
     /// Starts the node with this disk.

@@ -232,13 +232,13 @@ struct End {
 };
 
 /// Copies `disk` to `place` without the file `without`, and returns the end of the history that is recovered from it.
-Result<End> endOf(const fs::path& disk, const std::string& without, const fs::path& place) {
+Result<End> endOf(const fs::path& disk, const std::string& without, const fs::path& scratch) {
     config::ZooConfig config;
     config.forceSync = false;
     config.preAllocBytes = 0;
-    config.dataDir = place.string();
-    fs::remove_all(place);
-    fs::create_directory(place);
+    config.dataDir = scratch.string();
+    fs::remove_all(scratch);
+    fs::create_directory(scratch);
     fs::copy(disk, host::versionDirectory(config.dataDir), fs::copy_options::recursive);
     if (!without.empty()) fs::remove(host::versionDirectory(config.dataDir) / without);
     auto files = host::openDirectory(config, {});
@@ -297,11 +297,11 @@ Membership OperatorActions::randomMembership() {
     Membership out;
     while (out.voters.empty()) {
         for (const auto& [id, s] : m_cluster.servers()) {
-            const std::uint64_t place = m_rng.below(10);
+            const std::uint64_t roll = m_rng.below(10);
             out.voters.erase(id);
             out.observers.erase(id);
-            if (place < 6) out.voters.insert(id);
-            if (place >= 8) out.observers.insert(id);
+            if (roll < 6) out.voters.insert(id);
+            if (roll >= 8) out.observers.insert(id);
         }
     }
     return out;

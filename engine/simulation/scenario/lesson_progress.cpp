@@ -15,7 +15,7 @@ auto firstOf(LessonProgress::Remaining steps) {
 }  // namespace
 
 void LessonProgress::beginPage() {
-    ++m_place.page;
+    ++m_position.page;
     m_taskTracker.clear();
     m_task.clear();
 }
@@ -35,24 +35,24 @@ std::optional<Error> LessonProgress::resolveTask(const Task& task, const command
 }
 
 bool LessonProgress::waitAt(Stage stage) {
-    if (hasStudent()) m_place.stage = stage;
+    if (hasStudent()) m_position.stage = stage;
     return hasStudent();
 }
 
 bool LessonProgress::waitForTask(const sim::Simulator& simulator) {
-    m_place.task.clear();
+    m_position.task.clear();
     for (const command::Command& command : missing(simulator))
-        m_place.task.push_back(command::format(command));
-    return !m_place.task.empty() && waitAt(Stage::Task);
+        m_position.task.push_back(command::format(command));
+    return !m_position.task.empty() && waitAt(Stage::Task);
 }
 
 void LessonProgress::onCommand(const command::Command& command) {
     // A saved run has no pages and may have millions of commands.
-    if (m_place.page > 0 || std::holds_alternative<command::ClientStart>(command)) m_taskTracker.add(command);
+    if (m_position.page > 0 || std::holds_alternative<command::ClientStart>(command)) m_taskTracker.add(command);
 }
 
 bool LessonProgress::allows(const command::Command& command, Remaining steps) {
-    if (m_place.stage == Stage::Explained) {
+    if (m_position.stage == Stage::Explained) {
         m_strayed = m_strayed || isFault(command);
         return true;
     }
@@ -62,13 +62,13 @@ bool LessonProgress::allows(const command::Command& command, Remaining steps) {
 
 bool LessonProgress::leavePage(Remaining steps) {
     if (!m_strayed || firstOf<Explain>(steps) == steps.end()) return true;
-    ++m_place.page;  // The student can replay the lesson up to this page.
+    ++m_position.page;  // The student can replay the lesson up to this page.
     return false;
 }
 
 void LessonProgress::onFailure(Remaining steps) {
     if (m_firstPage != 0)
-        m_place = {m_place.page, firstOf<Explain>(steps) != steps.end() ? Stage::Failed : Stage::Over};
+        m_position = {m_position.page, firstOf<Explain>(steps) != steps.end() ? Stage::Failed : Stage::Over};
 }
 
 }  // namespace qs::scenario

@@ -12,14 +12,14 @@ namespace qs::scenario {
 
 class LessonProgress {
 public:
-    using Stage = LessonPlace::Stage;
+    using Stage = LessonPosition::Stage;
     /// The current step and all later steps.
     using Remaining = std::span<const Step>;
 
     /// The student follows the lesson from this page on.
     void setFirstPage(std::size_t page) { m_firstPage = page; }
-    bool hasStudent() const { return m_firstPage != 0 && m_place.page >= m_firstPage; }
-    const LessonPlace& place() const { return m_place; }
+    bool hasStudent() const { return m_firstPage != 0 && m_position.page >= m_firstPage; }
+    const LessonPosition& lessonPosition() const { return m_position; }
 
     void beginPage();
     /// Resolves the task's commands with withNumbers(), once per page. Fails if a name in them is not bound yet.
@@ -32,7 +32,7 @@ public:
     bool waitAt(Stage stage);
     /// Like waitAt(Stage::Task), but returns false if the task is done.
     bool waitForTask(const sim::Simulator& simulator);
-    void resume() { m_place = {m_place.page}; }
+    void resume() { m_position = {m_position.page}; }
 
     /// Must be called for every executed command, as withNumbers() returned it before the execution.
     void onCommand(const command::Command& command);
@@ -44,7 +44,7 @@ public:
 
 private:
     std::size_t m_firstPage = 0;  ///< 0 if there is no student.
-    LessonPlace m_place;
+    LessonPosition m_position;
     std::vector<command::Command> m_task;  ///< Empty until resolveTask() has succeeded on this page.
     bool m_strayed = false;                ///< The student injected a fault after an explanation.
     TaskTracker m_taskTracker;

@@ -17,10 +17,10 @@ namespace {
 /// Column of an error in command text: the N of its place "column N".
 int columnOf(const Error& e) {
     int column = 1;
-    const std::string& place = e.place.english;
-    const auto space = place.rfind(' ');
+    const std::string& location = e.location.english;
+    const auto space = location.rfind(' ');
     if (space == std::string::npos) return column;
-    std::from_chars(place.data() + space + 1, place.data() + place.size(), column);
+    std::from_chars(location.data() + space + 1, location.data() + location.size(), column);
     return column;
 }
 

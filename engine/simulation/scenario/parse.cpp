@@ -68,7 +68,7 @@ public:
 
 private:
     Error inFile(const Error& e) const {
-        return {m_out.file.empty() ? e.place : m_out.file + ":" + e.place.english, e.text};
+        return {m_out.file.empty() ? e.location : m_out.file + ":" + e.location.english, e.text};
     }
 
     void parseLine(LineReader& in) {

@@ -124,7 +124,7 @@ const BilingualText* Runner::unread() const {
 
 bool Runner::stands() const {
     if (finished()) return false;
-    if (place().stage != LessonPlace::Stage::Playing) return true;
+    if (lessonPosition().stage != LessonPosition::Stage::Playing) return true;
     if (!m_unread) return false;
     const Action& next = m_scenario.steps[m_next].action;
     return std::holds_alternative<Say>(next) || std::holds_alternative<Do>(next);
@@ -143,7 +143,7 @@ void Runner::takeSteps() {
         if (m_waitsForReaders && std::holds_alternative<Say>(action)) m_unread = m_next;
         finishStep();
     }
-    if (remaining().empty()) m_lesson.waitAt(LessonPlace::Stage::Over);
+    if (remaining().empty()) m_lesson.waitAt(LessonPosition::Stage::Over);
 }
 
 void Runner::finishStep() {
@@ -206,9 +206,9 @@ VirtualTime Runner::deadlineOf(const Action& action) const {
 
 Runner::Progress Runner::fail(std::string text) {
     const Step& step = m_scenario.steps[m_next];
-    const std::string place = m_scenario.file.empty() ? "step " + std::to_string(m_next + 1)
-                                                      : m_scenario.file + ":" + std::to_string(step.line);
-    m_failure = Error{place, std::move(text)};
+    const std::string location = m_scenario.file.empty() ? "step " + std::to_string(m_next + 1)
+                                                         : m_scenario.file + ":" + std::to_string(step.line);
+    m_failure = Error{location, std::move(text)};
     m_lesson.onFailure(remaining());
     m_transcript.stepDone();
     tell({m_failure->message()});
@@ -320,7 +320,7 @@ Runner::Progress Runner::attempt(const Ask& s) {
         m_lesson.resolveTask(*task, m_evaluator.names(), m_simulator);
     m_transcript.line(m_simulator.now(), "question: " + s.question.text);
     m_transcript.line(m_simulator.now(), "answer: " + std::ranges::find_if(s.choices, &Choice::isRight)->label.text);
-    return m_lesson.waitAt(LessonPlace::Stage::Asked) ? Progress::Waiting : Progress::Done;
+    return m_lesson.waitAt(LessonPosition::Stage::Asked) ? Progress::Waiting : Progress::Done;
 }
 
 Runner::Progress Runner::attempt(const Task& s) {
@@ -334,7 +334,7 @@ Runner::Progress Runner::attempt(const Task& s) {
 
 Runner::Progress Runner::attempt(const Explain& s) {
     m_transcript.line(m_simulator.now(), "explanation: " + s.text.text);
-    return m_lesson.waitAt(LessonPlace::Stage::Explained) ? Progress::Waiting : Progress::Done;
+    return m_lesson.waitAt(LessonPosition::Stage::Explained) ? Progress::Waiting : Progress::Done;
 }
 
 void Runner::teach(std::size_t page) {
@@ -352,17 +352,17 @@ void Runner::skipToQuestion() {
 }
 
 void Runner::goOn() {
-    const LessonPlace::Stage before = place().stage;
-    if (before != LessonPlace::Stage::Asked && before != LessonPlace::Stage::Explained) return;
+    const LessonPosition::Stage before = lessonPosition().stage;
+    if (before != LessonPosition::Stage::Asked && before != LessonPosition::Stage::Explained) return;
     finishStep();
-    if (before == LessonPlace::Stage::Asked) return;
+    if (before == LessonPosition::Stage::Asked) return;
     if (m_lesson.leavePage(remaining())) return skipToQuestion();
     fail("a fault injected after the explanation left the ensemble in the wrong state for the next page");
 }
 
 void Runner::doTask() {
-    if (place().stage != LessonPlace::Stage::Task) return;
-    const std::vector<std::string> commands = place().task;
+    if (lessonPosition().stage != LessonPosition::Stage::Task) return;
+    const std::vector<std::string> commands = lessonPosition().task;
     if (std::ranges::all_of(commands, [this](const std::string& text) { return execute(text); })) finishStep();
 }
 
@@ -374,7 +374,7 @@ void Runner::onUserCommand(const command::Command& command) {
     if (request && m_lesson.missing(m_simulator).size() == missingBefore) m_evaluator.setAside(request->client);
     if (!m_lesson.allows(command, remaining())) {
         fail(command::format(command) + ": this command is not part of the current task");
-    } else if (place().stage == LessonPlace::Stage::Task && !m_lesson.waitForTask(m_simulator)) {
+    } else if (lessonPosition().stage == LessonPosition::Stage::Task && !m_lesson.waitForTask(m_simulator)) {
         finishStep();
     }
 }

@@ -70,7 +70,7 @@ public:
     /// Gives the lesson a pupil: plays up to the question of this page, and waits from there on at each question, task
     /// and explanation. While it waits, time stands. Requires: the run has not begun, and 1 <= page <= number of pages.
     void teach(std::size_t page);
-    const LessonPlace& place() const { return m_lesson.place(); }
+    const LessonPosition& lessonPosition() const { return m_lesson.lessonPosition(); }
     /// The pupil has made a guess, or has read the explanation. What stands before the next question is played at once.
     void goOn();
     /// Does what is missing of the task for the pupil. A command that is impossible ends the lesson.

@@ -17,15 +17,15 @@ using FaultKind = command::DiskFault::What;
 namespace {
 
 /// File and byte range of one log record.
-struct Place {
+struct RecordLocation {
     std::string name;
     std::size_t begin = 0;
     std::size_t end = 0;
 };
 
 /// The records of all readable log files, in order of their zxids.
-std::vector<std::pair<Zxid, Place>> records(const storage::Files& files) {
-    std::vector<std::pair<Zxid, Place>> out;
+std::vector<std::pair<Zxid, RecordLocation>> records(const storage::Files& files) {
+    std::vector<std::pair<Zxid, RecordLocation>> out;
     for (const auto& [name, bytes] : files) {
         if (!storage::zxidOf(name, storage::LogPrefix)) continue;
         const auto log = codec::readLog(bytes, true);
@@ -239,29 +239,29 @@ Text Disk::harm(const command::DiskFault& damage, Rng& rng) {
 
 Text Disk::rot(std::optional<Zxid> zxid, Rng& rng) {
     const storage::Files files = m_files.read();
-    Place place;
+    RecordLocation location;
     if (zxid) {
         const auto all = records(files);
-        place = std::ranges::find(all, *zxid, [](const auto& record) { return record.first; })->second;
+        location = std::ranges::find(all, *zxid, [](const auto& record) { return record.first; })->second;
     } else {
-        place.name = anyOf(namesOf(files, true), rng);
-        place.end = files.at(place.name).size();
+        location.name = anyOf(namesOf(files, true), rng);
+        location.end = files.at(location.name).size();
     }
-    std::string bytes = files.at(place.name);
-    const std::size_t at = place.begin + static_cast<std::size_t>(rng.below(place.end - place.begin));
+    std::string bytes = files.at(location.name);
+    const std::size_t at = location.begin + static_cast<std::size_t>(rng.below(location.end - location.begin));
     bytes[at] = static_cast<char>(bytes[at] ^ (1 << rng.below(8)));
-    m_files.overwrite(place.name, std::move(bytes));
-    return say<Phrase::DiskBitChanged>(place.name, at);
+    m_files.overwrite(location.name, std::move(bytes));
+    return say<Phrase::DiskBitChanged>(location.name, at);
 }
 
 /// Clears the end mark of the last record, as if a crash had cut off its write.
 Text Disk::spoilTail() {
     const storage::Files files = m_files.read();
-    const Place place = records(files).back().second;
-    std::string bytes = files.at(place.name);
-    bytes[place.end - 1] = 0;
-    m_files.overwrite(place.name, std::move(bytes));
-    return say<Phrase::DiskRecordCutOff>(place.name);
+    const RecordLocation location = records(files).back().second;
+    std::string bytes = files.at(location.name);
+    bytes[location.end - 1] = 0;
+    m_files.overwrite(location.name, std::move(bytes));
+    return say<Phrase::DiskRecordCutOff>(location.name);
 }
 
 /// Overwrites one sector of a file with noise or, if `misdirected`, with another sector of the same file. If the draw

@@ -189,7 +189,7 @@ Text readText(Cursor& c, std::uint8_t kind, int depth = 0) {
     if (!phrase) c.refuse("unknown phrase");
     if (depth == DeepestText) c.refuse("phrases are nested too deeply");
     std::vector<Text> parts;
-    while (c.ok() && parts.size() < placesOf(*phrase))
+    while (c.ok() && parts.size() < placeholderCount(*phrase))
         parts.push_back(readText(c, c.integer<std::uint8_t>(), depth + 1));
     return c.ok() ? Text(*phrase, std::move(parts)) : Text();
 }

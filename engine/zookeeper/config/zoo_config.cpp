@@ -73,7 +73,7 @@ enum class BoolSyntax : std::uint8_t {
 struct Switch {
     std::string_view key;
     BoolSyntax syntax;
-    bool ZooConfig::*place;
+    bool ZooConfig::*member;
 };
 constexpr Switch Switches[] = {
     {"quorumListenOnAllIPs", BoolSyntax::TrueOrFalse, &ZooConfig::listenOnAllAddresses},
@@ -310,7 +310,7 @@ private:
         const std::string word = lowered(p.value);
         const bool isTrue = word == "true";
         const bool isFalse = word == "false";
-        bool& on = m_out.*known->place;
+        bool& on = m_out.*known->member;
         switch (known->syntax) {
             case BoolSyntax::TrueOrFalse:
                 if (!isTrue && !isFalse) failValue(p, "true or false");

@@ -55,9 +55,9 @@ private slots:
         for (const QString& language : {u"en"_s, u"zh_CN"_s}) {
             for (const QString& scenario : {u"wiped_disk_loses_a_write"_s, u"sessions_and_ephemerals"_s}) {
                 for (const QSize size : {QSize(), QSize(1280, 720), QSize(1440, 900), QSize(1920, 1080)}) {
-                    const QString place =
+                    const QString sizeName =
                         size.isValid() ? u"%1x%2"_s.arg(size.width()).arg(size.height()) : u"minimum"_s;
-                    QTest::newRow(qPrintable(u"%1 %2 %3"_s.arg(language, scenario, place)))
+                    QTest::newRow(qPrintable(u"%1 %2 %3"_s.arg(language, scenario, sizeName)))
                         << language << scenario << size;
                 }
             }
@@ -100,7 +100,7 @@ private slots:
         QFETCH(int, pages);
         for (const QString& language : {u"en"_s, u"zh_CN"_s}) {
             for (int page = 1; page <= pages; ++page) {
-                const LessonPlace place{static_cast<std::size_t>(page), LessonPlace::Stage::Explained};
+                const LessonPosition place{static_cast<std::size_t>(page), LessonPosition::Stage::Explained};
                 auto opened = StillWindow::open({file, {}, {}, language, {1280, 720}, {}, place});
                 QVERIFY(opened.ok());
                 const QStringList wrong =
@@ -179,7 +179,8 @@ private slots:
                         wrong << side.narrowTitle;
             QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
             for (const CompareTopologyView* view : page->findChildren<CompareTopologyView*>())
-                QVERIFY2(view->places().nodeRadius >= 28, qPrintable(QString::number(view->places().nodeRadius)));
+                QVERIFY2(view->nodeLayout().nodeRadius >= 28,
+                         qPrintable(QString::number(view->nodeLayout().nodeRadius)));
         }
         window.presenter().setOn(false);
     }

@@ -245,7 +245,7 @@ wait 1s
     }
 
     void lesson() {
-        using enum LessonPlace::Stage;
+        using enum LessonPosition::Stage;
         for (const auto stage : {Asked, Task, Explained}) {
             const auto scene = openScenario(
                 "ask NAME\n  wrong NAME because NAME\n  right NAME\ntask NAME\n  kill 1\nexpect role 1 down\nexplain "

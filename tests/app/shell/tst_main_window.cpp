@@ -209,22 +209,22 @@ private slots:
     }
 
     /// A notice hides neither the sentence nor anything else, and moves nothing. A click closes it.
-    void aNoticeHasAPlaceOfItsOwn() {
-        const auto places = [this] {
+    void noticeDoesNotChangeLayout() {
+        const auto geometries = [this] {
             QList<QRect> out;
             for (const QWidget* each : m_window->frame().findChildren<QWidget*>())
                 if (each->isVisible() && each->objectName() != u"noticeClose") out << each->geometry();
             return out;
         };
         QApplication::processEvents();
-        const auto before = places();
+        const auto before = geometries();
         const Sentence said = m_window->findChild<SentenceBar*>()->sentence();
         emit m_live->noticed(u"port 2181 is in use, so clients connect from port 2191 on"_s);
         QApplication::processEvents();
         auto* bar = m_window->findChild<NoticeBar*>();
         QVERIFY(bar->notice().startsWith(u"Port 2181"_s));
         QVERIFY(m_window->findChild<SentenceBar*>()->sentence() == said);
-        QCOMPARE(places(), before);
+        QCOMPARE(geometries(), before);
         QTest::mouseClick(bar->findChild<QToolButton*>(u"noticeClose"_s), Qt::LeftButton);
         QVERIFY(bar->notice().isEmpty());
     }
@@ -442,7 +442,7 @@ private slots:
         pass({});
         pass("client ada at all");
         pass("client ada: create /a \"x\"");
-        const auto places = [this] {
+        const auto geometries = [this] {
             QHash<QWidget*, QRect> out;
             for (QWidget* each : m_window->findChildren<QWidget*>()) {
                 bool scrolls = false;
@@ -460,23 +460,23 @@ private slots:
         int number = 0;
         for (const Panel& panel : m_window->frame().panels().panels()) {
             openPanel(panel.name);
-            const auto before = places();
+            const auto before = geometries();
             const std::string path = "/" + std::to_string(++number) + longName.substr(2);
             pass("client ada: create " + path + " \"" + std::string(900'000, 'v') + "\"");
             if (number == 1) pass(multi);
             m_run->state.selectZnode(QString::fromStdString(path));
             pass("client ada: set /a \"" + std::string(3000, 'w') + "\"");
-            const auto after = places();
-            for (auto place = before.begin(); place != before.end(); ++place) {
-                if (!after.contains(place.key())) continue;
-                const QRect now = after.value(place.key());
-                const QString kind = QString::fromLatin1(place.key()->metaObject()->className());
-                QVERIFY2(now == place.value(),
-                         qPrintable(u"%1, %2 '%3': %4x%5 was %6x%7"_s.arg(panel.name, kind, place.key()->objectName())
+            const auto after = geometries();
+            for (auto it = before.begin(); it != before.end(); ++it) {
+                if (!after.contains(it.key())) continue;
+                const QRect now = after.value(it.key());
+                const QString kind = QString::fromLatin1(it.key()->metaObject()->className());
+                QVERIFY2(now == it.value(),
+                         qPrintable(u"%1, %2 '%3': %4x%5 was %6x%7"_s.arg(panel.name, kind, it.key()->objectName())
                                         .arg(now.width())
                                         .arg(now.height())
-                                        .arg(place->width())
-                                        .arg(place->height())));
+                                        .arg(it->width())
+                                        .arg(it->height())));
             }
         }
     }
@@ -605,13 +605,13 @@ private slots:
     void anEventLeadsToItsMoment() {
         openPanel(u"events"_s);
         auto* events = m_window->findChild<QTableView*>(u"eventTable"_s);
-        const auto place = [events](int row) { return events->visualRect(events->model()->index(row, 0)).center(); };
+        const auto centerOf = [events](int row) { return events->visualRect(events->model()->index(row, 0)).center(); };
         events->scrollToTop();
-        QTest::mouseClick(events->viewport(), Qt::LeftButton, {}, place(1));
+        QTest::mouseClick(events->viewport(), Qt::LeftButton, {}, centerOf(1));
         const quint64 clicked = m_run->state.selectedRecord();
         QVERIFY(clicked != 0);
         QVERIFY(!m_run->state.cursor());
-        QTest::mouseDClick(events->viewport(), Qt::LeftButton, {}, place(1));
+        QTest::mouseDClick(events->viewport(), Qt::LeftButton, {}, centerOf(1));
         QCOMPARE(m_run->state.cursor(), (Cursor{m_run->index.records().at(clicked).at, clicked}));
         events->selectRow(2);
         QTest::keyClick(events, Qt::Key_Return);

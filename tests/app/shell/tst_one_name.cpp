@@ -36,7 +36,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// The texts of a window, by their places.
-using Places = std::map<QString, QStringList>;
+using TextsByLocation = std::map<QString, QStringList>;
 
 void addRows(const QAbstractItemModel& model, const QModelIndex& above, QStringList& out) {
     for (int row = 0; row < model.rowCount(above); ++row) {
@@ -60,7 +60,7 @@ QStringList textsIn(const QWidget& widget) {
     return out;
 }
 
-void addDebug(MainWindow& window, Places& out) {
+void addDebug(MainWindow& window, TextsByLocation& out) {
     for (const QString& name : {u"sessionTree"_s, u"requestTable"_s}) {
         const QWidget* page = window.findChild<QWidget*>(u"debugPage"_s);
         addRows(*page->findChild<QAbstractItemView*>(name)->model(), {}, out[name]);
@@ -73,8 +73,8 @@ void addDebug(MainWindow& window, Places& out) {
         out[u"marks"_s] << band->labelOf(stop);
 }
 
-Places placesOf(MainWindow& window, const Run& run, LiveStatus& live) {
-    Places out;
+TextsByLocation collectTexts(MainWindow& window, const Run& run, LiveStatus& live) {
+    TextsByLocation out;
     const auto settle = [&live] {
         emit live.refreshAsked();
         QTest::qWait(20);
@@ -104,14 +104,14 @@ Places placesOf(MainWindow& window, const Run& run, LiveStatus& live) {
 }
 
 /// Checks that each place says `name`, and that none has a match of `others`, except in data and in past commands.
-void checkNames(const Places& places, const QString& name, const QString& others) {
+void checkNames(const TextsByLocation& locations, const QString& name, const QString& others) {
     const QRegularExpression quoted(u"(data \"|= )worker-.*|command.*: .*"_s);
-    for (const auto& [place, texts] : places) {
+    for (const auto& [location, texts] : locations) {
         const QString all = texts.join(u'\n').remove(quoted);
-        const bool mayBeSilent = place == u"inbox"_s;  // it lists messages between nodes
-        QVERIFY2(mayBeSilent || all.contains(name), qPrintable(place + u" lacks the name: "_s + all));
+        const bool mayBeSilent = location == u"inbox"_s;  // it lists messages between nodes
+        QVERIFY2(mayBeSilent || all.contains(name), qPrintable(location + u" lacks the name: "_s + all));
         const QStringList wrong = all.split(u'\n').filter(QRegularExpression(others));
-        QVERIFY2(wrong.isEmpty(), qPrintable(place + u": "_s + wrong.join(u'\n')));
+        QVERIFY2(wrong.isEmpty(), qPrintable(location + u": "_s + wrong.join(u'\n')));
     }
 }
 
@@ -187,7 +187,7 @@ struct Bench : CommandSink {
             out << model.index(row, 0).data().toString();
         return out.join(u", "_s);
     }
-    Places places() { return placesOf(window, run, live); }
+    TextsByLocation texts() { return collectTexts(window, run, live); }
 };
 
 }  // namespace
@@ -200,17 +200,17 @@ private slots:
         b.join(1, "python3", "worker-a");
         b.join(3, "java", "worker-b");
         b.execute("delay client python3 10ms");
-        const Places first = b.places();
+        const TextsByLocation first = b.texts();
         checkNames(first, u"python3"_s, u"worker-"_s);
-        for (const QString& place : {u"lock"_s, u"lockWords"_s})
-            QVERIFY(first.at(place).join(u'\n').contains(u"data \"worker-a\""_s));
+        for (const QString& location : {u"lock"_s, u"lockWords"_s})
+            QVERIFY(first.at(location).join(u'\n').contains(u"data \"worker-a\""_s));
 
         b.execute("expire client python3");
         b.join(5, "python3", "worker-a");
-        checkNames(b.places(), u"python3"_s, u"worker-|python3 #"_s);
+        checkNames(b.texts(), u"python3"_s, u"worker-|python3 #"_s);
 
         b.execute("name conn 5 billing");
-        checkNames(b.places(), u"billing"_s, u"worker-|python3"_s);
+        checkNames(b.texts(), u"billing"_s, u"worker-|python3"_s);
         auto* console = b.window.findChild<QLineEdit*>(u"console"_s);
         console->setText(u"expire client b"_s);
         QTest::keyClick(console, Qt::Key_Tab);
@@ -223,7 +223,7 @@ private slots:
         QVERIFY(saved.ok());
         StillWindow& again = **saved;
         again.run().state.selectClient("billing");
-        checkNames(placesOf(again.window(), again.run(), again.live()), u"billing"_s, u"worker-|python3"_s);
+        checkNames(collectTexts(again.window(), again.run(), again.live()), u"billing"_s, u"worker-|python3"_s);
     }
 
     void restartedClientsKeepNamesRowsAndHistory() {
@@ -241,12 +241,12 @@ private slots:
         b.pass(5500);  // the old sessions expire: the Lab grants 10 s at most
         b.rename(5, "worker-2", "bob");
         QCOMPARE(b.rows(), u"ann, bob"_s);
-        const Places places = b.places();
-        const QString line = places.at(u"lockWords"_s).first();
+        const TextsByLocation locations = b.texts();
+        const QString line = locations.at(u"lockWords"_s).first();
         QVERIFY2(line.startsWith(u"bob holds lock /. Its znode contains data \"worker-b\".\n"_s), qPrintable(line));
         QVERIFY2(line.contains(u" lost it earlier. "_s), qPrintable(line));
-        QVERIFY(places.at(u"bars"_s).first().startsWith(u"held by ann #1"_s));
-        QVERIFY(places.at(u"events"_s).join(u'\n').contains(u"name conn 5 bob (worker-2 renamed to bob)"_s));
+        QVERIFY(locations.at(u"bars"_s).first().startsWith(u"held by ann #1"_s));
+        QVERIFY(locations.at(u"events"_s).join(u'\n').contains(u"name conn 5 bob (worker-2 renamed to bob)"_s));
     }
 
     void theMarkOfALostSessionHasTheNameEvenWhereItIsBrief() {

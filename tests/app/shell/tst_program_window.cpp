@@ -56,7 +56,7 @@ private slots:
         QWidget first;
         large.hold(first);
         large.resize(screen.size() + QSize(160, 180));
-        large.savePlace();
+        large.storeGeometry();
         ProgramWindow small;
         QWidget second;
         small.hold(second);

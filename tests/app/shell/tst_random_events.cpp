@@ -297,27 +297,27 @@ class TestRandomEvents : public QObject {
 private:
     /// A lesson whose steps follow each other as soon as the pupil asks for that.
     static std::shared_ptr<LessonState> lessonThatGoesOn() {
-        using Stage = LessonPlace::Stage;
+        using Stage = LessonPosition::Stage;
         const auto file = QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/minority_partition.scenario");
         const auto scenario = readScenario(file);
         auto lesson = std::make_shared<LessonState>(Lesson{file, scenario->name, scenario::lessonPages(*scenario)});
         LessonState* state = lesson.get();
         const auto goOn = [state] {
-            const LessonPlace& place = state->place();
-            const bool isLast = place.page == state->lesson().pages.size();
-            switch (place.stage) {
+            const LessonPosition& position = state->position();
+            const bool isLast = position.page == state->lesson().pages.size();
+            switch (position.stage) {
                 case Stage::Asked:
-                    return state->setPlace({place.page, Stage::Task, {"kill 1"}});
+                    return state->setPosition({position.page, Stage::Task, {"kill 1"}});
                 case Stage::Task:
-                    return state->setPlace({place.page, Stage::Explained});
+                    return state->setPosition({position.page, Stage::Explained});
                 default:
-                    return state->setPlace(isLast ? LessonPlace{1, Stage::Asked}
-                                                  : LessonPlace{place.page + 1, Stage::Asked});
+                    return state->setPosition(isLast ? LessonPosition{1, Stage::Asked}
+                                                     : LessonPosition{position.page + 1, Stage::Asked});
             }
         };
         connect(state, &LessonState::goOnAsked, state, goOn);
         connect(state, &LessonState::taskAsked, state, goOn);
-        lesson->setPlace({1, Stage::Asked});
+        lesson->setPosition({1, Stage::Asked});
         return lesson;
     }
     /// The test controls the time: a step button handles one event of the Lab, and every goal counts as met at once.

@@ -21,9 +21,9 @@ namespace {
 /// Whether Qt triggers the action by its shortcut: it is in a visible widget, or in a menu that can be opened.
 bool isWithinReach(const QAction& action) {
     if (!action.isEnabled() || !action.isVisible()) return false;
-    return std::ranges::any_of(action.associatedObjects(), [](QObject* place) {
-        if (const auto* menu = qobject_cast<QMenu*>(place)) return isWithinReach(*menu->menuAction());
-        const auto* widget = qobject_cast<QWidget*>(place);
+    return std::ranges::any_of(action.associatedObjects(), [](QObject* owner) {
+        if (const auto* menu = qobject_cast<QMenu*>(owner)) return isWithinReach(*menu->menuAction());
+        const auto* widget = qobject_cast<QWidget*>(owner);
         return widget && widget->isVisible();
     });
 }
@@ -74,7 +74,7 @@ QString pathOf(const QString& scenario) {
     return QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/%1.scenario").arg(scenario);
 }
 
-Result<std::unique_ptr<StillWindow>> openAt(const QString& scenario, const LessonPlace& lesson = {}) {
+Result<std::unique_ptr<StillWindow>> openAt(const QString& scenario, const LessonPosition& lesson = {}) {
     return StillWindow::open({pathOf(scenario), VirtualTime::ofMs(1500), u"light"_s, u"en"_s, {}, {}, lesson});
 }
 
@@ -122,7 +122,7 @@ private slots:
     }
 
     void theTabKeyGoesFromTheLessonToTheTime() {
-        const auto scene = openAt(u"minority_partition"_s, {2, LessonPlace::Stage::Asked});
+        const auto scene = openAt(u"minority_partition"_s, {2, LessonPosition::Stage::Asked});
         QVERIFY(scene.ok());
         MainWindow& window = (*scene)->window();
         QVERIFY(QTest::qWaitForWindowActive(&window));

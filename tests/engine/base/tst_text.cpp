@@ -35,7 +35,7 @@ private slots:
         QCOMPARE(out.str(), std::string("a\\x1b7\\x07\n"));
         QVERIFY(out.bad());
     }
-    void partsStandInTheirPlaces() {
+    void substitutesPlaceholders() {
         const Text text = say<Phrase::DiskMisdirected>("log.1%2", 512);
         QCOMPARE(text.english, std::string("misdirected write in log.1%2 at byte 512"));
         QCOMPARE(say<Phrase::ClientHasSeenMore>(Zxid::of(Epoch{1}, 7)).english,

@@ -363,7 +363,7 @@ private slots:
         QCOMPARE(s.violations(sequentialNames()), std::size_t{1});
     }
 
-    void sequenceNumbersHaveTenPlaces() {
+    void sequenceNumbersHaveTenDigits() {
         Server s;
         s.create(1, "/q3", tree::openAcl(), "/q");
         QCOMPARE(s.violations(sequentialNames()), std::size_t{1});

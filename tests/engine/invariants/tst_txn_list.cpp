@@ -30,9 +30,9 @@ private slots:
                     twin.push_back({next++});
                 }
                 QCOMPARE(list.size(), twin.size());
-                for (std::size_t place = 0; place < twin.size(); ++place) {
-                    QVERIFY(list[place] == twin[place]);
-                    QCOMPARE(list.find(twin[place]), place);
+                for (std::size_t index = 0; index < twin.size(); ++index) {
+                    QVERIFY(list[index] == twin[index]);
+                    QCOMPARE(list.find(twin[index]), index);
                 }
                 QCOMPARE(list.find({next}), list.size());
                 QCOMPARE(list.find({0}), list.size());

@@ -151,7 +151,7 @@ private slots:
         QCOMPARE(t.all(), (Counts{0, 0, 0}));
     }
 
-    void ordinaryWatchTakesThePlaceOfAPersistentOne() {  // as in ZooKeeper 3.8 (ZOOKEEPER-4466)
+    void standardWatchReplacesPersistentWatch() {  // as in ZooKeeper 3.8 (ZOOKEEPER-4466)
         Server s;
         s.watch(WatchKind::Persistent, "/x").watch(WatchKind::DataWatch, "/x");
         s.set("/x").fire(WatchEventType::NodeDataChanged, "/x").respond().set("/x").respond();

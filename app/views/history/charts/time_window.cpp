@@ -41,8 +41,8 @@ void TimeWindow::zoom(double factor, VirtualTime about, VirtualTime now) {
         return;
     }
     const VirtualTime length = std::max(scaled(before.length()), Shortest);
-    const double place = double((about - before.from).us) / double(before.length().us);
-    const VirtualTime from{about.us - static_cast<std::int64_t>(place * double(length.us))};
+    const double anchorFraction = double((about - before.from).us) / double(before.length().us);
+    const VirtualTime from{about.us - static_cast<std::int64_t>(anchorFraction * double(length.us))};
     setZoomed({from, from + length}, now);
 }
 

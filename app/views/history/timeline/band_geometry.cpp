@@ -9,7 +9,7 @@ QRectF BandGeometry::thinRow(int lane) const {
 }
 
 double BandGeometry::endOf(const Reign& reign) const {
-    return toView(reign.until.isNever() ? band.length() : band.placeOf(reign.until, end, reign.last));
+    return toView(reign.until.isNever() ? band.length() : band.positionOf(reign.until, end, reign.last));
 }
 
 const Reign* BandGeometry::reignAt(QPointF point) const {

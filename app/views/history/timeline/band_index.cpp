@@ -314,7 +314,7 @@ std::vector<int> BandIndex::sides() const {
 
 // --- Places --------------------------------------------------------------------------------------------------------
 
-double BandIndex::placeOf(VirtualTime moment, VirtualTime end, std::uint64_t seq) const {
+double BandIndex::positionOf(VirtualTime moment, VirtualTime end, std::uint64_t seq) const {
     const auto next = std::partition_point(m_stops.begin(), m_stops.end(), [moment, seq](const BandStop& stop) {
         return stop.at < moment || (stop.at == moment && stop.first <= seq);
     });

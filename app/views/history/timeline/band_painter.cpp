@@ -260,7 +260,7 @@ void BandPainter::paintPlayhead(QPainter& p) const {
     }
     const double x = m_index.isLive()
                          ? present
-                         : m_geometry.toView(m_band.placeOf(m_index.now(), m_geometry.end, m_index.shown().seq()));
+                         : m_geometry.toView(m_band.positionOf(m_index.now(), m_geometry.end, m_index.shown().seq()));
     const double wing = scaled(7);
     p.setPen(QPen(m_theme.accent, 2));
     p.drawLine(QPointF(x, 4), QPointF(x, bottom));

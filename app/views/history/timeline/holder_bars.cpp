@@ -28,8 +28,8 @@ void addOwnBars(std::vector<HolderBar>& out, const BandIndex& band, const TraceI
     for (auto each = holdings.begin(); each != holdings.end(); ++each) {
         const QString who = spelt(index.tables().text(each->client));
         const auto next = std::next(each);
-        out.push_back({who, holderLabel(who, each->token), each->token, band.placeOf(each->from, end, each->first),
-                       each->last == 0 ? band.length() : band.placeOf(each->until, end, each->last),
+        out.push_back({who, holderLabel(who, each->token), each->token, band.positionOf(each->from, end, each->first),
+                       each->last == 0 ? band.length() : band.positionOf(each->until, end, each->last),
                        next != holdings.end() && next->from < each->until});
     }
 }
@@ -37,19 +37,20 @@ void addOwnBars(std::vector<HolderBar>& out, const BandIndex& band, const TraceI
 void addOtherBars(std::vector<HolderBar>& out, const std::string& path, const BandIndex& band, const TraceIndex& index,
                   const ClientInfo& clients) {
     const VirtualTime end = index.live().now();
-    const auto placeOf = [&](VirtualTime at) { return at >= end ? band.length() : band.placeOf(at, end); };
+    const auto positionOf = [&](VirtualTime at) { return at >= end ? band.length() : band.positionOf(at, end); };
     const std::vector<Tenure>& tenures = clients.locks.tenures();
     const std::size_t limit = out.size() + MaxExternalBars;
     for (auto each = tenures.rbegin(); each != tenures.rend() && out.size() < limit; ++each) {
         if (each->path != path || index.live().recipes().clientOf(each->session)) continue;
         const QString who = holderOf(*each, clients.requests);
-        out.push_back({who, holderLabel(who, each->token), each->token, placeOf(each->from), placeOf(each->until)});
+        out.push_back(
+            {who, holderLabel(who, each->token), each->token, positionOf(each->from), positionOf(each->until)});
         if (!each->isLost) continue;
         const VirtualTime over = std::min(workEndOf(*each, clients), each->until + ExpiryTracker::AwaitedFor);
         if (over <= each->until) continue;
         const QString label =
             HolderBars::tr("%1 may be unaware", "the argument is a client that has lost the lock").arg(who);
-        out.push_back({who, label, each->token, placeOf(each->until), placeOf(over), true});
+        out.push_back({who, label, each->token, positionOf(each->until), positionOf(over), true});
     }
 }
 

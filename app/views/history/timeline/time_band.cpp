@@ -96,11 +96,11 @@ void TimeBand::showCursor() {
         return scrollTo(0);
     }
     m_band.hold(end());
-    const double place = m_band.placeOf(m_index.now(), end(), m_index.shown().seq());
+    const double position = m_band.positionOf(m_index.now(), end(), m_index.shown().seq());
     const double room = width() / typeScale();
     const double margin = std::min(60.0, room / 4);
-    const double x = bandGeometry().toView(place) / typeScale();
-    if (x < margin || x > room - EndMargin / 2) scrollTo(m_band.length() + EndMargin - place - room / 2);
+    const double x = bandGeometry().toView(position) / typeScale();
+    if (x < margin || x > room - EndMargin / 2) scrollTo(m_band.length() + EndMargin - position - room / 2);
 }
 
 void TimeBand::scrollTo(double back) {

@@ -54,7 +54,7 @@ std::vector<EpochHead> GridPainter::epochHeads() const {
             epochAt(begin), m_grid.headOver(begin, end), {}, m_logIndex.knownAt(txnAt(begin), m_index.shown().seq())};
         for (const QString& label : {tr("epoch %1").arg(head.epoch.value), QString::number(head.epoch.value)}) {
             const int room =
-                end == m_logIndex.columns().size() ? m_grid.viewport.width() - head.place.x() : head.place.width();
+                end == m_logIndex.columns().size() ? m_grid.viewport.width() - head.rect.x() : head.rect.width();
             if (metrics.horizontalAdvance(label) + 2 * EpochGap > room) continue;
             head.label = label;
             break;
@@ -69,10 +69,10 @@ void GridPainter::paintEpochs(QPainter& p) const {
     const QFontMetrics metrics(m_font);
     for (const EpochHead& head : epochHeads()) {
         p.setPen(m_theme.border);
-        if (head.place.x() > m_grid.body().x())
-            p.drawLine(head.place.x(), 0, head.place.x(), m_grid.body().y() + m_grid.body().height());
+        if (head.rect.x() > m_grid.body().x())
+            p.drawLine(head.rect.x(), 0, head.rect.x(), m_grid.body().y() + m_grid.body().height());
         p.setPen(head.known ? m_theme.text : m_theme.down);
-        p.drawText(head.place.x() + EpochGap, metrics.ascent() + 3, head.label);
+        p.drawText(head.rect.x() + EpochGap, metrics.ascent() + 3, head.label);
     }
 }
 

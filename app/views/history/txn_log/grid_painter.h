@@ -13,7 +13,7 @@ namespace qs::app {
 /// The visible columns of an epoch.
 struct EpochHead {
     Epoch epoch;
-    QRect place;
+    QRect rect;
     QString label;       ///< "epoch 2", "2" or empty, whichever fits. The last heading may extend past its columns.
     bool known = false;  ///< Whether the first visible transaction existed at the displayed time.
 };

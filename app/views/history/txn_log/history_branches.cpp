@@ -5,26 +5,26 @@
 namespace qs::app {
 
 void HistoryBranches::extend(const trace::Tables& tables) {
-    m_places.reserve(tables.txnCount());
-    for (std::size_t i = m_places.size(); i < tables.txnCount(); ++i) {
+    m_positions.reserve(tables.txnCount());
+    for (std::size_t i = m_positions.size(); i < tables.txnCount(); ++i) {
         const trace::TxnRef previous = tables.previous({static_cast<std::uint32_t>(i)});
         QS_CHECK(previous.index < i);
-        Place place{m_places[previous.index].branch, m_places[previous.index].depth + 1};
+        Position position{m_positions[previous.index].branch, m_positions[previous.index].depth + 1};
         if (m_continued[previous.index]) {
-            place.branch = static_cast<std::uint32_t>(m_forkedAt.size());
+            position.branch = static_cast<std::uint32_t>(m_forkedAt.size());
             m_forkedAt.push_back(previous);
         }
         m_continued[previous.index] = true;
-        m_places.push_back(place);
+        m_positions.push_back(position);
         m_continued.push_back(false);
     }
 }
 
 bool HistoryBranches::holds(trace::TxnRef of, trace::TxnRef txn) const {
-    const Place sought = m_places.at(txn.index);
-    Place at = m_places.at(of.index);
+    const Position sought = m_positions.at(txn.index);
+    Position at = m_positions.at(of.index);
     while (at.branch > sought.branch)
-        at = m_places[m_forkedAt[at.branch].index];
+        at = m_positions[m_forkedAt[at.branch].index];
     return at.branch == sought.branch && sought.depth <= at.depth;
 }
 

@@ -17,11 +17,11 @@ public:
     bool holds(trace::TxnRef of, trace::TxnRef txn) const;
 
 private:
-    struct Place {
+    struct Position {
         std::uint32_t branch = 0;
         std::uint32_t depth = 0;
     };
-    std::vector<Place> m_places{Place{}};  ///< place of each transaction, by TxnRef::index
+    std::vector<Position> m_positions{Position{}};  ///< place of each transaction, by TxnRef::index
     std::vector<bool> m_continued{false};  ///< by TxnRef::index: the transaction is not the last one of its branch
     /// By branch: the transaction after which the branch begins.
     std::vector<trace::TxnRef> m_forkedAt{trace::TxnRef{}};

@@ -56,7 +56,7 @@ QString withLineEndsOf(const QString& text, const std::string& before) {
     return out;
 }
 
-FormatProblem placeOf(const QString& text, qsizetype offset, const QString& message) {
+FormatProblem errorAt(const QString& text, qsizetype offset, const QString& message) {
     const QString before = text.left(offset);
     const auto line = before.count(u'\n');
     const auto column = offset - (before.lastIndexOf(u'\n') + 1);
@@ -67,7 +67,7 @@ std::optional<FormatProblem> jsonProblem(const QString& text) {
     const QByteArray bytes = text.toUtf8();
     const auto error = jsonErrorIn({bytes.data(), static_cast<std::size_t>(bytes.size())});
     if (!error) return std::nullopt;
-    return placeOf(text, QString::fromUtf8(bytes.first(error->offset)).size(), error->errorString());
+    return errorAt(text, QString::fromUtf8(bytes.first(error->offset)).size(), error->errorString());
 }
 
 /// Qt limits the expansion of each entity reference, but not the number of references. This limits their sum.
@@ -162,7 +162,7 @@ std::optional<FormatProblem> problemIn(const QString& text, DataFormat format) {
             });
             const QString message = bad == text.end() ? FormatText::tr("odd number of hex digits")
                                                       : FormatText::tr("not a hex digit (0-9, a-f)");
-            return placeOf(text, bad - text.begin(), message);
+            return errorAt(text, bad - text.begin(), message);
         }
     }
     return std::nullopt;

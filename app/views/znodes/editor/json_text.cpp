@@ -147,19 +147,19 @@ public:
         for (JsonWalk walk(text); walk.kind() != JsonKind::End;) {
             const JsonKind last = walk.kind();
             walk.step();
-            if (auto& gap = m_gaps[placeOf(last, walk.kind())]; !gap) gap = walk.gap();
+            if (auto& gap = m_gaps[indexOf(last, walk.kind())]; !gap) gap = walk.gap();
         }
     }
     /// `last`: kind of the token before that of the walk.
     std::string_view before(const JsonWalk& walk, JsonKind last) const {
         // In broken JSON two values would become one.
         if (last == JsonKind::Value && walk.kind() == JsonKind::Value) return walk.gap();
-        return m_gaps[placeOf(last, walk.kind())].value_or(std::string_view());
+        return m_gaps[indexOf(last, walk.kind())].value_or(std::string_view());
     }
 
 private:
     static constexpr auto Kinds = static_cast<std::size_t>(JsonKind::Space);
-    static std::size_t placeOf(JsonKind a, JsonKind b) {
+    static std::size_t indexOf(JsonKind a, JsonKind b) {
         return static_cast<std::size_t>(a) * Kinds + static_cast<std::size_t>(b);
     }
     std::array<std::optional<std::string_view>, Kinds * Kinds> m_gaps;

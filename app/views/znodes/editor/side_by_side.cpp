@@ -33,7 +33,7 @@ QTextCharFormat markFormat(const QPalette& palette, bool isStrong) {
 }
 
 /// Puts the cursor at the place, and that into the middle of the pane. `line`, `column`: from 0.
-void showPlace(LongLineEdit& edit, int line, int column) {
+void centerOn(LongLineEdit& edit, int line, int column) {
     QScrollBar* across = edit.horizontalScrollBar();
     edit.goTo(line + 1, column + 1);
     edit.centerCursor();
@@ -120,12 +120,12 @@ void SideBySide::step() {
 
 // --- Differences ---------------------------------------------------------------------------------------------------
 
-std::size_t SideBySide::placeOf(const LongLineEdit* edit) const {
+std::size_t SideBySide::paneIndexOf(const LongLineEdit* edit) const {
     return static_cast<std::size_t>(std::ranges::find(m_panes, edit, &Pane::edit) - m_panes.begin());
 }
 
 void SideBySide::compareWith(const LongLineEdit* base) {
-    m_base = placeOf(base);
+    m_base = paneIndexOf(base);
     for (std::size_t i = 0; i < m_panes.size(); ++i)
         then([this, i] { read((m_base + i) % m_panes.size()); });
     then([this] { findDifferences(); });
@@ -141,7 +141,7 @@ void SideBySide::showEvent(QShowEvent* event) {
 
 void SideBySide::follow(const LongLineEdit* edited) {
     then([this, edited] {
-        read(placeOf(edited));
+        read(paneIndexOf(edited));
         findDifferences();
     });
     addMarkingSteps();
@@ -218,20 +218,20 @@ void SideBySide::go(int by) {
     showCount();
     const int column = firstColumn();
     for (std::size_t i = 0; i < m_panes.size(); ++i) {
-        showPlace(*m_panes[i].edit, m_differences[m_present][i].begin, column);
+        centerOn(*m_panes[i].edit, m_differences[m_present][i].begin, column);
         showMarks(m_panes[i]);
     }
 }
 
 /// The column, from 0, at which the present difference begins in its first line. That line may be the whole value.
 int SideBySide::firstColumn() const {
-    const TextDifference& place = m_differences[m_present];
+    const TextDifference& difference = m_differences[m_present];
     std::optional<qsizetype> first;
     for (std::size_t i = 0; i < m_panes.size(); ++i)
-        if (place[i].begin == place[i].end) return 0;
-    const QStringView was = m_panes[m_base].lines[place[m_base].begin];
+        if (difference[i].begin == difference[i].end) return 0;
+    const QStringView was = m_panes[m_base].lines[difference[m_base].begin];
     for (std::size_t i = 0; i < m_panes.size(); ++i) {
-        const QStringView is = m_panes[i].lines[place[i].begin];
+        const QStringView is = m_panes[i].lines[difference[i].begin];
         if (is == was) continue;
         qsizetype same = std::ranges::mismatch(is, was).in1 - is.begin();
         if (same > 0 && is[same - 1].isHighSurrogate()) --same;

@@ -63,7 +63,7 @@ private:
 
     void addMove(const QString& text, const QString& name, const QList<QKeySequence>& keys, int by);
     void step();
-    std::size_t placeOf(const LongLineEdit* edit) const;
+    std::size_t paneIndexOf(const LongLineEdit* edit) const;
     void read(std::size_t pane);
     void findDifferences();
     void addMarkingSteps();

@@ -71,13 +71,13 @@ struct Change {
 
 /// A run of lines that is replaced by as many counts as one change for each line.
 void addChanges(std::vector<Change>& out, const TextLines& base, const TextLines& side, bool isMine) {
-    for (const TextDifference& place : differencesOf({originsOf(base, base), originsOf(side, base)})) {
-        const Lines is = partOf(side, place[1]);
-        if (std::ssize(is) != place[0].end - place[0].begin) {
-            out.push_back({place[0], is, isMine});
+    for (const TextDifference& difference : differencesOf({originsOf(base, base), originsOf(side, base)})) {
+        const Lines is = partOf(side, difference[1]);
+        if (std::ssize(is) != difference[0].end - difference[0].begin) {
+            out.push_back({difference[0], is, isMine});
             continue;
         }
-        for (int line = place[0].begin; const QStringView& now : is) {
+        for (int line = difference[0].begin; const QStringView& now : is) {
             if (now != base[line]) out.push_back({{line, line + 1}, {&now, 1}, isMine});
             ++line;
         }
@@ -164,15 +164,15 @@ std::vector<TextDifference> differencesOf(const std::vector<std::vector<int>>& o
         return origin >= 0 && keepers[static_cast<std::size_t>(origin)] == origins.size();
     };
     std::vector<TextDifference> out;
-    for (TextDifference place; place[0].end <= std::ssize(origins[0]);) {
+    for (TextDifference difference; difference[0].end <= std::ssize(origins[0]);) {
         bool differs = false;
         for (std::size_t i = 0; i < origins.size(); ++i) {
-            const auto common = std::find_if(origins[i].begin() + place[i].begin, origins[i].end(), isCommon);
-            place[i].end = static_cast<int>(common - origins[i].begin());
-            differs = differs || place[i].begin < place[i].end;
+            const auto common = std::find_if(origins[i].begin() + difference[i].begin, origins[i].end(), isCommon);
+            difference[i].end = static_cast<int>(common - origins[i].begin());
+            differs = differs || difference[i].begin < difference[i].end;
         }
-        if (differs) out.push_back(place);
-        for (LineRun& run : place)
+        if (differs) out.push_back(difference);
+        for (LineRun& run : difference)
             run.begin = ++run.end;
     }
     return out;

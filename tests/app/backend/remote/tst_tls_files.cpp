@@ -67,17 +67,17 @@ private slots:
 
     /// Each problem names the file.
     void problems() {
-        QVERIFY(problemWith(u"t.pem"_s, u"locked.key"_s).startsWith(place(u"locked.key"_s)));
-        QVERIFY(problemWith(u"t.pem"_s, u"locked.key"_s, u"shut"_s).startsWith(place(u"locked.key"_s)));
-        QVERIFY(problemWith(u"t.key"_s, u"t.key"_s).startsWith(place(u"t.key"_s)));
-        QVERIFY(problemWith(u"none.pem"_s, {}).startsWith(place(u"none.pem"_s)));
-        QVERIFY(problemWith(u"t.pem"_s, {}).startsWith(place(u"t.pem"_s)));  // there is no key in it
-        QVERIFY(loadTls({true, place(u"t.key"_s), {}, {}}, {}).problem.startsWith(place(u"t.key"_s)));
+        QVERIFY(problemWith(u"t.pem"_s, u"locked.key"_s).startsWith(pathOf(u"locked.key"_s)));
+        QVERIFY(problemWith(u"t.pem"_s, u"locked.key"_s, u"shut"_s).startsWith(pathOf(u"locked.key"_s)));
+        QVERIFY(problemWith(u"t.key"_s, u"t.key"_s).startsWith(pathOf(u"t.key"_s)));
+        QVERIFY(problemWith(u"none.pem"_s, {}).startsWith(pathOf(u"none.pem"_s)));
+        QVERIFY(problemWith(u"t.pem"_s, {}).startsWith(pathOf(u"t.pem"_s)));  // there is no key in it
+        QVERIFY(loadTls({true, pathOf(u"t.key"_s), {}, {}}, {}).problem.startsWith(pathOf(u"t.key"_s)));
     }
 
     /// A server whose certificate has another host name is refused, unless names do not count.
     void aWordOverTls() {
-        TlsFiles files{true, place(u"t.pem"_s), place(u"t.pem"_s), place(u"t.key"_s)};
+        TlsFiles files{true, pathOf(u"t.pem"_s), pathOf(u"t.pem"_s), pathOf(u"t.key"_s)};
         QSslServer server;
         server.setSslConfiguration(loadTls(files, {}).tls.configuration);
         connect(&server, &QSslServer::pendingConnectionAvailable, this, [&server] {
@@ -88,7 +88,7 @@ private slots:
             });
         });
         QVERIFY(server.listen(QHostAddress::LocalHost));
-        const ServerPlace at{u"127.0.0.1"_s, server.serverPort()};
+        const ServerEndpoint at{u"127.0.0.1"_s, server.serverPort()};
         QByteArray response;
         QString problem;
         const auto take = [&](const QByteArray& said, const QString& why) {
@@ -104,14 +104,14 @@ private slots:
     }
 
 private:
-    QString place(const QString& name) const { return m_folder.filePath(name); }
+    QString pathOf(const QString& name) const { return m_folder.filePath(name); }
     void write(const QString& name, const QByteArray& content) const {
-        QFile file(place(name));
+        QFile file(pathOf(name));
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write(content);
     }
     QString problemWith(const QString& certificate, const QString& key, const QString& passphrase = {}) const {
-        return loadTls({true, {}, place(certificate), key.isEmpty() ? QString() : place(key)}, passphrase).problem;
+        return loadTls({true, {}, pathOf(certificate), key.isEmpty() ? QString() : pathOf(key)}, passphrase).problem;
     }
 
     QTemporaryDir m_folder;

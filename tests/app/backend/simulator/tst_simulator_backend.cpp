@@ -63,7 +63,7 @@ public:
         connect(ensemble, &Backend::goalReached, this, [this](quint64 record) { goals.append(record); });
         connect(ensemble, &Backend::runReported, this, [this](const QString& text) { runs.append(text); });
         connect(ensemble, &Backend::rateMeasured, this, [this](double records, double) { rates.append(records); });
-        connect(ensemble, &Backend::lessonMoved, this, [this](const LessonPlace& now) { lesson = now; });
+        connect(ensemble, &Backend::lessonMoved, this, [this](const LessonPosition& now) { lesson = now; });
         connect(ensemble, &Backend::externalClientDelayed, this, [this](bool on) { waits.append(on); });
         handle.start();
     }
@@ -129,7 +129,7 @@ public:
     QStringList sayings;
     QList<double> rates;
     QList<bool> waits;
-    LessonPlace lesson;
+    LessonPosition lesson;
     QList<Endpoint> endpoints;
     QList<ExternalClient> clients;
     NodeId leader;
@@ -589,7 +589,7 @@ private slots:
 
     /// Time stands while the lesson waits. The task is done by a command of the user.
     void aLessonWaitsForItsPupil() {
-        using Stage = LessonPlace::Stage;
+        using Stage = LessonPosition::Stage;
         SimulatorBackendOptions options = quick();
         options.scenario = *scenario::parse(
             "expect leader\nask \"Q\"\n  right \"R\"\n  wrong \"W\" because \"B\"\ntask \"T\"\n  kill leader\n"
@@ -597,18 +597,18 @@ private slots:
             "s");
         options.page = 1;
         Consumer consumer(options);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPlace{1, Stage::Asked}), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPosition{1, Stage::Asked}), WaitTimeoutMs);
         consumer.catchUp();
         const VirtualTime asked = consumer.upTo();
         QTest::qWait(50);
         QVERIFY(consumer.upTo() == asked);
         consumer.handle.call(&LessonControl::goOnInLesson);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPlace{1, Stage::Task, {"kill 3"}}), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPosition{1, Stage::Task, {"kill 3"}}), WaitTimeoutMs);
         consumer.user("kill 3");
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPlace{1, Stage::Explained}), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPosition{1, Stage::Explained}), WaitTimeoutMs);
         QVERIFY(consumer.upTo() > asked);
         consumer.handle.call(&LessonControl::goOnInLesson);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPlace{1, Stage::Over}), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPosition{1, Stage::Over}), WaitTimeoutMs);
     }
 
     void stoppingCancelsALongStep() {
@@ -626,7 +626,7 @@ private slots:
         consumer.handle.stop();
         QCoreApplication::processEvents();
         // Without cancellation the lesson would reach its question or fail at its limit.
-        QVERIFY(consumer.lesson == LessonPlace{});
+        QVERIFY(consumer.lesson == LessonPosition{});
         QCOMPARE(consumer.log, QStringList());
     }
 

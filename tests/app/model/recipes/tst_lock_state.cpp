@@ -81,8 +81,8 @@ struct Bench {
     }
     static QStringList holders(const LockState& lock) {
         QStringList out;
-        for (const LockPlace& place : lock.queue)
-            if (place.holds) out << place.who;
+        for (const LockEntry& entry : lock.queue)
+            if (entry.holds) out << entry.who;
         return out;
     }
 };
@@ -167,7 +167,7 @@ private slots:
         QCOMPARE(tenures, Bench::holders(lock));
     }
 
-    void a_session_can_have_several_places() {
+    void sessionCanHaveSeveralQueueEntries() {
         Bench b;
         b.join("x", "0__lock__0000000000");
         b.join("a", "1__lock__0000000001");

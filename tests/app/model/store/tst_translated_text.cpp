@@ -41,7 +41,9 @@ private slots:
         QCOMPARE(inWindowLanguage(say<Phrase::SequenceNotNext>("the client closed the connection", 7)),
                  u"<the sequence number of the client closed the connection does not follow 7>"_s);
     }
-    void partsMayChangePlaces() { QCOMPARE(filled(u"%2 before %1, 5 %"_s, {u"%2"_s, u"b"_s}), u"b before %2, 5 %"_s); }
+    void placeholdersCanBeReordered() {
+        QCOMPARE(filled(u"%2 before %1, 5 %"_s, {u"%2"_s, u"b"_s}), u"b before %2, 5 %"_s);
+    }
 
 private:
     Brackets m_brackets;

@@ -21,10 +21,10 @@ private slots:
     }
     void aWindowStandsBesideTheOther() {
         QFETCH(QRect, other);
-        QFETCH(QPoint, place);
+        QFETCH(QPoint, expected);
         const QRect screen(0, 24, 1920, 1056);
-        const QPoint found = placeBeside({640, 520}, other, screen);
-        QCOMPARE(found, place);
+        const QPoint found = positionBeside({640, 520}, other, screen);
+        QCOMPARE(found, expected);
         QVERIFY(screen.contains(QRect(found, QSize(640, 520))));
     }
 };

@@ -151,9 +151,9 @@ private slots:
         edit.show();
         edit.setText(numberedLines());
         edit.goTo(30'001, 3);
-        const QPoint place = edit.cursorRect().center();
-        QTest::mouseDClick(edit.viewport(), Qt::LeftButton, {}, place);
-        QTest::mouseClick(edit.viewport(), Qt::LeftButton, {}, place);
+        const QPoint point = edit.cursorRect().center();
+        QTest::mouseDClick(edit.viewport(), Qt::LeftButton, {}, point);
+        QTest::mouseClick(edit.viewport(), Qt::LeftButton, {}, point);
         QCOMPARE(edit.textCursor().selectedText(), u"30000"_s);
         edit.goTo(30'001, 3);
         QTest::keyClick(&edit, Qt::Key_End);
@@ -167,7 +167,7 @@ private slots:
         QCOMPARE(starts.back(), raw.size() + 1);
     }
 
-    void aPlaceIsFoundByLineAndColumn() {
+    void goesToLineAndColumn() {
         LongLineEdit edit;
         edit.setText(u"one\n"_s + QString(1500, u'a') + u"B\nlast"_s);
         edit.goTo(2, 1501);

@@ -189,11 +189,12 @@ private slots:
                 index.showRecord(previous);
                 const CaptionText text = captionText(caption, index, {});
                 const QString whole = text.title + u" | "_s + text.what + u" | "_s + text.why;
-                const QString place = u"#%1 at %2: %3"_s.arg(previous).arg(caption.record.at.ms()).arg(whole);
-                QVERIFY2(holds(caption, index.shown(), index.membership()), qPrintable(place));
-                QVERIFY2(caption.kind != CaptionKind::ElectionBegun || reasonHolds(caption, index), qPrintable(place));
-                QVERIFY2(!text.title.isEmpty() && !text.what.isEmpty(), qPrintable(place));
-                QVERIFY2(!Unfilled.match(whole).hasMatch(), qPrintable(place));
+                const QString context = u"#%1 at %2: %3"_s.arg(previous).arg(caption.record.at.ms()).arg(whole);
+                QVERIFY2(holds(caption, index.shown(), index.membership()), qPrintable(context));
+                QVERIFY2(caption.kind != CaptionKind::ElectionBegun || reasonHolds(caption, index),
+                         qPrintable(context));
+                QVERIFY2(!text.title.isEmpty() && !text.what.isEmpty(), qPrintable(context));
+                QVERIFY2(!Unfilled.match(whole).hasMatch(), qPrintable(context));
             }
         }
     }

@@ -215,7 +215,7 @@ private slots:
     }
 
     /// A client that lost its session while its node was frozen opens a new one elsewhere. It stands there alone.
-    void a_client_with_a_new_session_stands_in_one_place() {
+    void clientWithNewSessionAppearsOnOneNode() {
         RunBench b;
         b.executeCommand("client ada at 1,2");
         b.executeCommand("client ada: create /a x");

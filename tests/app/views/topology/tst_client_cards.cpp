@@ -172,7 +172,7 @@ private slots:
             cards.push_back(card);
         }
         const std::vector<QRectF> taken = boxesOf(layout);
-        CardPlaces places;
+        CardPositions places;
         placeCards(places, cards, layout, QRectF({}, size), taken);
         QCOMPARE(places.size(), cards.size());
         for (const auto& [node, place] : places) {
@@ -182,7 +182,7 @@ private slots:
             QVERIFY(QRectF({}, size).contains(place));
         }
         QVERIFY(!places.at(NodeId{1}).intersects(places.at(NodeId{2})));
-        const CardPlaces before = places;
+        const CardPositions before = places;
         cards.erase(cards.begin());
         placeCards(places, cards, layout, QRectF({}, size), taken);
         QCOMPARE(places.size(), std::size_t{1});
@@ -202,7 +202,7 @@ private slots:
                                         {hole.right(), hole.top(), wall - hole.right(), hole.height()}};
         ClientCard card;
         card.node = NodeId{1};
-        CardPlaces places;
+        CardPositions places;
         placeCards(places, {card}, layout, QRectF({}, size), taken);
         QVERIFY(hole.contains(places.at(NodeId{1})));
     }

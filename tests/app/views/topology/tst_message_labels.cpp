@@ -33,7 +33,7 @@ struct Bench {
           image(size, QImage::Format_ARGB32_Premultiplied) {
         flights.reset(lightTheme(), typeFont(Type::Table), 1, 1);
     }
-    const std::vector<LabelPlaces::Label>& labels() {
+    const std::vector<LabelPlacer::Label>& labels() {
         scene = sceneOf(simulator.index, simulator.view, {});
         taken = takenBoxes(scene, layout);
         QPainter p(&image);
@@ -78,13 +78,13 @@ private slots:
             const bool isWrite = commandText[0] == 'c';
             for (int ms = 0; ms < 400; ++ms) {
                 bench.simulator.pass(1);
-                const std::vector<LabelPlaces::Label>& labels = bench.labels();
+                const std::vector<LabelPlacer::Label>& labels = bench.labels();
                 std::map<DirectedLink, QRectF> now;
-                for (const LabelPlaces::Label& label : labels) {
+                for (const LabelPlacer::Label& label : labels) {
                     QVERIFY(!coversNode(bench.layout, label.box));
                     const auto covers = [&](const QRectF& box) { return box.intersects(label.box); };
                     QVERIFY(std::ranges::none_of(bench.taken, covers));
-                    QVERIFY(std::ranges::count_if(labels, covers, &LabelPlaces::Label::box) == 1);
+                    QVERIFY(std::ranges::count_if(labels, covers, &LabelPlacer::Label::box) == 1);
                     const auto last = before.find(label.link);
                     moved += isWrite && last != before.end() && last->second.size() == label.box.size() &&
                              last->second != label.box;

@@ -42,13 +42,13 @@ QRectF boxOf(const Layout& layout, NodeId node) {
 class TstPaxosScene : public QObject {
     Q_OBJECT
 private slots:
-    void everyNodeHasItsPlace_data() {
+    void nodesFitWithoutOverlap_data() {
         QTest::addColumn<QSizeF>("size");
         QTest::newRow("1280x720 with a panel") << QSizeF(844, 456);
         QTest::newRow("1280x720") << QSizeF(1204, 456);
         QTest::newRow("1440x900") << QSizeF(1364, 600);
     }
-    void everyNodeHasItsPlace() {
+    void nodesFitWithoutOverlap() {
         QFETCH(QSizeF, size);
         for (int count = 1; count <= 9; ++count) {
             for (const PaxosRules& rules : {PaxosRules::apart(count, count, count), PaxosRules::together(count)}) {

@@ -708,7 +708,7 @@ private slots:
 
     /// The menu below the name of a system has the others. The new one goes through the same run, so that nothing is
     /// lost of the other one, and Start begins without the faults.
-    void another_system_takes_the_place_of_one() {
+    void replacesOneSystem() {
         Bench b;
         b.runTo(5000);
         b.press("compareCut");

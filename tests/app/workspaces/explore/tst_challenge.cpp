@@ -211,8 +211,8 @@ private slots:
         QCOMPARE(list.messages().messageCount(), 3);
         QVERIFY(!inbox.grab().isNull());
         const auto click = [&](int row, QRect MessageList::Buttons::*button) {
-            const QRect place = list.visualRect(list.model()->index(row, 0));
-            QTest::mouseClick(list.viewport(), Qt::LeftButton, {}, (MessageList::buttonsIn(place).*button).center());
+            const QRect rect = list.visualRect(list.model()->index(row, 0));
+            QTest::mouseClick(list.viewport(), Qt::LeftButton, {}, (MessageList::buttonsIn(rect).*button).center());
         };
         click(0, &MessageList::Buttons::deliver);
         QCOMPARE(list.messages().data(list.messages().index(2, 0)).toString(), u"PROMISE 1.1: nothing, A1 to P1"_s);
@@ -258,8 +258,8 @@ private slots:
         table.play({"propose P1 tea", "PREPARE P1->A1", "PREPARE P1->A2", "PROMISE A1->P1", "PREPARE P1->A3"});
         auto& list = *inbox.findChild<MessageList*>();
         const auto click = [&](int row) {
-            const QRect place = list.visualRect(list.model()->index(row, 0));
-            QTest::mouseClick(list.viewport(), Qt::LeftButton, {}, MessageList::buttonsIn(place).deliver.center());
+            const QRect rect = list.visualRect(list.model()->index(row, 0));
+            QTest::mouseClick(list.viewport(), Qt::LeftButton, {}, MessageList::buttonsIn(rect).deliver.center());
         };
         const int last = list.messages().messageCount() - 1;
         click(last);

@@ -19,7 +19,7 @@ namespace tst_learn {
 using namespace qs;
 using namespace qs::app;
 using namespace Qt::StringLiterals;
-using Stage = LessonPlace::Stage;
+using Stage = LessonPosition::Stage;
 using Verdict = ChoiceButton::Verdict;
 
 namespace {
@@ -36,7 +36,7 @@ struct Fixture {
     Fixture() {
         column.resize(column.width(), 700);
         column.show();
-        state.setPlace({1, Stage::Asked});
+        state.setPosition({1, Stage::Asked});
     }
     QAbstractButton& button(const char* name) const { return *column.findChild<QAbstractButton*>(QLatin1String(name)); }
     QString text(const char* name) const { return column.findChild<QLabel*>(QLatin1String(name))->text(); }
@@ -60,17 +60,17 @@ private slots:
         d.click("lessonChoice2");  // may be changed until the task is done
         QCOMPARE(d.wentOn.count(), 1);
         QVERIFY(!d.button("lessonNext").isEnabled());
-        d.state.setPlace({1, Stage::Task, {"kill 3"}});
+        d.state.setPosition({1, Stage::Task, {"kill 3"}});
         QVERIFY(d.button("lessonDoIt").isVisible());
         QCOMPARE(d.button("lessonDoIt").toolTip(), u"kill 3"_s);
         QVERIFY(!d.button("lessonNext").isEnabled());
         QSignalSpy asked(&d.state, &LessonState::taskAsked);
         d.click("lessonDoIt");
         QCOMPARE(asked.count(), 1);
-        d.state.setPlace({1, Stage::Playing});
+        d.state.setPosition({1, Stage::Playing});
         QVERIFY(!d.button("lessonNext").isEnabled());
         QVERIFY(!d.button("lessonChoice1").isEnabled());
-        d.state.setPlace({1, Stage::Explained});
+        d.state.setPosition({1, Stage::Explained});
         QVERIFY(d.button("lessonNext").isEnabled());
         d.click("lessonNext");
         d.click("lessonNext");  // a double click leaves one place, not two
@@ -85,14 +85,14 @@ private slots:
         d.button("lessonChoice1").setFocus();
         QTest::keyClick(&d.column, Qt::Key_2);
         QCOMPARE(d.state.guess(), 1);
-        d.state.setPlace({1, Stage::Playing});
+        d.state.setPosition({1, Stage::Playing});
         QVERIFY(!d.button("lessonBack").hasFocus());
-        d.state.setPlace({1, Stage::Task, {"kill 3"}});
+        d.state.setPosition({1, Stage::Task, {"kill 3"}});
         QVERIFY(d.button("lessonDoIt").hasFocus());
         QSignalSpy asked(&d.state, &LessonState::taskAsked);
         QTest::keyClick(&d.column, Qt::Key_PageDown);
         QCOMPARE(asked.count(), 1);
-        d.state.setPlace({1, Stage::Explained});
+        d.state.setPosition({1, Stage::Explained});
         QTest::keyClick(&d.column, Qt::Key_1);
         QCOMPARE(d.state.guess(), 1);
         QTest::keyClick(&d.column, Qt::Key_PageDown);
@@ -101,7 +101,7 @@ private slots:
 
     void a_page_without_a_task_waits_for_next() {
         Fixture d;
-        d.state.setPlace({2, Stage::Asked});
+        d.state.setPosition({2, Stage::Asked});
         QVERIFY(!d.button("lessonNext").isEnabled());
         d.click("lessonChoice1");
         QCOMPARE(d.wentOn.count(), 0);
@@ -124,10 +124,10 @@ private slots:
         QFETCH(QString, feedback);
         Fixture d;
         d.state.choose(choice);
-        d.state.setPlace({1, Stage::Playing});
+        d.state.setPosition({1, Stage::Playing});
         for (const ChoiceButton* each : d.column.choices())
             QCOMPARE(each->verdict(), Verdict::Open);
-        d.state.setPlace({1, Stage::Explained});
+        d.state.setPosition({1, Stage::Explained});
         QCOMPARE(d.text("lessonVerdict"), title);
         QCOMPARE(d.text("lessonWords"), feedback);
         for (int i = 0; i < 3; ++i)
@@ -141,12 +141,12 @@ private slots:
 
     void a_pause_and_the_past_say_what_leads_on() {
         Fixture d;
-        d.state.setPlace({1, Stage::Task, {"kill 3"}});
+        d.state.setPosition({1, Stage::Task, {"kill 3"}});
         d.column.setTime(LessonColumn::Time::Past);
         QVERIFY(d.text("lessonVerdict").contains(u"Go to live"_s));
         d.column.setTime(LessonColumn::Time::Paused);
         QCOMPARE(d.text("lessonVerdict"), QString());
-        d.state.setPlace({1, Stage::Playing});
+        d.state.setPosition({1, Stage::Playing});
         QVERIFY(d.text("lessonVerdict").contains(u"Resume"_s));
     }
 
@@ -159,12 +159,12 @@ private slots:
         QCOMPARE(back.takeFirst().first().toInt(), 1);
         const auto* task = d.column.findChild<QWidget*>(u"lessonTask"_s);
         QVERIFY(task->isVisible());
-        d.state.setPlace({1, Stage::Failed});
+        d.state.setPosition({1, Stage::Failed});
         QVERIFY(!task->isVisible());  // it can be done once the step is played again
-        d.state.setPlace({2, Stage::Asked});
+        d.state.setPosition({2, Stage::Asked});
         d.click("lessonBack");
         QCOMPARE(back.takeFirst().first().toInt(), 1);
-        d.state.setPlace({2, Stage::Failed});
+        d.state.setPosition({2, Stage::Failed});
         d.click("lessonBack");
         QCOMPARE(back.takeFirst().first().toInt(), 2);
     }
@@ -182,7 +182,7 @@ private slots:
     void progressIsKeyedByFileName() {
         Fixture d;
         d.click("lessonChoice1");
-        d.state.setPlace({1, Stage::Explained});
+        d.state.setPosition({1, Stage::Explained});
         QCOMPARE(pagesDone(u"/elsewhere/two.scenario"_s), 1);
         keepPagesDone(u"two.scenario"_s, 0);
         QCOMPARE(pagesDone(u"two.scenario"_s), 1);
@@ -208,7 +208,7 @@ private slots:
         Fixture d;
         d.column.resize(d.column.width(), 360);
         d.state.choose(0);
-        d.state.setPlace({1, Stage::Explained});
+        d.state.setPosition({1, Stage::Explained});
         QVERIFY(d.column.choices().at(0)->isVisible());
         QVERIFY(d.column.choices().at(1)->isVisible());
         QVERIFY(!d.column.choices().at(2)->isVisible());

@@ -284,7 +284,7 @@ private slots:
         const RecipeScene& scene = b.after(1000);
         QVERIFY(!scene.rests.empty());
         QCOMPARE(scene.cards.back().who, u"zoe"_s);
-        QCOMPARE(scene.cards.back().place, u"position 13"_s);
+        QCOMPARE(scene.cards.back().badge, u"position 13"_s);
     }
 
     /// No card lies over another one or leaves the picture, in any size of the window.

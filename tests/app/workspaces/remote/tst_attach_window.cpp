@@ -60,10 +60,10 @@ private slots:
         tell("client ada: create /secret \"three\"");
         tell("client ada: setacl /secret digest:bob:x:cdrwa");
         QTRY_VERIFY_WITH_TIMEOUT(m_endpoints.size() == 3 && m_endpoints[0].port != 0, WaitTimeoutMs);
-        QStringList places;
+        QStringList addresses;
         for (const Endpoint& each : std::as_const(m_endpoints))
-            places << u"127.0.0.1:%1"_s.arg(each.port);
-        open(Connection{places.join(u',')});
+            addresses << u"127.0.0.1:%1"_s.arg(each.port);
+        open(Connection{addresses.join(u',')});
         QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"secret"_s), WaitTimeoutMs);
     }
     void cleanup() {

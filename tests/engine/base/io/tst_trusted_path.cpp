@@ -15,8 +15,8 @@ namespace fs = std::filesystem;
 namespace {
 
 /// Returns the path that the error names, or an empty string if there is no error.
-std::string placeOf(const std::optional<Error>& error) {
-    return error ? error->place.english : std::string();
+std::string errorPath(const std::optional<Error>& error) {
+    return error ? error->location.english : std::string();
 }
 
 }  // namespace
@@ -32,15 +32,15 @@ private slots:
     }
 
     void acceptsPrivateAndMissingDirectories() {
-        QCOMPARE(placeOf(checkTrustedPath(m_path)), "");
-        QCOMPARE(placeOf(checkTrustedPath(m_path / "not/yet")), "");
-        QCOMPARE(placeOf(checkOwnedTree(m_parent)), "");
+        QCOMPARE(errorPath(checkTrustedPath(m_path)), "");
+        QCOMPARE(errorPath(checkTrustedPath(m_path / "not/yet")), "");
+        QCOMPARE(errorPath(checkOwnedTree(m_parent)), "");
     }
 
     void rejectsWritableDirectoryEvenIfSticky() {
         for (const int mode : {0777, 01777, 0703}) {
             fs::permissions(m_path, fs::perms(mode));
-            QCOMPARE(placeOf(checkTrustedPath(m_path)), m_path.string());
+            QCOMPARE(errorPath(checkTrustedPath(m_path)), m_path.string());
             QVERIFY(checkTrustedPath(m_path / ""));
             QVERIFY(checkTrustedPath(m_path / "."));
         }
@@ -48,17 +48,17 @@ private slots:
 
     void acceptsSharedParentOnlyIfSticky() {
         fs::permissions(m_parent, fs::perms(0777));
-        QCOMPARE(placeOf(checkTrustedPath(m_path)), m_parent.string());
+        QCOMPARE(errorPath(checkTrustedPath(m_path)), m_parent.string());
         fs::permissions(m_parent, fs::perms(01777));
-        QCOMPARE(placeOf(checkTrustedPath(m_path)), "");
+        QCOMPARE(errorPath(checkTrustedPath(m_path)), "");
     }
 
     void checksLinkTargets() {
         fs::create_symlink("cluster", m_parent / "link");
-        QCOMPARE(placeOf(checkTrustedPath(m_parent / "link")), "");
-        QCOMPARE(placeOf(checkOwnedTree(m_parent)), (m_parent / "link").string());
+        QCOMPARE(errorPath(checkTrustedPath(m_parent / "link")), "");
+        QCOMPARE(errorPath(checkOwnedTree(m_parent)), (m_parent / "link").string());
         fs::permissions(m_path, fs::perms(0777));
-        QCOMPARE(placeOf(checkTrustedPath(m_parent / "link")), m_path.string());
+        QCOMPARE(errorPath(checkTrustedPath(m_parent / "link")), m_path.string());
         fs::create_symlink("loop", m_parent / "loop");
         QVERIFY(checkTrustedPath(m_parent / "loop"));
     }
@@ -69,14 +69,14 @@ private slots:
         fs::path path = m_path;
         for (int i = 0; i < 39; ++i)
             path /= "link";
-        QCOMPARE(placeOf(checkTrustedPath(path)), "");
+        QCOMPARE(errorPath(checkTrustedPath(path)), "");
     }
 
     void survivesVeryDeepPaths() {
         fs::path deep = m_path;
         for (int i = 0; i < 1500; ++i)
             deep /= "a";
-        QCOMPARE(placeOf(checkTrustedPath(deep)), "");
+        QCOMPARE(errorPath(checkTrustedPath(deep)), "");
         QVERIFY(checkTrustedPath(deep / deep.relative_path()));
     }
 
@@ -84,11 +84,11 @@ private slots:
         if (::geteuid() != 0) QSKIP("Only root can give a file to another user.");
         QCOMPARE(::chown(m_path.c_str(), 0, 12345), 0);
         fs::permissions(m_path, fs::perms(0770));
-        QCOMPARE(placeOf(checkTrustedPath(m_path)), m_path.string());
+        QCOMPARE(errorPath(checkTrustedPath(m_path)), m_path.string());
         fs::permissions(m_path, fs::perms(0755));
         QCOMPARE(::chown(m_path.c_str(), 12345, 0), 0);
-        QCOMPARE(placeOf(checkTrustedPath(m_path / "below")), m_path.string());
-        QCOMPARE(placeOf(checkOwnedTree(m_parent)), m_path.string());
+        QCOMPARE(errorPath(checkTrustedPath(m_path / "below")), m_path.string());
+        QCOMPARE(errorPath(checkOwnedTree(m_parent)), m_path.string());
     }
 
 private:

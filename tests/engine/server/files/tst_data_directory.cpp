@@ -103,7 +103,7 @@ private slots:
         QCOMPARE(text(directory.read("currentEpoch", 0, room).value()), std::string("7"));
         const auto missing = directory.read("log.2", 0, room);
         QVERIFY(!missing.ok());
-        QVERIFY(missing.error().place.english.ends_with("version-2/log.2"));
+        QVERIFY(missing.error().location.english.ends_with("version-2/log.2"));
     }
 
     void logsInADirectoryOfTheirOwn() {

@@ -57,9 +57,9 @@ private slots:
     void itHoldsWhatWasWritten() {
         QFETCH(const GrowingFile::Way, way);
         QFETCH(const QString, folder);
-        const QTemporaryDir place((folder.isEmpty() ? QDir::tempPath() : folder) + "/qs-XXXXXX");
-        if (!place.isValid()) QSKIP("the directory does not exist");
-        const QString path = place.filePath("log");
+        const QTemporaryDir directory((folder.isEmpty() ? QDir::tempPath() : folder) + "/qs-XXXXXX");
+        if (!directory.isValid()) QSKIP("the directory does not exist");
+        const QString path = directory.filePath("log");
         std::string all;
         GrowingFile file;
         for (const std::size_t count : {1, 4095, 1, 4096, 100, 0, 8192, 300'000, 7, 1'048'576, 4089}) {
@@ -85,30 +85,30 @@ private slots:
         QVERIFY(is.st_blocks * 512 < static_cast<std::int64_t>(all.size()) + 65536);
     }
 
-    void oneInPlaceOfAnother() {
-        const QTemporaryDir place;
+    void openClosesPreviousFile() {
+        const QTemporaryDir directory;
         GrowingFile file;
         for (const char* const name : {"a", "b"}) {
-            QVERIFY(file.open(name, place.filePath(name).toStdString(), O_CREAT, GrowingFile::Way::PastIt));
+            QVERIFY(file.open(name, directory.filePath(name).toStdString(), O_CREAT, GrowingFile::Way::PastIt));
             QCOMPARE(file.name(), std::string(name));
             QVERIFY(file.append(name, 1 << 20));
         }
-        QCOMPARE(bytesOf(place.filePath("a")), QByteArray("a"));
-        QVERIFY(file.open("a", place.filePath("a").toStdString(), O_TRUNC, GrowingFile::Way::PastIt));
+        QCOMPARE(bytesOf(directory.filePath("a")), QByteArray("a"));
+        QVERIFY(file.open("a", directory.filePath("a").toStdString(), O_TRUNC, GrowingFile::Way::PastIt));
         file.close();
-        QCOMPARE(bytesOf(place.filePath("a")), QByteArray());
-        QCOMPARE(bytesOf(place.filePath("b")), QByteArray("b"));
-        QVERIFY(!file.open("c", place.filePath("none/c").toStdString(), O_CREAT, GrowingFile::Way::PastIt));
+        QCOMPARE(bytesOf(directory.filePath("a")), QByteArray());
+        QCOMPARE(bytesOf(directory.filePath("b")), QByteArray("b"));
+        QVERIFY(!file.open("c", directory.filePath("none/c").toStdString(), O_CREAT, GrowingFile::Way::PastIt));
         QCOMPARE(errno, ENOENT);
         QCOMPARE(file.name(), std::string());
     }
 
     void pastThePageCacheNothingStaysThere() {
-        const QTemporaryDir place;
-        const QString path = place.filePath("probe");
+        const QTemporaryDir directory;
+        const QString path = directory.filePath("probe");
         GrowingFile file;
         QVERIFY(file.open("probe", path.toStdString(), O_CREAT, GrowingFile::Way::PastIt));
-        if (!canGoPastThePageCache(place.path())) QSKIP("this file system does not support direct I/O");
+        if (!canGoPastThePageCache(directory.path())) QSKIP("this file system does not support direct I/O");
         for (std::size_t i = 0; i < 100; ++i)
             QVERIFY(file.append(someBytes(10'000, i), 0));
         QVERIFY(file.sync());

@@ -385,15 +385,15 @@ private slots:
     }
 
     void aZxidThatIsUsedUpIsNoHole_data() {
-        QTest::addColumn<std::vector<std::vector<Place>>>("lives");
-        using Lives = std::vector<std::vector<Place>>;
+        QTest::addColumn<std::vector<std::vector<Position>>>("lives");
+        using Lives = std::vector<std::vector<Position>>;
         QTest::newRow("within a log") << Lives{{{1, 1}, {1, 2}, {1, 4}}};
         QTest::newRow("between two logs") << Lives{{{1, 1}, {1, 2}}, {{1, 4}, {1, 5}}};
         QTest::newRow("at the start of an epoch") << Lives{{{1, 1}, {1, 2}}, {{2, 3}, {2, 4}}};
     }
     /// A leader of ZooKeeper's uses up a zxid for a multi that it cannot read, and proposes nothing.
     void aZxidThatIsUsedUpIsNoHole() {
-        QFETCH(const std::vector<std::vector<Place>>, lives);
+        QFETCH(const std::vector<std::vector<Position>>, lives);
         const storage::Files files = directoryWithLives(lives);
         for (const storage::Files& each : {files, asApache(files)}) {
             const auto found = storage::recover(each);
@@ -414,14 +414,14 @@ private slots:
     }
 
     void aTornRecordInAnOlderLog_data() {
-        QTest::addColumn<Place>("next");
-        QTest::newRow("its zxid is reused") << Place{1, 3};
-        QTest::newRow("a new epoch") << Place{2, 1};
+        QTest::addColumn<Position>("next");
+        QTest::newRow("its zxid is reused") << Position{1, 3};
+        QTest::newRow("a new epoch") << Position{2, 1};
     }
     /// ZooKeeper leaves a torn record where it is, and goes on in a new file. The last whole record of that log must
     /// not be mistaken for one when it rots.
     void aTornRecordInAnOlderLog() {
-        QFETCH(const Place, next);
+        QFETCH(const Position, next);
         storage::Files files = asApache(directoryWithLives({{{1, 1}, {1, 2}}, {next}}));
         std::string& log = files.at("log.100000001");
         const std::string whole = log;
@@ -630,21 +630,21 @@ private:
         return machine.read();
     }
 
-    struct Place {
+    struct Position {
         std::uint32_t epoch = 0;
         std::uint32_t counter = 0;
     };
     /// Returns the files of a server that has logged a znode at each of these places. It starts anew for each list, so
     /// that each has a log file of its own.
-    static storage::Files directoryWithLives(const std::vector<std::vector<Place>>& lives) {
+    static storage::Files directoryWithLives(const std::vector<std::vector<Position>>& lives) {
         Machine machine(Rng(1));
         machine.dieAfter(Ever);
         tree::Tree tree;
-        for (const std::vector<Place>& life : lives) {
+        for (const std::vector<Position>& life : lives) {
             storage::Recovered found = storage::recover(machine.read()).value();
             machine.carryOut(found.repairs);
             std::vector<zab::Persist> persists{{1, zab::SaveAcceptedEpoch{Epoch{life.front().epoch}}}};
-            for (const Place& at : life)
+            for (const Position& at : life)
                 persists.push_back({1, zab::AppendTxn{created(tree, Zxid::of(Epoch{at.epoch}, at.counter))}});
             for (const zab::Persist& persist : persists)
                 machine.carryOut(found.store.write({&persist, 1}));

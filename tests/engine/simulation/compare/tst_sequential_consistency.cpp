@@ -24,10 +24,10 @@ bool searchFrom(const std::map<Client, History>& clients, const std::map<Client,
                 const Values& values) {
     bool allDone = true;
     for (const auto& [client, operations] : clients) {
-        const std::size_t place = done.at(client);
-        if (place == operations.size()) continue;
+        const std::size_t index = done.at(client);
+        if (index == operations.size()) continue;
         allDone = false;
-        const Operation& next = operations[place];
+        const Operation& next = operations[index];
         const auto value = values.find(next.key);
         if (!next.isWrite && next.value != (value == values.end() ? FirstValue : value->second)) continue;
         auto doneNext = done;

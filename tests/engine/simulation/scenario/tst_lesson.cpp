@@ -7,7 +7,7 @@ namespace tst_lesson {
 
 using namespace qs;
 using namespace qs::scenario;
-using Stage = LessonPlace::Stage;
+using Stage = LessonPosition::Stage;
 
 namespace {
 
@@ -94,22 +94,22 @@ private slots:
     void theLessonWaitsForItsPupil() {
         Runner r = taught(taskOf("  kill L\n"));
         const VirtualTime asked = r.simulator().now();
-        QVERIFY(r.place().stage == Stage::Asked);
+        QVERIFY(r.lessonPosition().stage == Stage::Asked);
         r.runUntil(asked + VirtualTime::ofMs(5000));
         QVERIFY(r.simulator().now() == asked);
         r.goOn();
         r.runUntil(asked + VirtualTime::ofMs(5000));
-        QVERIFY(r.place().stage == Stage::Task);
-        QVERIFY(r.place().task == std::vector<std::string>{"kill 3"});
+        QVERIFY(r.lessonPosition().stage == Stage::Task);
+        QVERIFY(r.lessonPosition().task == std::vector<std::string>{"kill 3"});
         r.goOn();  // a second click on Next does nothing here
-        QVERIFY(r.place().stage == Stage::Task);
+        QVERIFY(r.lessonPosition().stage == Stage::Task);
         QVERIFY(r.simulator().now() == asked);
         r.doTask();
         QVERIFY(!r.simulator().alive(NodeId{3}));
         r.runUntil(asked + VirtualTime::ofMs(5000));
-        QVERIFY(r.place().stage == Stage::Explained);
+        QVERIFY(r.lessonPosition().stage == Stage::Explained);
         r.goOn();
-        QVERIFY(r.place().stage == Stage::Over);
+        QVERIFY(r.lessonPosition().stage == Stage::Over);
         QVERIFY(r.finished());
     }
 
@@ -147,20 +147,20 @@ private slots:
         Runner r = taught(taskOf(task.toStdString()));
         r.goOn();
         r.step();
-        QVERIFY(r.place().stage == Stage::Task);
+        QVERIFY(r.lessonPosition().stage == Stage::Task);
         for (const QString& command : given.split('|'))
             give(r, command.toStdString());
-        QCOMPARE(r.place().stage == Stage::Playing, done);
+        QCOMPARE(r.lessonPosition().stage == Stage::Playing, done);
     }
 
     void aTaskDoneBeforeTheGuessCounts() {
         Runner r = taught(taskOf("  client amy at 1\n  client amy: create /hello \"a\"\n"));
         give(r, "client eve at 1");
         give(r, "client eve: create /hello \"b\"");
-        QVERIFY(r.place().stage == Stage::Asked);
+        QVERIFY(r.lessonPosition().stage == Stage::Asked);
         r.goOn();
         r.step();
-        QVERIFY(r.place().stage == Stage::Explained);  // the run needs no time to show the answer
+        QVERIFY(r.lessonPosition().stage == Stage::Explained);  // the run needs no time to show the answer
     }
 
     void theHolderOfTheLockIsKnownByItsName() {
@@ -170,9 +170,9 @@ private slots:
         QVERIFY(!holder.empty());
         r.goOn();
         r.step();
-        QVERIFY(r.place().task == std::vector<std::string>{"kill client " + holder});
+        QVERIFY(r.lessonPosition().task == std::vector<std::string>{"kill client " + holder});
         give(r, "kill client " + holder);
-        QVERIFY(r.place().stage == Stage::Playing);
+        QVERIFY(r.lessonPosition().stage == Stage::Playing);
     }
 
     void onlyWhatIsMissingIsDoneForThePupil() {
@@ -180,11 +180,11 @@ private slots:
         r.goOn();
         r.step();
         give(r, "kill 1");
-        QVERIFY(r.place().task == std::vector<std::string>{"kill 2,3"});
+        QVERIFY(r.lessonPosition().task == std::vector<std::string>{"kill 2,3"});
         give(r, "kill 3");
-        QVERIFY(r.place().task == std::vector<std::string>{"kill 2"});
+        QVERIFY(r.lessonPosition().task == std::vector<std::string>{"kill 2"});
         r.doTask();
-        QVERIFY(r.place().stage == Stage::Playing);
+        QVERIFY(r.lessonPosition().stage == Stage::Playing);
         QVERIFY(!r.simulator().alive(NodeId{2}));
     }
 
@@ -204,9 +204,9 @@ private slots:
         }
         if (steps > 1) give(r, "kill 3");
         give(r, "kill 1");
-        QVERIFY(r.place() == (LessonPlace{1, Stage::Failed}));
+        QVERIFY(r.lessonPosition() == (LessonPosition{1, Stage::Failed}));
         r.runUntil(VirtualTime::ofMs(60000));
-        QVERIFY(r.place().stage == Stage::Failed);
+        QVERIFY(r.lessonPosition().stage == Stage::Failed);
     }
 
     /// The next page would tell of an ensemble that is not there. It can be played again.
@@ -216,9 +216,9 @@ private slots:
         r.goOn();
         r.step();
         give(r, "kill 2");
-        QVERIFY(r.place() == (LessonPlace{1, Stage::Explained}));
+        QVERIFY(r.lessonPosition() == (LessonPosition{1, Stage::Explained}));
         r.goOn();
-        QVERIFY(r.place() == (LessonPlace{2, Stage::Failed}));
+        QVERIFY(r.lessonPosition() == (LessonPosition{2, Stage::Failed}));
     }
 
     void aFaultAfterTheLastExplanationChangesNothing() {
@@ -229,27 +229,27 @@ private slots:
         r.runUntil(VirtualTime::ofMs(60000));
         give(r, "restart 1");
         r.goOn();
-        QVERIFY(r.place() == (LessonPlace{1, Stage::Over}));
+        QVERIFY(r.lessonPosition() == (LessonPosition{1, Stage::Over}));
     }
 
     void limitsTheStepsBeforeAQuestion() {
         const std::string page = Question + "expect leader\nexplain \"E\"\n";
         const std::string limit = "the run exceeds the limit of 200000 trace records for the steps before a question";
         const Runner first = taught("wait 36000s\n" + page);
-        QVERIFY(first.place().stage == Stage::Failed);
+        QVERIFY(first.lessonPosition().stage == Stage::Failed);
         QCOMPARE(first.failure()->message(), "f:1: " + limit);
         Runner second = taught(page + "wait 36000s\n" + page);
         second.goOn();
         second.runUntil(VirtualTime::ofMs(10000));
         second.goOn();
-        QVERIFY(second.place().stage == Stage::Failed);
+        QVERIFY(second.lessonPosition().stage == Stage::Failed);
         QCOMPARE(second.failure()->message(), "f:6: " + limit);
     }
 
     void aLessonBeginsWithAnyPage() {
         const std::string two = taskOf("  kill 1\n") + "restart 1\n" + Question + "expect leader\nexplain \"F\"\n";
         const Runner r = taught(two, 2);
-        QVERIFY(r.place() == (LessonPlace{2, Stage::Asked}));
+        QVERIFY(r.lessonPosition() == (LessonPosition{2, Stage::Asked}));
         QVERIFY(r.simulator().alive(NodeId{1}));
     }
 };

@@ -286,7 +286,7 @@ private slots:
         const Outcome o = run(read(text.toStdString()));
         QCOMPARE(o.exitCode, 1);
         QVERIFY(o.failure.has_value());
-        QCOMPARE(QString::fromStdString(o.failure->place.english), "f.scenario:" + QString::number(line));
+        QCOMPARE(QString::fromStdString(o.failure->location.english), "f.scenario:" + QString::number(line));
         QVERIFY2(QString::fromStdString(o.failure->text.english).contains(words), o.failure->text.english.c_str());
         QVERIFY(o.transcript.find("FAILED: ") != std::string::npos);
     }

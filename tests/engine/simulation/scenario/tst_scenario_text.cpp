@@ -265,7 +265,7 @@ private slots:
             QVERIFY2(!parse(text, "f").ok(), text);
     }
 
-    void errorsNameTheirPlace_data() {
+    void errorsReportLineAndColumn_data() {
         QTest::addColumn<QByteArray>("text");
         QTest::addColumn<QString>("error");
         const auto row = [](const char* name, const char* text, const char* error) {
@@ -400,7 +400,7 @@ private slots:
         row("nothing to say", "say \"\"\n", "f.scenario:1:5: expected quoted text, found an empty string");
         row("nothing to repeat", "repeat 3\n", "f.scenario:1:9: expected a command, found the end of the line");
     }
-    void errorsNameTheirPlace() {
+    void errorsReportLineAndColumn() {
         QFETCH(QByteArray, text);
         QFETCH(QString, error);
         QCOMPARE(message(text.toStdString()), error);

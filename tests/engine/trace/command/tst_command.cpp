@@ -269,7 +269,7 @@ private slots:
         QFETCH(QString, place);
         const auto parsed = parse(text.toStdString());
         QVERIFY(!parsed.ok());
-        QCOMPARE(QString::fromStdString(parsed.error().place.english), place);
+        QCOMPARE(QString::fromStdString(parsed.error().location.english), place);
     }
 
     void anyDataSurvives() {

@@ -289,7 +289,7 @@ private slots:
                 stream[at] = static_cast<char>(stream[at] ^ change);
                 const Read read = readAll(stream);
                 QVERIFY2(read.error, qPrintable(QString("corruption at byte %1 was not detected").arg(at)));
-                QVERIFY2(read.error->place.english.starts_with("byte "), read.error->message().c_str());
+                QVERIFY2(read.error->location.english.starts_with("byte "), read.error->message().c_str());
                 QVERIFY(whole.starts_with(written(read.batch)));
             }
         }

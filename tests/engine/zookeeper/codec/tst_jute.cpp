@@ -97,7 +97,7 @@ private slots:
         QCOMPARE(r.i32(), 0);
         QVERIFY(r.string().empty());
         QVERIFY(r.buffer() == nullptr);
-        QCOMPARE(r.error("thing").place.english, std::string("byte 11"));
+        QCOMPARE(r.error("thing").location.english, std::string("byte 11"));
         QCOMPARE(r.error("thing").text.english, std::string("thing: unexpected end of record"));
     }
 
@@ -162,12 +162,12 @@ private slots:
         Reader strings(three);
         strings.strings();
         QVERIFY(!strings.ok());
-        QCOMPARE(strings.error("x").place.english, std::string("byte 4"));
+        QCOMPARE(strings.error("x").location.english, std::string("byte 4"));
         const std::string one = captured::bytes("00000001 00000000 00000000");
         Reader acl(one);
         acl.acl();
         QVERIFY(!acl.ok());
-        QCOMPARE(acl.error("x").place.english, std::string("byte 4"));
+        QCOMPARE(acl.error("x").location.english, std::string("byte 4"));
     }
 };
 

@@ -110,7 +110,7 @@ private slots:
         }
     }
 
-    void damageNamesItsPlace() {
+    void errorsIncludeByteOffset() {
         PacketReader type(MaxPacketBytes);
         type.feed(bytes("00000005 0000000100000000 00000000 ffffffff 00000063"));
         QVERIFY(type.next());

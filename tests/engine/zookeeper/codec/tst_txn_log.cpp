@@ -93,7 +93,7 @@ private slots:
             for (const bool last : {true, false}) {
                 const auto log = codec::readLog(bad, last);
                 QVERIFY2(!log.ok(), std::to_string(at).c_str());
-                QCOMPARE(log.error().place.english, "byte " + std::to_string(ends[0]));
+                QCOMPARE(log.error().location.english, "byte " + std::to_string(ends[0]));
             }
         }
     }
@@ -110,7 +110,7 @@ private slots:
         for (const std::string& bad : {zeroLength, zeroHead, noB}) {
             const auto log = codec::readLog(bad, true);
             QVERIFY(!log.ok());
-            QCOMPARE(log.error().place.english, "byte " + std::to_string(ends[0]));
+            QCOMPARE(log.error().location.english, "byte " + std::to_string(ends[0]));
         }
         std::string lastNoB = file;
         lastNoB.back() = 'b';

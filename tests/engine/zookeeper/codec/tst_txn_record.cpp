@@ -123,7 +123,7 @@ private slots:
         QVERIFY(create && create->path == "/t");
     }
 
-    void unknownTypesAreNamedWithTheirPlace() {
+    void reportsUnknownTypeWithOffset() {
         const auto txn = codec::decodeTxn(
             captured::bytes("0100001c61ed0000 00000000 000000010000000a 000001a2065fece9 0000000d 00000000"));
         QVERIFY(!txn.ok());

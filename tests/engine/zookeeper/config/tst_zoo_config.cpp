@@ -158,7 +158,7 @@ private slots:
         const auto config = parseZooConfig(text, "zoo.cfg");
         const std::string key = line.section('=', 0, 0).toStdString();
         QCOMPARE(config ? QString::fromStdString(textOf(*config, key)) : QStringLiteral("refused"), value);
-        if (!config) QCOMPARE(QString::fromStdString(config.error().place.english), QStringLiteral("zoo.cfg:4"));
+        if (!config) QCOMPARE(QString::fromStdString(config.error().location.english), QStringLiteral("zoo.cfg:4"));
     }
 
     void whatIsNotKnownIsWarnedAboutByNameAndLine() {

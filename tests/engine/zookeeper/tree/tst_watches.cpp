@@ -57,7 +57,7 @@ private slots:
 
     /// A one-shot data watch replaces the data half of a persistent watch, as in ZooKeeper 3.8 (ZOOKEEPER-4466). The
     /// child half stays.
-    void ordinaryWatchTakesThePlaceOfAPersistentOne() {
+    void oneTimeWatchReplacesPersistentWatch() {
         WatchTable w;
         w.add(A, WatchKind::Persistent, "/p");
         w.add(A, WatchKind::DataWatch, "/p");

@@ -63,7 +63,7 @@ private slots:
         QCOMPARE(window.span(s(200)), (TimeSpan{s(0), s(200)}));
     }
 
-    void a_zoom_keeps_its_place_and_no_longer_moves() {
+    void zoomKeepsAnchorAndStopsFollowing() {
         TimeWindow window;
         window.showWholeRun();
         window.zoom(0.5, s(25), s(100));

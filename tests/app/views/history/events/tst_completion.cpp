@@ -26,7 +26,7 @@ class TstCompletion : public QObject {
     Q_OBJECT
 
 private slots:
-    void places_data() {
+    void completesByPosition_data() {
         QTest::addColumn<QString>("line");
         QTest::addColumn<QStringList>("offered");
         const auto row = [](const QString& line, const QStringList& offered) {
@@ -63,7 +63,7 @@ private slots:
         row(u"recipe lock /lock w"_s, {u"wake=next"_s, u"wake=all"_s});
         row(u"nonsense "_s, {});
     }
-    void places() {
+    void completesByPosition() {
         QFETCH(QString, line);
         QFETCH(QStringList, offered);
         QCOMPARE(at(line), offered);
@@ -83,7 +83,7 @@ private slots:
     void every_verb_is_known() {
         for (const QString& verb : at(QString())) {
             const auto parsed = qs::command::parse(verb.toStdString());
-            QVERIFY2(!parsed.ok() && parsed.error().place.english != "column 1", qPrintable(verb));
+            QVERIFY2(!parsed.ok() && parsed.error().location.english != "column 1", qPrintable(verb));
         }
     }
 

@@ -306,7 +306,7 @@ private slots:
         QCOMPARE(all, 51);
     }
 
-    void placesAndMomentsAreInverse() {
+    void positionAndTimeConversionsAreInverse() {
         Bench b;
         b.execute("client x at all");
         b.execute("client x: create /hello a");
@@ -317,7 +317,7 @@ private slots:
         const VirtualTime end = b.simulator.now();
         double before = -1;
         for (std::int64_t us = 0; us <= end.us; us += 100'000) {
-            const double place = band.placeOf(VirtualTime{us}, end);
+            const double place = band.positionOf(VirtualTime{us}, end);
             QVERIFY(place >= before && place <= band.length());
             before = place;
             const VirtualTime back = band.momentAt(place, end);

@@ -175,10 +175,10 @@ private slots:
         f.grid.horizontalScrollBar()->setValue(40 * metrics.cellWidth - 3);
         const auto heads = f.grid.epochHeads();
         QCOMPARE(heads.size(), std::size_t{2});
-        QCOMPARE(heads[0].place.width(), 3);
+        QCOMPARE(heads[0].rect.width(), 3);
         QVERIFY(heads[0].label.isEmpty());
         QCOMPARE(heads[1].label, QStringLiteral("epoch 2"));
-        QCOMPARE(heads[1].place.x(), f.grid.geometryNow().body().x() + 3);
+        QCOMPARE(heads[1].rect.x(), f.grid.geometryNow().body().x() + 3);
         // Scrolled back, with most columns of epoch 1 in view, each part still has its own.
         const int half = f.grid.geometryNow().body().width() / 2;
         f.grid.horizontalScrollBar()->setValue(40 * metrics.cellWidth - half);

@@ -127,7 +127,7 @@ private slots:
         QVERIFY(movePlan(e.tree(), "/a", "/z").requests.empty());
     }
 
-    void a_bad_file_is_refused_with_its_place_data() {
+    void rejectsInvalidFileWithLocation_data() {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QByteArray>("location");
         QTest::newRow("invalid JSON") << QByteArray("{\n\n\"a\"") << QByteArray("line 3");
@@ -149,12 +149,12 @@ private slots:
         QTest::newRow("long root") << fileWith(many).replace("/a", "/" + QByteArray(30'000, 'a')) << QByteArray("root");
         QTest::newRow("not an object") << fileWith("7") << QByteArray("znodes[0]");
     }
-    void a_bad_file_is_refused_with_its_place() {
+    void rejectsInvalidFileWithLocation() {
         QFETCH(QByteArray, bytes);
-        QFETCH(QByteArray, place);
+        QFETCH(QByteArray, location);
         const auto file = readSubtree(bytes);
         QVERIFY(!file);
-        QCOMPARE(QByteArray::fromStdString(file.error().place.english), place);
+        QCOMPARE(QByteArray::fromStdString(file.error().location.english), location);
     }
 };
 

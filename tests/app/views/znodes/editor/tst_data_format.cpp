@@ -115,7 +115,7 @@ private slots:
         QCOMPARE(QString::fromStdString(*bytesOfText(text, Formatted, before.toStdString())), after);
     }
 
-    void a_mistake_has_a_place() {
+    void errorHasLineAndColumn() {
         const auto json = problemIn(u"{\n  \"a\": 1,\n  \"b\" 2\n}"_s, DataFormat::Json);
         QVERIFY(json);
         QCOMPARE(json->line, 3);

@@ -116,15 +116,15 @@ private slots:
         const auto between = [](const QString& base, const QString& text) {
             std::vector<std::pair<LineRun, LineRun>> out;
             const TextLines lines = linesOf(base);
-            for (const TextDifference& place :
+            for (const TextDifference& difference :
                  differencesOf({originsOf(lines, lines), originsOf(linesOf(text), lines)}))
-                out.emplace_back(place[0], place[1]);
+                out.emplace_back(difference[0], difference[1]);
             return out;
         };
-        using Places = std::vector<std::pair<LineRun, LineRun>>;
-        QCOMPARE(between(u"a\nb\nc"_s, u"a\nX\nc\nd"_s), (Places{{{1, 2}, {1, 2}}, {{3, 3}, {3, 4}}}));
-        QCOMPARE(between(u"a\nb"_s, u"b"_s), (Places{{{0, 1}, {0, 0}}}));
-        QCOMPARE(between(u"a"_s, u"a"_s), Places());
+        using Ranges = std::vector<std::pair<LineRun, LineRun>>;
+        QCOMPARE(between(u"a\nb\nc"_s, u"a\nX\nc\nd"_s), (Ranges{{{1, 2}, {1, 2}}, {{3, 3}, {3, 4}}}));
+        QCOMPARE(between(u"a\nb"_s, u"b"_s), (Ranges{{{0, 1}, {0, 0}}}));
+        QCOMPARE(between(u"a"_s, u"a"_s), Ranges());
     }
 };
 

@@ -568,7 +568,7 @@ private slots:
         QCOMPARE(b.editor.unsaved(), std::vector<std::string>{"/a"});
     }
 
-    void mended_text_takes_the_place_of_a_held_save_that_is_broken() {
+    void correctedTextReplacesInvalidDeferredSave() {
         Bench b;
         const std::string xml = "<a>" + std::string(100'000, 'x') + "</a>";
         b.open(xml, 0);

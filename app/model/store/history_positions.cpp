@@ -1,8 +1,8 @@
-#include "app/model/store/history_places.h"
+#include "app/model/store/history_positions.h"
 
 namespace qs::app {
 
-HistoryPlace HistoryPlaces::of(trace::TxnRef txn, const HistoryPlace& near, const trace::Tables& tables) {
+HistoryPosition HistoryPositions::of(trace::TxnRef txn, const HistoryPosition& near, const trace::Tables& tables) {
     std::int64_t after = 0;
     trace::TxnRef known = txn;
     std::int64_t count = 0;
@@ -16,14 +16,14 @@ HistoryPlace HistoryPlaces::of(trace::TxnRef txn, const HistoryPlace& near, cons
         count = it->second;
         break;
     }
-    const HistoryPlace out{txn, count + after};
+    const HistoryPosition out{txn, count + after};
     keep(out);
     return out;
 }
 
-void HistoryPlaces::keep(const HistoryPlace& place) {
-    if (!place.txn || place.txn.index % m_every != 0) return;
-    m_cache.emplace(place.txn.index, place.count);
+void HistoryPositions::keep(const HistoryPosition& position) {
+    if (!position.txn || position.txn.index % m_every != 0) return;
+    m_cache.emplace(position.txn.index, position.count);
     if (m_cache.size() <= MaxCacheSize) return;
     m_every *= 2;
     std::erase_if(m_cache, [this](const auto& each) { return each.first % m_every != 0; });

@@ -1,4 +1,4 @@
-#include "app/views/topology/label_places.h"
+#include "app/views/topology/label_placer.h"
 
 #include <algorithm>
 #include <cmath>
@@ -28,7 +28,7 @@ QRectF boxBeside(QPointF at, QPointF side, QSizeF size) {
 
 }  // namespace
 
-void LabelPlaces::begin(const Scene& scene, const Layout& layout, const std::vector<QRectF>& taken,
+void LabelPlacer::begin(const Scene& scene, const Layout& layout, const std::vector<QRectF>& taken,
                         const QRectF& covered, const std::vector<QLineF>& ties) {
     m_scene = &scene;
     m_layout = &layout;
@@ -42,14 +42,14 @@ void LabelPlaces::begin(const Scene& scene, const Layout& layout, const std::vec
     m_tried = 0;
 }
 
-bool LabelPlaces::isFree(const QRectF& box) const {
+bool LabelPlacer::isFree(const QRectF& box) const {
     const QRectF wide = box.adjusted(-Clearance, -Clearance, Clearance, Clearance);
     const auto hits = [&wide](const QRectF& other) { return overlap(wide, other); };
     return !overlap(wide, m_covered) && !coversNode(*m_layout, wide) && std::ranges::none_of(*m_taken, hits) &&
            std::ranges::none_of(m_labels, hits, &Label::box);
 }
 
-bool LabelPlaces::isOnOtherLine(const QRectF& box, DirectedLink link) const {
+bool LabelPlacer::isOnOtherLine(const QRectF& box, DirectedLink link) const {
     const DirectedLink own = std::minmax(link.first, link.second);
     for (std::size_t i = 0; i < m_lines.size(); ++i) {
         const bool isOwn =
@@ -59,7 +59,7 @@ bool LabelPlaces::isOnOtherLine(const QRectF& box, DirectedLink link) const {
     return false;
 }
 
-std::optional<QRectF> LabelPlaces::add(DirectedLink link, QSizeF size, bool isRepeated) {
+std::optional<QRectF> LabelPlacer::add(DirectedLink link, QSizeF size, bool isRepeated) {
     if (++m_tried > 2 * MaxLabels || m_labels.size() == MaxLabels) return {};
     const QLineF lane = linkLine(*m_layout, link);
     const QPointF side = QPointF(-lane.dy(), lane.dx()) / std::max(1.0, lane.length());

@@ -11,7 +11,7 @@
 
 namespace qs::app {
 
-class LabelPlaces {
+class LabelPlacer {
 public:
     struct Label {
         DirectedLink link;  ///< the link of its messages

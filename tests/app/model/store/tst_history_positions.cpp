@@ -1,10 +1,10 @@
-// Tests HistoryPlaces: its counts are the same as those made step by step, in two branches of a history, and its memory
-// is bounded.
+// Tests HistoryPositions: its counts are the same as those made step by step, in two branches of a history, and its
+// memory is bounded.
 #include <QTest>
 
-#include "app/model/store/history_places.h"
+#include "app/model/store/history_positions.h"
 
-namespace tst_history_places {
+namespace tst_history_positions {
 
 using namespace qs;
 using namespace qs::app;
@@ -32,47 +32,47 @@ struct Histories {
 
 }  // namespace
 
-class TstHistoryPlaces : public QObject {
+class TstHistoryPositions : public QObject {
     Q_OBJECT
 
 private slots:
     void the_empty_history_holds_nothing() {
         const Histories h(3, 1, 1);
-        HistoryPlaces places;
-        QCOMPARE(places.of({}, {}, h.tables).count, std::int64_t{0});
-        QCOMPARE(places.of({}, {{2}, 2}, h.tables).count, std::int64_t{0});
+        HistoryPositions positions;
+        QCOMPARE(positions.of({}, {}, h.tables).count, std::int64_t{0});
+        QCOMPARE(positions.of({}, {{2}, 2}, h.tables).count, std::int64_t{0});
     }
 
-    void every_place_is_that_of_a_count_step_by_step() {
-        constexpr std::uint32_t Length = 3 * HistoryPlaces::MaxCacheSize;
+    void positionsMatchStepByStepCount() {
+        constexpr std::uint32_t Length = 3 * HistoryPositions::MaxCacheSize;
         const Histories h(Length, 100, 500);
-        HistoryPlaces places;
-        HistoryPlace near;
+        HistoryPositions positions;
+        HistoryPosition near;
         for (std::uint32_t i = 1; i <= Length; ++i) {
-            near = places.of({i}, near, h.tables);
+            near = positions.of({i}, near, h.tables);
             QCOMPARE(near.count, std::int64_t{i});
         }
         // `near` may also lie after the transaction, or in another branch.
         for (const std::uint32_t i : {1u, 77u, 5000u, Length - 1}) {
-            QCOMPARE(places.of({i}, near, h.tables).count, std::int64_t{i});
+            QCOMPARE(positions.of({i}, near, h.tables).count, std::int64_t{i});
         }
-        QCOMPARE(places.of(h.otherEnd, near, h.tables).count, std::int64_t{600});
+        QCOMPARE(positions.of(h.otherEnd, near, h.tables).count, std::int64_t{600});
     }
 
     void cacheSizeIsBounded() {
-        constexpr std::uint32_t Length = 10 * HistoryPlaces::MaxCacheSize;
+        constexpr std::uint32_t Length = 10 * HistoryPositions::MaxCacheSize;
         const Histories h(Length, 1, 1);
-        HistoryPlaces places;
-        HistoryPlace near;
+        HistoryPositions positions;
+        HistoryPosition near;
         for (std::uint32_t i = 1; i <= Length; ++i)
-            near = places.of({i}, near, h.tables);
-        QVERIFY(places.cacheSize() <= HistoryPlaces::MaxCacheSize);
-        QVERIFY(places.cacheSize() >= HistoryPlaces::MaxCacheSize / 2);
+            near = positions.of({i}, near, h.tables);
+        QVERIFY(positions.cacheSize() <= HistoryPositions::MaxCacheSize);
+        QVERIFY(positions.cacheSize() >= HistoryPositions::MaxCacheSize / 2);
     }
 };
 
-QTEST_APPLESS_MAIN(TstHistoryPlaces)
+QTEST_APPLESS_MAIN(TstHistoryPositions)
 
-}  // namespace tst_history_places
+}  // namespace tst_history_positions
 
-#include "tst_history_places.moc"
+#include "tst_history_positions.moc"

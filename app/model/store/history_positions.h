@@ -8,22 +8,22 @@
 
 namespace qs::app {
 
-struct HistoryPlace {
+struct HistoryPosition {
     trace::TxnRef txn;
     std::int64_t count = 0;  ///< number of transactions in the history up to and including `txn`
 };
 
-class HistoryPlaces {
+class HistoryPositions {
 public:
     /// The place of `txn`. `near`: a known place, which saves steps if it lies shortly before `txn` in its history.
-    HistoryPlace of(trace::TxnRef txn, const HistoryPlace& near, const trace::Tables& tables);
+    HistoryPosition of(trace::TxnRef txn, const HistoryPosition& near, const trace::Tables& tables);
 
     std::size_t cacheSize() const { return m_cache.size(); }
 
     static constexpr std::size_t MaxCacheSize = 4096;
 
 private:
-    void keep(const HistoryPlace& place);
+    void keep(const HistoryPosition& position);
 
     std::map<std::uint32_t, std::int64_t> m_cache;  ///< kept counts, by TxnRef::index
     std::uint32_t m_every = 1;                      ///< counts are kept only where TxnRef::index is a multiple of this
