@@ -17,7 +17,7 @@ bool RunGoal::metBy(const trace::Record& record) const {
             const auto* committed = trace::as<trace::Committed>(record);
             return committed && committed->zxid == zxid;
         }
-        case What::Moment:
+        case What::Time:
         case What::Violation:
         case What::ScenarioEnd:
             return false;

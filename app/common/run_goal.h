@@ -10,15 +10,15 @@ namespace qs::app {
 
 struct RunGoal {
     enum class What {
-        Moment,       ///< virtual time has come to `moment`
+        Time,         ///< virtual time has come to `moment`
         Event,        ///< a record has the kind `event`
         RoleChange,   ///< a replica changed its role, not only the phase within its role
         Committed,    ///< a leader committed `zxid`
         Violation,    ///< a check found a violation
         ScenarioEnd,  ///< the scenario has ended: no step is left, or one has failed
     };
-    What what = What::Moment;
-    VirtualTime moment = {};
+    What what = What::Time;
+    VirtualTime time = {};
     std::size_t event = 0;  ///< Event: index of the event in the variant trace::Event
     NodeId node = {};       ///< Event, RoleChange: the replica concerned; none: any
     Zxid zxid = {};

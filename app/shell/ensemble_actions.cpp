@@ -57,7 +57,7 @@ void EnsembleActions::followHistory() {
         m_redo->setText(m_history.canRedo() ? tr("&Redo: %1").arg(commandLabel(m_history.redoText())) : tr("&Redo"));
     };
     connect(&m_history, &FaultHistory::changed, this, refresh);
-    connect(&m_context.run.index, &TraceIndex::momentChanged, this, refresh);
+    connect(&m_context.run.index, &TraceIndex::cursorChanged, this, refresh);
     refresh();
 }
 

@@ -67,7 +67,7 @@ LiveSession::LiveSession(const World& world, ProgramWindow& screen, ThemeChoice&
     connect(&m_nextBatch, &QTimer::timeout, this, &LiveSession::takeBatch);
     m_frame.setTimerType(Qt::PreciseTimer);
     m_frame.setInterval(FrameMs);
-    connect(&m_frame, &QTimer::timeout, this, &LiveSession::showMoment);
+    connect(&m_frame, &QTimer::timeout, this, &LiveSession::updateDisplayTime);
     // Queued, because rebuild() deletes the old window, and with it the menu or dialog in which the user chose the
     // language.
     connect(&language, &LanguageChoice::languageChanged, this, &LiveSession::rebuild, Qt::QueuedConnection);
@@ -123,8 +123,8 @@ void LiveSession::begin(const LocalEnsembleOptions& local) {
 LiveSession::~LiveSession() = default;
 
 /// Between two batches, the timer for frames runs only while the moment changes.
-void LiveSession::showMoment() {
-    m_live.setMoment(m_clock.shownAt(wallUs()));
+void LiveSession::updateDisplayTime() {
+    m_live.setDisplayTime(m_clock.shownAt(wallUs()));
     if (m_clock.glides() == m_frame.isActive()) return;
     if (m_clock.glides()) {
         m_frame.start();
@@ -183,7 +183,7 @@ void LiveSession::connectUp() {
         now.inForce = speed;
         now.why = why;
         m_live.setSpeed(now);
-        showMoment();
+        updateDisplayTime();
     });
     connect(&backend, &Backend::externalClientDelayed, this, [this](bool waits) {
         m_live.setExternalClientWaiting(waits);
@@ -312,7 +312,7 @@ void LiveSession::takeBatch() {
     if (m_live.pace().stopsAtSentences && !batch->records.empty())
         m_handle.call(&TimeControl::goOnAfter, batch->records.back().seq);
     m_clock.batchArrived(batch->upTo, wallUs());
-    showMoment();
+    updateDisplayTime();
 }
 
 void LiveSession::stopAt(quint64 record) {

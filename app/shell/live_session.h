@@ -70,7 +70,7 @@ private:
     void presentAgain();
     void rebuild();
     void showFailure(const Text& why);
-    void showMoment();
+    void updateDisplayTime();
     void connectUp();
     void connectDown();
     void record(bool on);

@@ -110,7 +110,7 @@ MainWindow::MainWindow(const WindowInfo& info, const Context& context, ThemeChoi
     connect(&m_run.state, &ViewState::cursorChanged, this, &MainWindow::showCursor);
     connect(&m_run.index, &TraceIndex::updated, this, [this] { m_history->follow(); });
     connect(&m_run.index, &TraceIndex::updated, this, &MainWindow::refreshBadges);
-    connect(&m_run.index, &TraceIndex::momentChanged, this, &MainWindow::refreshBadges);
+    connect(&m_run.index, &TraceIndex::cursorChanged, this, &MainWindow::refreshBadges);
     connect(&m_live, &LiveStatus::trapChanged, this, &MainWindow::refreshBadges);
     connect(&m_theme, &ThemeChoice::themeChanged, this, &MainWindow::setLooks);
     connect(&m_preferences, &Preferences::changed, this, &MainWindow::setLooks);
@@ -248,7 +248,7 @@ void MainWindow::showCursor() {
     } else if (index.records().contains(cursor->record)) {
         index.showRecord(cursor->record);
     } else {
-        index.showMoment(cursor->moment);
+        index.seekToTime(cursor->time);
     }
 }
 

@@ -61,20 +61,20 @@ public:
     static constexpr std::size_t Head = 0;
 
     explicit Timeline(const std::vector<RegisterOp>& ops) : m_entries(1), m_calls(ops.size()), m_returns(ops.size()) {
-        struct Moment {
+        struct Event {
             VirtualTime at;
             bool isReturn;
             std::size_t op;
-            auto operator<=>(const Moment&) const = default;
+            auto operator<=>(const Event&) const = default;
         };
-        std::vector<Moment> moments;
+        std::vector<Event> moments;
         for (std::size_t i = 0; i < ops.size(); ++i) {
             moments.push_back({ops[i].invoked, false, i});
             if (ops[i].result != Result::Unknown) moments.push_back({ops[i].returned, true, i});
         }
         std::sort(moments.begin(), moments.end());
         std::size_t open = 0;
-        for (const Moment& m : moments) {
+        for (const Event& m : moments) {
             (m.isReturn ? m_returns : m_calls)[m.op] = m_entries.size();
             m_entries.push_back({m.op, !m.isReturn});
             open = m.isReturn ? open - 1 : open + 1;

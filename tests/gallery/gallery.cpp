@@ -207,7 +207,7 @@ std::function<void(StillWindow&)> details(const QString& path, int tab) {
 const QString ServerLogs = u"serverLogs"_s;  ///< a panel that only windows of server processes have
 
 /// The moment of a scenario at which a panel has most to show.
-struct Moment {
+struct PanelShot {
     QString panel;  ///< empty: no panel is open
     QString scenario;
     int millis;
@@ -215,7 +215,7 @@ struct Moment {
     QString name = {};  ///< in the name of the picture; empty: that of the panel
 };
 
-QList<Moment> moments() {
+QList<PanelShot> moments() {
     const QString life = u"first_light"_s;
     const QString partition = u"minority_partition"_s;
     return {{{}, u"five_nodes_split"_s, 3000},
@@ -257,7 +257,7 @@ QList<Shot> shotsOfPanels() {
     for (const auto& [name, what] :
          {std::pair(u"cut"_s, Compared::Cut), {u"healed"_s, Compared::Healed}, {u"apart"_s, Compared::Apart}})
         out += inEveryLook({u"compare-"_s + name, u"first_light"_s, 172, comparison(what)});
-    for (const Moment& each : moments()) {
+    for (const PanelShot& each : moments()) {
         const QString panelName = each.panel.isEmpty() ? u"alone"_s : each.panel;
         Shot shot{u"explore-"_s + (each.name.isEmpty() ? panelName : each.name), each.scenario, each.millis,
                   each.panel.isEmpty() ? wholeWindow : panel(each.panel, each.before)};

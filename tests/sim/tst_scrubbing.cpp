@@ -39,12 +39,12 @@ private slots:
                 live[index.now()] = seen(index);
             }
             std::vector<VirtualTime> moments;
-            for (const auto& [moment, was] : live)
-                moments.push_back(moment);
+            for (const auto& [at, was] : live)
+                moments.push_back(at);
             Rng rng(seed);
             for (std::size_t i = 0; i < moments.size(); ++i) {
                 std::swap(moments[i], moments[i + rng.below(moments.size() - i)]);
-                index.showMoment(moments[i]);
+                index.seekToTime(moments[i]);
                 const QString shown = seen(index);
                 const QString& was = live.at(moments[i]);
                 QVERIFY2(shown == was, qPrintable(u"QS_RUN_SEED=%1 QS_RUNS=1 at %2 us:\n%3\nlive:\n%4"_s.arg(seed)

@@ -260,8 +260,8 @@ void SimulatorBackend::runUntil(const RunGoal& goal) {
     guarded([&] {
         m_goal.reset();
         pump();
-        if (goal.what == RunGoal::What::Moment && goal.moment <= simulator().now()) {
-            emit logged(qs::say<Phrase::MomentIsOver>());
+        if (goal.what == RunGoal::What::Time && goal.time <= simulator().now()) {
+            emit logged(qs::say<Phrase::TimeAlreadyPassed>());
             return stopAtGoal(0);
         }
         collect();
@@ -351,13 +351,13 @@ bool SimulatorBackend::advanceOnce(const QDeadlineTimer& deadline) {
     VirtualTime until = fullSpeed ? now + Stride : m_clock.reach(now);
     if (until == now) return false;
     until = std::min({until, now + Stride, m_gateway->nextPing()});
-    if (m_goal && m_goal->what == RunGoal::What::Moment) until = std::min(until, m_goal->moment);
+    if (m_goal && m_goal->what == RunGoal::What::Time) until = std::min(until, m_goal->time);
     const auto next = m_run->nextAt();
     // Slow motion advances from event to event, because each event can change the speed.
     const bool slowMotion = pace.automatic && !fullSpeed;
     if (slowMotion) until = std::min(until, next.value_or(until));
     until = std::max(until, now);
-    const bool mayStopAtEvent = m_goal ? m_goal->what != RunGoal::What::Moment : pace.stopsAtSentences;
+    const bool mayStopAtEvent = m_goal ? m_goal->what != RunGoal::What::Time : pace.stopsAtSentences;
     if (mayStopAtEvent && next && *next <= until) {
         m_run->step();
     } else {
@@ -423,8 +423,8 @@ void SimulatorBackend::propagate() {
 void SimulatorBackend::checkGoal() {
     const auto [records, violations] = collect();
     switch (m_goal->what) {
-        case RunGoal::What::Moment:
-            if (simulator().now() >= m_goal->moment) stopAtGoal(0);
+        case RunGoal::What::Time:
+            if (simulator().now() >= m_goal->time) stopAtGoal(0);
             return;
         case RunGoal::What::ScenarioEnd:
             if (!m_run->playing()) stopAtGoal(0);

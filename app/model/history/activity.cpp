@@ -75,8 +75,8 @@ void Activity::applyToBands(const trace::Record& r) {
     if (now != Service::Serving) m_outages.open({now, r.node, {}}, r.at);
 }
 
-void Activity::advance(VirtualTime moment) {
-    grown(moment);
+void Activity::advance(VirtualTime time) {
+    grown(time);
 }
 
 // --- Buckets -------------------------------------------------------------------------------------------------------
@@ -142,9 +142,9 @@ std::vector<Bucket> Activity::between(VirtualTime from, VirtualTime to, VirtualT
     return out;
 }
 
-std::int64_t Activity::electionsBefore(VirtualTime moment) const {
+std::int64_t Activity::electionsBefore(VirtualTime time) const {
     std::int64_t count = 0;
-    const auto add = [&](const Bucket& bucket) { count += bucket.begin < moment ? bucket.elections : 0; };
+    const auto add = [&](const Bucket& bucket) { count += bucket.begin < time ? bucket.elections : 0; };
     std::for_each(m_old.begin(), m_old.end(), add);
     std::for_each(m_recent.begin(), m_recent.end(), add);
     return count;

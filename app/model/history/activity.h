@@ -50,7 +50,7 @@ public:
 
     void apply(const trace::Record& r) override;
     /// Extends the activity up to `moment`, without further records.
-    void advance(VirtualTime moment);
+    void advance(VirtualTime time);
 
     const std::vector<NodeId>& nodes() const { return m_nodes; }
     const BandList<FaultKind>& faults() const { return m_faults; }
@@ -63,7 +63,7 @@ public:
     /// flicker. Requires: most > 0.
     std::vector<Bucket> between(VirtualTime from, VirtualTime to, VirtualTime narrowest, int maxCount) const;
     /// Number of epochs established before `moment`, with the precision of a bucket.
-    std::int64_t electionsBefore(VirtualTime moment) const;
+    std::int64_t electionsBefore(VirtualTime time) const;
 
     static constexpr std::size_t MaxRecent = 1200;
     static constexpr std::size_t MaxOld = 1200;

@@ -226,11 +226,11 @@ std::optional<Cursor> CaptionLog::lastStop(std::uint64_t seq) const {
     const Caption* caption = at(seq);
     const trace::Saying* saying = saidBy(seq);
     if (saying && (!caption || saying->after >= caption->record.seq)) return Cursor{saying->at, saying->after};
-    if (caption) return momentOf(*caption);
+    if (caption) return cursorFor(*caption);
     return {};
 }
 
-Cursor CaptionLog::momentOf(const Caption& caption) const {
+Cursor CaptionLog::cursorFor(const Caption& caption) const {
     const trace::Saying* saying = saidBy(caption.last);
     const bool isSaid = saying && saying->after >= caption.record.seq;  // its text would stand over the caption
     return isSaid ? Cursor{caption.record.at, caption.record.seq} : Cursor{caption.lastAt, caption.last};

@@ -39,7 +39,7 @@ public:
     std::optional<Cursor> before(std::uint64_t seq) const;
     std::optional<Cursor> after(std::uint64_t seq) const;
     /// The moment that shows what the caption tells: the messages of its step have left.
-    Cursor momentOf(const Caption& caption) const;
+    Cursor cursorFor(const Caption& caption) const;
 
     static constexpr std::size_t MaxCaptions = 20'000;
     /// After this long without a proposal, the next one gets a caption again.

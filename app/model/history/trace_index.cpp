@@ -42,21 +42,21 @@ void TraceIndex::take(const trace::Batch& batch) {
     if (!batch.checks.empty()) m_checks = batch.checks;
 }
 
-void TraceIndex::show(std::uint64_t seq, VirtualTime moment) {
+void TraceIndex::show(std::uint64_t seq, VirtualTime time) {
     const ClusterState& keyframe = *std::prev(std::ranges::upper_bound(m_keyframes, seq, {}, &ClusterState::seq));
     // m_past can go on to a later moment, but not back to an earlier one: advance() has removed proposals that the
     // earlier one needs.
-    const bool goOn = m_past && m_past->seq() <= seq && m_past->now() <= moment && m_past->seq() >= keyframe.seq();
+    const bool goOn = m_past && m_past->seq() <= seq && m_past->now() <= time && m_past->seq() >= keyframe.seq();
     if (!goOn) m_past = keyframe;
     for (std::uint64_t next = m_past->seq() + 1; next <= seq; ++next)
         m_past->apply(m_records.at(next));
-    m_past->advance(moment);
-    emit momentChanged();
+    m_past->advance(time);
+    emit cursorChanged();
 }
 
-void TraceIndex::showMoment(VirtualTime moment) {
-    if (moment >= m_live.now()) return showLive();
-    show(m_records.lastAt(moment), moment);
+void TraceIndex::seekToTime(VirtualTime time) {
+    if (time >= m_live.now()) return showLive();
+    show(m_records.lastAt(time), time);
 }
 
 void TraceIndex::showRecord(std::uint64_t seq) {
@@ -66,7 +66,7 @@ void TraceIndex::showRecord(std::uint64_t seq) {
 void TraceIndex::showLive() {
     if (!m_past) return;
     m_past.reset();
-    emit momentChanged();
+    emit cursorChanged();
 }
 
 }  // namespace qs::app

@@ -35,7 +35,7 @@ public:
     }
 
     /// Shows the past: everything up to `moment`. A moment at or after the newest one shows the newest.
-    void showMoment(VirtualTime moment);
+    void seekToTime(VirtualTime time);
     /// Shows the moment right after the record `seq`. Requires: records().contains(seq).
     void showRecord(std::uint64_t seq);
     /// Shows the newest moment, and follows it.
@@ -78,11 +78,11 @@ signals:
     /// A batch was taken in.
     void updated();
     /// Another moment is shown. Views must replace everything that they show.
-    void momentChanged();
+    void cursorChanged();
 
 private:
     /// Shows `moment`, whose last record is `seq`. Folds from the nearest keyframe, or on from the picture shown.
-    void show(std::uint64_t seq, VirtualTime moment);
+    void show(std::uint64_t seq, VirtualTime time);
 
     trace::Setting m_setting;
     RecordStore m_records;

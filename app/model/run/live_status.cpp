@@ -26,8 +26,8 @@ void LiveStatus::setExternalClientWaiting(bool waits) {
     if (std::exchange(m_isExternalClientWaiting, waits) != waits) emit timeChanged();
 }
 
-void LiveStatus::setMoment(VirtualTime moment) {
-    if (std::exchange(m_moment, moment) != moment) emit momentChanged();
+void LiveStatus::setDisplayTime(VirtualTime displayTime) {
+    if (std::exchange(m_displayTime, displayTime) != displayTime) emit displayTimeChanged();
 }
 
 void LiveStatus::setEndpoints(const QList<Endpoint>& endpoints) {

@@ -47,7 +47,7 @@ public:
     /// True: a program outside waits for its answer, because the pace is slow.
     bool isExternalClientWaiting() const { return m_isExternalClientWaiting; }
     /// The virtual time that the picture shows between two batches of the trace.
-    VirtualTime moment() const { return m_moment; }
+    VirtualTime displayTime() const { return m_displayTime; }
     const QList<Endpoint>& endpoints() const { return m_endpoints; }
     const QList<ExternalClient>& clients() const { return m_clients; }
     const QList<ReplicaUsage>& usage() const { return m_usage; }
@@ -68,7 +68,7 @@ public:
     void setCapabilities(const Capabilities& capabilities);
     void setRecording(bool on);
     void setExternalClientWaiting(bool waits);
-    void setMoment(VirtualTime moment);
+    void setDisplayTime(VirtualTime displayTime);
     void setEndpoints(const QList<Endpoint>& endpoints);
     void setClients(const QList<ExternalClient>& clients);
     void setUsage(const QList<ReplicaUsage>& usage);
@@ -83,7 +83,7 @@ public:
 
 signals:
     void timeChanged();  ///< pace, speed, capabilities, recording, isExternalClientWaiting()
-    void momentChanged();
+    void displayTimeChanged();
     void connectionsChanged();  ///< endpoints, clients
     void usageChanged();
     void failed();
@@ -115,7 +115,7 @@ private:
     Capabilities m_capabilities = SimulatorCapabilities;
     bool m_recording = false;
     bool m_isExternalClientWaiting = false;
-    VirtualTime m_moment;
+    VirtualTime m_displayTime;
     QList<Endpoint> m_endpoints;
     QList<ExternalClient> m_clients;
     QList<ReplicaUsage> m_usage;

@@ -31,8 +31,8 @@ ClusterState::ClusterState(const trace::Setting& setting, const trace::Tables& t
     }
 }
 
-void ClusterState::advance(VirtualTime moment) {
-    m_now = std::max(m_now, moment);
+void ClusterState::advance(VirtualTime time) {
+    m_now = std::max(m_now, time);
     m_zab.advance(m_now);
 }
 

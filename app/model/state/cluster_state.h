@@ -85,7 +85,7 @@ public:
     void apply(const trace::Record& r) override;
     /// Moves on to `moment` without further records. Removes committed proposals after 1.5 s, and the newest of all
     /// only once its leader no longer leads.
-    void advance(VirtualTime moment);
+    void advance(VirtualTime time);
 
     VirtualTime now() const { return m_now; }
     /// Seq of the last record folded; 0: none.

@@ -29,13 +29,13 @@ void RecordStore::append(const trace::Batch& batch) {
     }
 }
 
-std::uint64_t RecordStore::lastAt(VirtualTime moment) const {
+std::uint64_t RecordStore::lastAt(VirtualTime time) const {
     const auto chunk = std::partition_point(m_chunks.begin(), m_chunks.end(),
-                                            [&](const auto& each) { return each->records.front().at <= moment; });
+                                            [&](const auto& each) { return each->records.front().at <= time; });
     if (chunk == m_chunks.begin()) return 0;
     const std::vector<trace::Record>& records = (*std::prev(chunk))->records;
     const auto after =
-        std::partition_point(records.begin(), records.end(), [&](const trace::Record& r) { return r.at <= moment; });
+        std::partition_point(records.begin(), records.end(), [&](const trace::Record& r) { return r.at <= time; });
     return std::prev(after)->seq;
 }
 

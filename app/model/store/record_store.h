@@ -25,7 +25,7 @@ public:
     /// Requires: contains(seq).
     const trace::Record& at(std::uint64_t seq) const { return chunkOf(seq).records[(seq - 1) % ChunkSize]; }
     /// Seq of the last record at or before the moment; 0: none.
-    std::uint64_t lastAt(VirtualTime moment) const;
+    std::uint64_t lastAt(VirtualTime time) const;
     /// Seqs of the records that name `seq` as their cause, ascending.
     std::vector<std::uint64_t> effectsOf(std::uint64_t seq) const;
     /// Seq of the first record that proposes the transaction; 0: there is none.

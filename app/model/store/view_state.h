@@ -16,7 +16,7 @@ namespace qs::app {
 
 /// The moment of the past that is shown: right after a record, or any time between two.
 struct Cursor {
-    VirtualTime moment;
+    VirtualTime time;
     quint64 record = 0;  ///< the record that the moment comes right after; 0: `moment` alone counts
     bool operator==(const Cursor&) const = default;
 };

@@ -39,7 +39,7 @@ ClientsPanel::ClientsPanel(const Context& context, const QString& host, QWidget*
     };
     connect(&m_timer, &QTimer::timeout, this, &ClientsPanel::refreshNow);
     connect(&context.run.index, &TraceIndex::updated, this, refreshLater);
-    connect(&context.run.index, &TraceIndex::momentChanged, this, &ClientsPanel::refreshNow);
+    connect(&context.run.index, &TraceIndex::cursorChanged, this, &ClientsPanel::refreshNow);
     connect(&context.live, &LiveStatus::connectionsChanged, this, &ClientsPanel::refreshNow);
     connect(&context.live, &LiveStatus::refreshAsked, this, &ClientsPanel::refreshNow);
     connect(m_sessions, &SessionView::znodeChosen, this, &ClientsPanel::znodeChosen);

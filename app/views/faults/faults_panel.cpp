@@ -18,7 +18,7 @@ FaultsPanel::FaultsPanel(const Context& context, QWidget* parent)
         if (isVisible()) refreshNow();
     };
     connect(&m_index, &TraceIndex::updated, this, refresh);
-    connect(&m_index, &TraceIndex::momentChanged, this, refresh);
+    connect(&m_index, &TraceIndex::cursorChanged, this, refresh);
     const auto refreshTrap = [this, &live = context.live] { m_active->setTrap(live.trap()); };
     connect(&context.live, &LiveStatus::trapChanged, m_active, refreshTrap);
     connect(m_active, &FaultPanel::disarmAsked, &context.live, &LiveStatus::disarmAsked);

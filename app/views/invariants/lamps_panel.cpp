@@ -42,7 +42,7 @@ void LampsPanel::follow(const TraceIndex& index) {
     connect(&index, &TraceIndex::updated, this, [this] {
         if (isVisible()) takeNews();
     });
-    connect(&index, &TraceIndex::momentChanged, this, [this] { setPast(!m_index->isLive()); });
+    connect(&index, &TraceIndex::cursorChanged, this, [this] { setPast(!m_index->isLive()); });
     takeNews();
     setPast(!index.isLive());
 }

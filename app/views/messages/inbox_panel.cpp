@@ -18,7 +18,7 @@ InboxPanel::InboxPanel(const TraceIndex& index, const ViewState& view, LiveStatu
     connect(&index, &TraceIndex::updated, this, [this] {
         if (isVisible() && !m_refreshTimer.isActive()) m_refreshTimer.start(RefreshIntervalMs);
     });
-    connect(&index, &TraceIndex::momentChanged, this, &InboxPanel::refreshNow);
+    connect(&index, &TraceIndex::cursorChanged, this, &InboxPanel::refreshNow);
     connect(&view, &ViewState::filterChanged, this, &InboxPanel::refreshNow);
     connect(&live, &LiveStatus::refreshAsked, this, &InboxPanel::refreshNow);
     connect(&live, &LiveStatus::timeChanged, this, &InboxPanel::refreshControls);

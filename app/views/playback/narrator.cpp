@@ -57,7 +57,7 @@ Narrator::Narrator(const Context& context, QObject* parent)
     connect(&m_timer, &QTimer::timeout, this, &Narrator::refreshInTime);
     connect(&m_noticeTimer, &QTimer::timeout, this, &Narrator::refreshNow);
     connect(&m_index, &TraceIndex::updated, this, &Narrator::refreshLater);
-    connect(&m_index, &TraceIndex::momentChanged, this, &Narrator::refreshNow);
+    connect(&m_index, &TraceIndex::cursorChanged, this, &Narrator::refreshNow);
     connect(&context.live, &LiveStatus::noticed, this, &Narrator::takeNotice);
     connect(&context.live, &LiveStatus::commandFinished, this, &Narrator::onCommandFinished);
     connect(&context.live, &LiveStatus::timeChanged, this, &Narrator::dropWithPause);
@@ -256,15 +256,15 @@ quint64 Narrator::causeShown() const {
 }
 
 /// Selects the event of which the sentence tells, not the messages that left after it.
-void Narrator::go(const Cursor& moment) {
+void Narrator::go(const Cursor& cursor) {
     dropNotice();
-    const Caption* caption = m_index.captions().at(moment.record);
-    m_state.selectRecord(caption && caption->last == moment.record ? caption->record.seq : moment.record);
-    m_state.setCursor(moment);
+    const Caption* caption = m_index.captions().at(cursor.record);
+    m_state.selectRecord(caption && caption->last == cursor.record ? caption->record.seq : cursor.record);
+    m_state.setCursor(cursor);
 }
 
 void Narrator::goBack() {
-    if (const auto moment = m_index.captions().before(m_index.shown().seq())) go(*moment);
+    if (const auto cursor = m_index.captions().before(m_index.shown().seq())) go(*cursor);
 }
 
 void Narrator::goForward() {
@@ -272,8 +272,8 @@ void Narrator::goForward() {
         dropNotice();
         return emit m_live.nextSentenceAsked();
     }
-    if (const auto moment = m_index.captions().after(m_index.shown().seq())) {
-        go(*moment);
+    if (const auto cursor = m_index.captions().after(m_index.shown().seq())) {
+        go(*cursor);
     } else {
         goToPresent();
     }
@@ -284,7 +284,7 @@ void Narrator::goToCause() {
     if (cause == 0) return;
     const Caption* caption = m_index.captions().at(cause);
     const bool isTold = caption && caption->record.seq == cause;
-    go(isTold ? m_index.captions().momentOf(*caption) : Cursor{m_index.records().at(cause).at, cause});
+    go(isTold ? m_index.captions().cursorFor(*caption) : Cursor{m_index.records().at(cause).at, cause});
 }
 
 void Narrator::goToPresent() {

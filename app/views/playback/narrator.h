@@ -67,7 +67,7 @@ private:
     void takeNotice(const QString& notice);
     void onCommandFinished();
     void dropWithPause();
-    void go(const Cursor& moment);
+    void go(const Cursor& cursor);
     void goBack();
     void goForward();
     void goToCause();

@@ -76,7 +76,7 @@ void PastPlayer::goOn(qint64 wallUs) {
     const VirtualTime until = std::min(reached, next);  // the speed may change there
     m_leftUs = std::max(0.0, m_leftUs - static_cast<double>((until - now).us) / factor);
     const std::optional<Cursor> sentence = m_index.captions().after(seq);
-    if (m_live.pace().stopsAtSentences && sentence && sentence->moment <= until) {
+    if (m_live.pace().stopsAtSentences && sentence && sentence->time <= until) {
         m_state.setCursor(*sentence);
         return stop();
     }

@@ -48,7 +48,7 @@ RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent)
     : QDialog(parent),
       m_what(new QComboBox(this)),
       m_pages(new QStackedWidget(this)),
-      m_moment(new QLineEdit(this)),
+      m_timeEdit(new QLineEdit(this)),
       m_event(new QComboBox(this)),
       m_eventNode(makeNodes(nodes)),
       m_roleNode(makeNodes(nodes)),
@@ -63,8 +63,8 @@ RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent)
     for (const WaitedEvent& each : waitedEvents())
         m_event->addItem(each.label, QVariant::fromValue<qulonglong>(each.event));
     m_event->setObjectName(u"untilEvent"_s);
-    m_moment->setObjectName(u"untilMoment"_s);
-    m_moment->setText(QString::fromStdString(formatDuration(VirtualTime{(now.us / 1'000'000 + 10) * 1'000'000})));
+    m_timeEdit->setObjectName(u"untilMoment"_s);
+    m_timeEdit->setText(QString::fromStdString(formatDuration(VirtualTime{(now.us / 1'000'000 + 10) * 1'000'000})));
     m_zxid->setObjectName(u"untilZxid"_s);
     m_zxid->setPlaceholderText(tr("epoch:counter, for example 1:5"));
     const auto page = [this](const QString& title, std::initializer_list<std::pair<QString, QWidget*>> rows) {
@@ -74,7 +74,7 @@ RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent)
     page(tr("an event occurs"), {{tr("&Event"), m_event}, {tr("&Node"), m_eventNode}});
     page(tr("a role changes"), {{tr("&Node"), m_roleNode}});
     page(tr("a transaction is committed"), {{tr("&Zxid"), m_zxid}});
-    page(tr("a virtual time is reached"), {{tr("&Time"), m_moment}});
+    page(tr("a virtual time is reached"), {{tr("&Time"), m_timeEdit}});
     page(tr("an invariant is violated"), {});
     m_flatOut->setObjectName(u"untilFlatOut"_s);
     m_flatOut->setChecked(true);
@@ -101,7 +101,7 @@ RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent)
         if (label->buddy()) label->setMinimumWidth(widest);
     connect(m_what, &QComboBox::currentIndexChanged, m_pages, &QStackedWidget::setCurrentIndex);
     connect(m_what, &QComboBox::currentIndexChanged, this, &RunUntilDialog::refresh);
-    connect(m_moment, &QLineEdit::textChanged, this, &RunUntilDialog::refresh);
+    connect(m_timeEdit, &QLineEdit::textChanged, this, &RunUntilDialog::refresh);
     connect(m_zxid, &QLineEdit::textChanged, this, &RunUntilDialog::refresh);
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
@@ -150,9 +150,9 @@ std::optional<RunGoal> RunUntilDialog::read() const {
             return zxid ? std::optional(out) : std::nullopt;
         }
         case 3: {
-            const auto moment = parseDuration(m_moment->text().trimmed().toStdString());
-            out.moment = moment.value_or(VirtualTime{});
-            return moment && *moment > m_now ? std::optional(out) : std::nullopt;
+            const auto goalTime = parseDuration(m_timeEdit->text().trimmed().toStdString());
+            out.time = goalTime.value_or(VirtualTime{});
+            return goalTime && *goalTime > m_now ? std::optional(out) : std::nullopt;
         }
         default:
             out.what = RunGoal::What::Violation;

@@ -40,7 +40,7 @@ private:
 
     QComboBox* m_what;
     QStackedWidget* m_pages;
-    QLineEdit* m_moment;
+    QLineEdit* m_timeEdit;
     QComboBox* m_event;
     QComboBox* m_eventNode;
     QComboBox* m_roleNode;

@@ -46,7 +46,7 @@ TimeControls::TimeControls(const TraceIndex& index, const LiveStatus& live, cons
     });
     connect(&m_index, &TraceIndex::updated, this, &TimeControls::refreshTimeSoon);
     connect(&m_live, &LiveStatus::refreshAsked, this, &TimeControls::refreshTime);
-    connect(&m_index, &TraceIndex::momentChanged, this, &TimeControls::refreshTime);
+    connect(&m_index, &TraceIndex::cursorChanged, this, &TimeControls::refreshTime);
     refreshPace();
 }
 

@@ -93,8 +93,8 @@ Transport::Transport(const TraceIndex& index, ViewState& state, LiveStatus& live
     connect(&m_live, &LiveStatus::byHandAsked, this, &Transport::setByHand);
     connect(&m_live, &LiveStatus::nextSentenceAsked, this, &Transport::goToNextSentence);
     connect(&m_index, &TraceIndex::updated, this, &Transport::stopAtSentence);
-    connect(&m_index, &TraceIndex::momentChanged, this, &Transport::followMoment);
-    connect(&m_index, &TraceIndex::momentChanged, this, &Transport::refreshPause);
+    connect(&m_index, &TraceIndex::cursorChanged, this, &Transport::onCursorChanged);
+    connect(&m_index, &TraceIndex::cursorChanged, this, &Transport::refreshPause);
     refresh();
 }
 
@@ -117,7 +117,7 @@ void Transport::makeUntilMenu() {
     for (const int seconds : {1, 10, 60}) {
         m_untilMenu->addAction(tr("&%n virtual second(s) from now", nullptr, seconds), this, [this, seconds] {
             RunGoal goal;
-            goal.moment = m_index.live().now() + VirtualTime::ofMs(std::int64_t{1000} * seconds);
+            goal.time = m_index.live().now() + VirtualTime::ofMs(std::int64_t{1000} * seconds);
             runUntil(goal);
         });
     }
@@ -207,7 +207,7 @@ void Transport::toggle() {
 
 /// Time waits for whoever looks at the past, unless it is on its way to a goal, or a program from outside is connected,
 /// which would wait for its answers.
-void Transport::followMoment() {
+void Transport::onCursorChanged() {
     if (m_index.isLive()) {
         if (std::exchange(m_waits, false)) setPaused(false);
     } else if (!pace().paused && !m_toGoal && controlsTime() && m_live.clients().isEmpty()) {

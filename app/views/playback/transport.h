@@ -83,7 +83,7 @@ private:
     /// First record of the newest sentence; 0: nothing is said yet.
     quint64 newestSentence() const;
     void stopAtSentence();
-    void followMoment();
+    void onCursorChanged();
     /// Pauses or continues. In the past, plays the recorded run on from there; at the present the run itself goes on.
     void toggle();
     bool returnToPresent();

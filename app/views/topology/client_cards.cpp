@@ -102,7 +102,7 @@ QString whoAndWhere(const PlacedClient& client) {
     return CardText::tr("%1, on node %2").arg(name, QString::number(client.node.value));
 }
 
-ClientCard cardOf(const PlacedClient& client, const CardMoment& moment) {
+ClientCard cardOf(const PlacedClient& client, const CardContext& context) {
     ClientCard out;
     out.node = client.node;
     out.name = client.name;
@@ -111,7 +111,7 @@ ClientCard cardOf(const PlacedClient& client, const CardMoment& moment) {
     if (client.last) out.request = requestText(*client.last, client.external);
     const bool isWritten =
         client.last && signOf(*client.last) == ResponseStatus::Good && isWrite(client.last->request.verb);
-    if (isWritten && moment.isGone && moment.isGone(client.last->zxid)) {
+    if (isWritten && context.isGone && context.isGone(client.last->zxid)) {
         out.response = CardText::tr("acknowledged, then lost");
         out.sign = ResponseStatus::Bad;
         return out;
@@ -127,12 +127,12 @@ ClientCard cardOf(const PlacedClient& client, const CardMoment& moment) {
         return out;
     }
     if (!client.last) return out;
-    if (isWritten && client.last->at < moment.cutAt) {  // on an island it would seem to be that island's answer
+    if (isWritten && client.last->at < context.cutAt) {  // on an island it would seem to be that island's answer
         out.response = CardText::tr("committed before cut");
         out.sign = ResponseStatus::Past;
         return out;
     }
-    out.response = responseText(client, moment.stands);
+    out.response = responseText(client, context.stands);
     out.sign = isOver(client) ? ResponseStatus::Past : signOf(*client.last);
     return out;
 }
@@ -155,19 +155,19 @@ ClientItem symbolOf(const PlacedClient& client) {
     return {client.connection, client.external, isWindowClient(client.name)};
 }
 
-std::vector<ClientCard> takeCards(std::vector<PlacedClient>& clients, const CardMoment& moment, NodeId selected) {
+std::vector<ClientCard> takeCards(std::vector<PlacedClient>& clients, const CardContext& context, NodeId selected) {
     std::map<NodeId, std::size_t> chosen;  // index of the client with the latest news, by node
     std::map<NodeId, int> count;
     for (std::size_t i = 0; i < clients.size(); ++i) {
         const PlacedClient& client = clients[i];
-        if (client.name.empty() || !(hasNews(client, moment.now) || client.node == selected)) continue;
+        if (client.name.empty() || !(hasNews(client, context.now) || client.node == selected)) continue;
         ++count[client.node];
         const auto [best, isFirst] = chosen.try_emplace(client.node, i);
         if (!isFirst && newsAt(clients[best->second]) < newsAt(client)) best->second = i;
     }
     std::vector<ClientCard> out;
     for (const auto& [node, i] : chosen) {
-        out.push_back(cardOf(clients[i], moment));
+        out.push_back(cardOf(clients[i], context));
         out.back().others = count[node] - 1;
         clients[i].name.clear();
         clients[i].node = {};

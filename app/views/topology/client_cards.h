@@ -39,7 +39,7 @@ struct ClientCard {
 };
 
 /// The moment for which cards are made.
-struct CardMoment {
+struct CardContext {
     VirtualTime now;
     bool stands = false;                    ///< virtual time stands still
     std::function<bool(Zxid)> isGone = {};  ///< whether the ensemble has lost the transaction; empty: it has lost none
@@ -50,7 +50,7 @@ struct CardMoment {
 /// no card unless `selected` is its node. An answer is news for some seconds. A refusal stays news until some seconds
 /// after the client was served again, and a write without an answer until the client asks something else: both need an
 /// explanation. The clients that have cards are removed from `clients`.
-std::vector<ClientCard> takeCards(std::vector<PlacedClient>& clients, const CardMoment& moment, NodeId selected);
+std::vector<ClientCard> takeCards(std::vector<PlacedClient>& clients, const CardContext& context, NodeId selected);
 
 /// Places of cards by node, in scene coordinates.
 using CardPositions = std::map<NodeId, QRectF>;

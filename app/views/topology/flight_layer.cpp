@@ -107,7 +107,7 @@ void FlightLayer::paintLabel(QPainter& p, DirectedLink link, const Lane& lane, c
 
 void FlightLayer::paintSymbol(QPainter& p, const FlightView& flight, MessageShape shape, const Look& look) {
     const QLineF& line = laneOf({flight.from, flight.message.to}, look).line;
-    const QPointF at = line.pointAt(flight.fraction(look.moment));
+    const QPointF at = line.pointAt(flight.fraction(look.time));
     const qreal half = MessageGlyphs::Half * look.camera.scale;
     const bool marked = flight.sent == look.marked;
     if (marked) {
@@ -179,7 +179,7 @@ void FlightLayer::paintCards(QPainter& p, const Look& look) {
     const auto motion = look.reducedMotion ? MessageCards::Motion::None
                         : look.arrows      ? MessageCards::Motion::Stands
                                            : MessageCards::Motion::Moves;
-    m_cards.place(look.scene, look.layout, look.moment, motion, look.marked, look.taken);
+    m_cards.place(look.scene, look.layout, look.time, motion, look.marked, look.taken);
     p.save();
     p.translate(look.camera.shift);
     p.scale(look.camera.scale, look.camera.scale);
@@ -214,7 +214,7 @@ std::optional<QPointF> FlightLayer::pointOf(quint64 sent, const Look& look) cons
     if (card != m_cards.cards().end()) return look.camera.toView(card->box.center());
     const FlightView& flight = it->second;
     const QLineF line = linkLine(look.layout, {flight.from, flight.message.to});
-    return look.camera.toView(line.pointAt(flight.fraction(look.moment)));
+    return look.camera.toView(line.pointAt(flight.fraction(look.time)));
 }
 
 const FlightView* FlightLayer::at(QPointF scene, const Look& look) const {
@@ -225,7 +225,7 @@ const FlightView* FlightLayer::at(QPointF scene, const Look& look) const {
     for (const auto& [sent, flight] : m_index.flights()) {
         const DirectedLink link{flight.from, flight.message.to};
         if (!look.scene.passages.shows(flight, m_state)) continue;
-        const QPointF at = linkLine(look.layout, link).pointAt(flight.fraction(look.moment));
+        const QPointF at = linkLine(look.layout, link).pointAt(flight.fraction(look.time));
         const qreal distance = std::hypot(at.x() - scene.x(), at.y() - scene.y());
         if (distance > nearest) continue;
         nearest = distance;

@@ -27,7 +27,7 @@ public:
         const Scene& scene;
         const Layout& layout;
         Camera camera;
-        VirtualTime moment;
+        VirtualTime time;
         const std::vector<QRectF>& taken;  ///< boxes that no label may cover, in scene coordinates
         QRectF covered;                    ///< a further one, empty: there is none
         const std::vector<QLineF>& ties;   ///< lines to the cards of clients, in scene coordinates

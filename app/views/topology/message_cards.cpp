@@ -34,13 +34,13 @@ QSizeF sizeOf(const QString& text, const FlightView& flight) {
 }
 
 /// Whether one message repeats the other and is as far on its way, so that their cards would cover each other.
-bool isRepeated(const FlightView& a, const FlightView& b, VirtualTime moment) {
+bool isRepeated(const FlightView& a, const FlightView& b, VirtualTime time) {
     constexpr qreal Together = 0.02;
     const trace::SentBallot* one = a.message.ballot();
     const trace::SentBallot* other = b.message.ballot();
     return a.from == b.from && a.message.to == b.message.to && a.message.kind == b.message.kind && one && other &&
            one->ballot == other->ballot && one->other == other->other && one->value == other->value &&
-           a.held == b.held && std::abs(a.fraction(moment) - b.fraction(moment)) < Together;
+           a.held == b.held && std::abs(a.fraction(time) - b.fraction(time)) < Together;
 }
 
 /// The middle of the card when the message has done the part `done` of its way. The card covers neither end of the
@@ -192,7 +192,7 @@ const FlightView* MessageCards::find(std::uint64_t sent) const {
     return nullptr;
 }
 
-void MessageCards::place(const Scene& scene, const Layout& layout, VirtualTime moment, Motion motion, quint64 marked,
+void MessageCards::place(const Scene& scene, const Layout& layout, VirtualTime time, Motion motion, quint64 marked,
                          const std::vector<QRectF>& taken) {
     m_marked = marked;
     m_taken = taken;
@@ -209,7 +209,7 @@ void MessageCards::place(const Scene& scene, const Layout& layout, VirtualTime m
     for (const FlightView* each : flights) {
         const FlightView& flight = *each;
         if (!scene.passages.shows(flight, m_state)) continue;
-        const auto isSame = [&](const Stack& stack) { return isRepeated(*stack.first, flight, moment); };
+        const auto isSame = [&](const Stack& stack) { return isRepeated(*stack.first, flight, time); };
         const auto same = std::ranges::find_if(stacks, isSame);
         if (same != stacks.end()) {
             ++same->count;
@@ -225,7 +225,7 @@ void MessageCards::place(const Scene& scene, const Layout& layout, VirtualTime m
     m_leftOut = 0;
     m_corner = layout.tallies.topRight() - QPointF(12, 12) * layout.scale;
     const auto doneBy = [&](const FlightView& flight) {
-        return motion != Motion::None ? flight.fraction(moment) : flight.held ? 0 : 0.5;
+        return motion != Motion::None ? flight.fraction(time) : flight.held ? 0 : 0.5;
     };
     const auto moves = [motion](const FlightView& flight) { return motion == Motion::Moves && !flight.held; };
     std::vector<std::pair<const FlightView*, Card>> others;
@@ -247,7 +247,7 @@ void MessageCards::place(const Scene& scene, const Layout& layout, VirtualTime m
             m_cards.push_back(std::move(card));
         } else if (card.sent == marked && !m_cards.empty()) {
             m_cards.clear();  // the cards that kept their places leave it none
-            return place(scene, layout, moment, motion, marked, taken);
+            return place(scene, layout, time, motion, marked, taken);
         } else {
             m_leftOut += card.count;
         }

@@ -41,7 +41,7 @@ public:
 
     /// Places a card for each message that `scene` shows. `marked`: seq of the MessageSent record of the message whose
     /// card stands out; 0: none. `taken`: boxes that cards leave free where they can, in scene coordinates.
-    void place(const Scene& scene, const Layout& layout, VirtualTime moment, Motion motion, quint64 marked = 0,
+    void place(const Scene& scene, const Layout& layout, VirtualTime time, Motion motion, quint64 marked = 0,
                const std::vector<QRectF>& taken = {});
     /// Paints the placed cards, in scene coordinates.
     void paint(QPainter& p, const Theme& theme) const;

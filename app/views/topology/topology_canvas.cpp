@@ -91,12 +91,12 @@ TopologyCanvas::TopologyCanvas(const TraceIndex& index, ViewState& state, Comman
     });
     addViewActions();
     connect(&index, &TraceIndex::updated, this, [this] {
-        m_moment = std::max(m_moment, m_index.now());
+        m_time = std::max(m_time, m_index.now());
         m_isSceneStale = true;
         repaintChanges(true);
     });
-    connect(&index, &TraceIndex::momentChanged, this, [this] {
-        m_moment = m_index.now();
+    connect(&index, &TraceIndex::cursorChanged, this, [this] {
+        m_time = m_index.now();
         invalidateScene();
     });
     connect(&m_input, &TopologyInput::changed, this, &TopologyCanvas::invalidateScene);
@@ -143,9 +143,9 @@ void TopologyCanvas::setTheme(const Theme& theme) {
     resetCaches();
 }
 
-void TopologyCanvas::setMoment(VirtualTime moment) {
-    if (moment == m_moment) return;
-    m_moment = moment;
+void TopologyCanvas::setTime(VirtualTime time) {
+    if (time == m_time) return;
+    m_time = time;
     if (!m_index.clogs().empty()) m_isSceneStale = true;  // The label of a clogged link shows the remaining time.
     repaintChanges(false);
 }
@@ -256,10 +256,10 @@ void TopologyCanvas::refreshScene(bool glide) {
 void TopologyCanvas::repaintChanges(bool glide) {
     if (!isVisible()) return;
     refreshScene(glide);
-    const bool messagesMoved = !m_reducedMotion && std::min(m_paintedMoment, m_moment) < m_traffic.until;
+    const bool messagesMoved = !m_reducedMotion && std::min(m_paintedTime, m_time) < m_traffic.until;
     if (messagesMoved || m_traffic != m_paintedTraffic || m_scene != m_cache.scene()) return update();
-    const bool skipsTimers = m_reducedMotion && m_moment >= m_paintedMoment && m_moment - m_paintedMoment < CalmStep;
-    for (const QRectF& box : m_clocks.dirtyBoxes(m_scene, m_layout, m_moment, !skipsTimers))
+    const bool skipsTimers = m_reducedMotion && m_time >= m_paintedTime && m_time - m_paintedTime < CalmStep;
+    for (const QRectF& box : m_clocks.dirtyBoxes(m_scene, m_layout, m_time, !skipsTimers))
         update(m_camera.transform().mapRect(box).toAlignedRect());
 }
 
@@ -269,7 +269,7 @@ FlightLayer::Look TopologyCanvas::flightLook() const {
     if (m_byHand && m_marksNext && m_scene.paxos && m_index.isLive())
         if (const FlightView* next = nextByHand(m_index.live(), marked)) marked = next->sent;
     const bool isStopped = m_paused || !m_index.isLive();
-    return {m_scene,        m_layout, m_camera,  m_moment,       m_cache.taken(), m_camera.toScene(m_covered),
+    return {m_scene,        m_layout, m_camera,  m_time,         m_cache.taken(), m_camera.toScene(m_covered),
             m_cache.ties(), marked,   isStopped, m_reducedMotion};
 }
 
@@ -280,10 +280,10 @@ void TopologyCanvas::paintEvent(QPaintEvent*) {
     m_cards.markPainted(m_scene.cards);
     p.save();
     p.setTransform(m_camera.transform(), true);
-    m_clocks.paint(p, m_scene, m_layout, m_moment, m_theme);
+    m_clocks.paint(p, m_scene, m_layout, m_time, m_theme);
     p.restore();
     m_flights.paint(p, flightLook());
-    m_paintedMoment = m_moment;
+    m_paintedTime = m_time;
     m_paintedTraffic = m_traffic;
     if (m_spotlight) paintSpotlight(p, rect(), spot(), m_theme);
 }
@@ -326,13 +326,13 @@ std::optional<ChosenClient> TopologyCanvas::clientOf(const Hit& hit) const {
 
 QString TopologyCanvas::explain(DirectedLink item) const {
     return item.second ? SceneText::explain(item, m_index)
-                       : SceneText::explain(m_index.node(item.first), m_index, m_moment);
+                       : SceneText::explain(m_index.node(item.first), m_index, m_time);
 }
 
 QString TopologyCanvas::explain(QPointF point) const {
     const Hit hit = hitAt(point);
     if (hit.card) return QStringList{hit.card->client, hit.card->request, hit.card->response}.join(u'\n').trimmed();
-    if (hit.flight) return SceneText::explain(*hit.flight, m_index, m_moment, m_byHand);
+    if (hit.flight) return SceneText::explain(*hit.flight, m_index, m_time, m_byHand);
     static const RequestTracker noRequests;
     if (hit.client) return SceneText::explain(*hit.client, m_requests ? *m_requests : noRequests);
     if (hit.proposal) return SceneText::explain(*hit.proposal, m_index);
@@ -351,7 +351,7 @@ QString TopologyCanvas::explainBackground(QPointF scene) const {
         if (title.contains(scene)) return SceneText::explain(m_cache.scene().sides[i].state);
     }
     for (const QRectF& gap : gapsOf(m_layout))
-        if (gap.contains(scene)) return SceneText::cut(m_clocks.partitionAge(m_scene, m_moment));
+        if (gap.contains(scene)) return SceneText::cut(m_clocks.partitionAge(m_scene, m_time));
     return {};
 }
 

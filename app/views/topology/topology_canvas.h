@@ -26,7 +26,7 @@ public:
 
     void setTheme(const Theme& theme);
     /// Sets the virtual time to show; it determines the position of the messages.
-    void setMoment(VirtualTime moment);
+    void setTime(VirtualTime time);
     /// While virtual time stands, every message shows its direction. `byUser`: the user has paused it, and the cards of
     /// clients that wait say so; false: it stands until the user has read a sentence.
     void setPaused(bool stands, bool byUser = true);
@@ -130,9 +130,9 @@ private:
     qreal m_fit = 1;  ///< The magnification of the whole scene on a large canvas.
     Camera m_camera;
 
-    VirtualTime m_moment;
-    VirtualTime m_paintedMoment;
-    Scene m_scene;  ///< The scene at m_moment, unless m_isSceneStale.
+    VirtualTime m_time;
+    VirtualTime m_paintedTime;
+    Scene m_scene;  ///< The scene at m_time, unless m_isSceneStale.
     bool m_isSceneStale = true;
     FlightLayer::Traffic m_traffic;
     FlightLayer::Traffic m_paintedTraffic;

@@ -37,16 +37,16 @@ QString capMeaning() {
         "up only fresh reads still keeps writes in a single order, but may return stale values.");
 }
 
-QString conclusionOn(const ComparedMoment& moment, std::size_t cut) {
+QString conclusionOn(const ComparisonState& state, std::size_t cut) {
     NodeSet stopped;
-    for (const ComparedSystem& system : moment.systems)
+    for (const ComparedSystem& system : state.systems)
         stopped = stopped.unite(system.metrics.cuts.at(cut).stopped);
-    const QString sizes = sizesOf(moment.cuts[cut]);
+    const QString sizes = sizesOf(state.cuts[cut]);
     const QString sentence = stopped.empty()
                                  ? CapText::tr("CAP, partition %1: %2.").arg(sizes)
                                  : CapText::tr("CAP, partition %1 with %2 down: %3.").arg(sizes, atNodes(stopped));
     QStringList parts;
-    for (const ComparedSystem& system : moment.systems) {
+    for (const ComparedSystem& system : state.systems) {
         const auto servers = static_cast<int>(system.scene.nodes.size());
         const CutCost& cost = system.metrics.cuts.at(cut);
         if (!cost.isTelling) return sentence.arg(CapText::tr("too few requests so far to measure the impact"));
@@ -64,9 +64,9 @@ QString conclusionOn(const ComparedMoment& moment, std::size_t cut) {
     return sentence.arg(parts.join(CapText::tr("; ", "clause separator")));
 }
 
-QString conclusionOf(const ComparedMoment& moment) {
-    const compare::Cut* cut = moment.lastCut();
-    return cut ? conclusionOn(moment, static_cast<std::size_t>(cut - moment.cuts.data()))
+QString conclusionOf(const ComparisonState& state) {
+    const compare::Cut* cut = state.lastCut();
+    return cut ? conclusionOn(state, static_cast<std::size_t>(cut - state.cuts.data()))
                : CapText::tr("CAP is about what a system gives up during a network partition. None has occurred yet.");
 }
 

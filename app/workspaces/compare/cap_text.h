@@ -2,15 +2,15 @@
 // "Brewer's conjecture" (2002). The words name no winner, and no property that the figures do not deny.
 #pragma once
 
-#include "app/workspaces/compare/compared_moment.h"
+#include "app/workspaces/compare/comparison_state.h"
 
 namespace qs::app {
 
 /// The theorem in a few sentences, with the words that the conclusions use.
 QString capMeaning();
 /// One sentence on all systems during `moment.cuts[cut]`.
-QString conclusionOn(const ComparedMoment& moment, std::size_t cut);
+QString conclusionOn(const ComparisonState& state, std::size_t cut);
 /// The same for the last cut that had begun at the moment shown. Without one, the sentence says that there was none.
-QString conclusionOf(const ComparedMoment& moment);
+QString conclusionOf(const ComparisonState& state);
 
 }  // namespace qs::app

@@ -27,41 +27,41 @@ CompareBand::CompareBand(QWidget* parent) : TimeStrip(parent) {
     setAccessibleName(tr("Comparison timeline"));
 }
 
-void CompareBand::showMoment(const ComparedMomentPtr& moment) {
-    m_moment = moment;
+void CompareBand::showComparison(const ComparisonStatePtr& state) {
+    m_state = state;
     update();
     renewTip(*this);
 }
 
 int CompareBand::lineHeight() const {
-    return height() / static_cast<int>(m_moment->systems.size() + 1);
+    return height() / static_cast<int>(m_state->systems.size() + 1);
 }
 
 int CompareBand::namesWidth() const {
     const QFontMetrics metrics(typeFont(Type::Small, true));
     int out = scaled(NamesWidth);
-    for (const ComparedSystem& system : m_moment->systems)
+    for (const ComparedSystem& system : m_state->systems)
         out = std::max(out, metrics.horizontalAdvance(systemName(system.plan)) + scaled(NamesGap));
     return out;
 }
 
-double CompareBand::pixelOf(VirtualTime moment) const {
+double CompareBand::pixelOf(VirtualTime time) const {
     const double room = width() - namesWidth() - scaled(RightMargin);
-    const VirtualTime span = std::max(m_moment->newest, MinSpan);
-    return namesWidth() + room * static_cast<double>(moment.us) / static_cast<double>(span.us);
+    const VirtualTime span = std::max(m_state->newest, MinSpan);
+    return namesWidth() + room * static_cast<double>(time.us) / static_cast<double>(span.us);
 }
 
 std::vector<CompareBand::Bar> CompareBand::barsOf(int line, const Theme& theme) const {
     std::vector<Bar> out;
     if (line == 0) {
-        for (const ComparedFault& fault : m_moment->story) {
-            const VirtualTime until = std::min(fault.until, m_moment->newest);
+        for (const ComparedFault& fault : m_state->story) {
+            const VirtualTime until = std::min(fault.until, m_state->newest);
             const QString text = tr("%1, %2", "fault, duration").arg(fault.text, SceneText::age(until - fault.from));
             out.push_back({fault.from, until, text, fault.text, {theme.bad, theme.badSoft, true}});
         }
         return out;
     }
-    const ComparedSystem& system = m_moment->systems[static_cast<std::size_t>(line) - 1];
+    const ComparedSystem& system = m_state->systems[static_cast<std::size_t>(line) - 1];
     const auto servers = static_cast<int>(system.scene.nodes.size());
     for (const AvailabilitySpan& span : system.availability) {
         const bool isBad = !span.silent.empty() || span.stopped.size() == servers;
@@ -74,25 +74,25 @@ std::vector<CompareBand::Bar> CompareBand::barsOf(int line, const Theme& theme) 
                        shortAvailabilityText(span, servers),
                        {colour, fill, !isGood}});
     }
-    if (!out.empty() && out.back().until < m_moment->now)
+    if (!out.empty() && out.back().until < m_state->now)
         out.push_back(
-            {out.back().until, m_moment->now, tr("responses pending"), {}, {theme.border, theme.surface, true}});
+            {out.back().until, m_state->now, tr("responses pending"), {}, {theme.border, theme.surface, true}});
     return out;
 }
 
 void CompareBand::paintEvent(QPaintEvent*) {
-    if (!m_moment) return;
+    if (!m_state) return;
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
     const Theme theme = themeOf(palette());
-    const auto lines = static_cast<int>(m_moment->systems.size()) + 1;
+    const auto lines = static_cast<int>(m_state->systems.size()) + 1;
     for (int line = 0; line < lines; ++line) {
         p.setPen(line == 0 ? theme.muted : theme.text);
         const std::size_t system = static_cast<std::size_t>(std::max(line, 1)) - 1;
         const int top = line * lineHeight();
         p.setFont(typeFont(Type::Small, line > 0));
         p.drawText(QRect(0, top, namesWidth() - scaled(NamesGap), lineHeight()), Qt::AlignVCenter,
-                   line == 0 ? tr("Faults") : systemName(m_moment->systems[system].plan));
+                   line == 0 ? tr("Faults") : systemName(m_state->systems[system].plan));
         p.setFont(typeFont(Type::Small));
         for (const Bar& bar : barsOf(line, theme)) {
             const double left = pixelOf(bar.from);
@@ -101,21 +101,21 @@ void CompareBand::paintEvent(QPaintEvent*) {
             paintBarLabel(p, {bar.text, bar.brief}, {box.adjusted(scaled(7), 0, -3, 0)});
         }
     }
-    const double now = pixelOf(m_moment->now);
+    const double now = pixelOf(m_state->now);
     p.setPen(QPen(theme.accent, 2));
     p.drawLine(QPointF(now, 0), QPointF(now, height()));
 }
 
 void CompareBand::seek(double x) {
-    if (!m_moment) return;
+    if (!m_state) return;
     const double left = pixelOf({});
     const double second = pixelOf(VirtualTime::ofMs(1000)) - left;
-    emit momentAsked(VirtualTime{std::max<std::int64_t>(0, std::llround((x - left) / second * 1e6))});
+    emit seekRequested(VirtualTime{std::max<std::int64_t>(0, std::llround((x - left) / second * 1e6))});
 }
 
 QString CompareBand::toolTipAt(QPointF point) const {
-    if (!m_moment) return {};
-    const int line = std::min(point.toPoint().y() / lineHeight(), static_cast<int>(m_moment->systems.size()));
+    if (!m_state) return {};
+    const int line = std::min(point.toPoint().y() / lineHeight(), static_cast<int>(m_state->systems.size()));
     QString tip;
     for (const Bar& bar : barsOf(line, themeOf(palette())))
         if (pixelOf(bar.from) <= point.x() && point.x() <= pixelOf(bar.until))

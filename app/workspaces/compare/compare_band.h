@@ -4,7 +4,7 @@
 
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/time_strip.h"
-#include "app/workspaces/compare/compared_moment.h"
+#include "app/workspaces/compare/comparison_state.h"
 
 namespace qs::app {
 
@@ -13,10 +13,10 @@ class CompareBand : public TimeStrip {
 public:
     explicit CompareBand(QWidget* parent = nullptr);
 
-    void showMoment(const ComparedMomentPtr& moment);
+    void showComparison(const ComparisonStatePtr& state);
 
 signals:
-    void momentAsked(qs::VirtualTime moment);
+    void seekRequested(qs::VirtualTime time);
 
 protected:
     void seek(double x) override;
@@ -35,11 +35,11 @@ private:
     int lineHeight() const;
     /// Width of the column with the names of the systems.
     int namesWidth() const;
-    double pixelOf(VirtualTime moment) const;
+    double pixelOf(VirtualTime time) const;
     /// All bars of a line: 0 for the cuts, then one for each system.
     std::vector<Bar> barsOf(int line, const Theme& theme) const;
 
-    ComparedMomentPtr m_moment;
+    ComparisonStatePtr m_state;
 };
 
 }  // namespace qs::app

@@ -91,7 +91,7 @@ ComparePage::ComparePage(ComparedRun& run, LiveStatus& live, QWidget* parent)
     connect(m_row, &CompareRow::presetAsked, this, qOverload<Preset>(&ComparePage::bring));
     connect(m_row, &CompareRow::healAsked, this, &ComparePage::heal);
     connect(m_row, &CompareRow::reportAsked, this, &ComparePage::saveReport);
-    connect(m_band, &CompareBand::momentAsked, this, [this](VirtualTime moment) { showPast({moment}); });
+    connect(m_band, &CompareBand::seekRequested, this, [this](VirtualTime moment) { showPast({moment}); });
     for (std::size_t i = 0; i < m_panes.size(); ++i)
         connectPane(i);
     makeActions();
@@ -237,7 +237,7 @@ void ComparePage::setPaused(bool paused) {
     setTime();
 }
 
-void ComparePage::showPast(const PastMoment& moment, const QString& event) {
+void ComparePage::showPast(const HistoryCursor& moment, const QString& event) {
     if (!m_run.hasBegun || !m_shown || moment.at >= m_shown->newest) return;
     m_eventAt = moment.at;
     m_event = event;
@@ -255,7 +255,7 @@ void ComparePage::showPresent() {
 void ComparePage::showWhy() {
     auto* menu = named(new QMenu(this), u"compareReasons"_s);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    const auto add = [&](const QString& text, const PastMoment& moment) {
+    const auto add = [&](const QString& text, const HistoryCursor& moment) {
         menu->addAction(text, this, [this, moment, text] { showPast(moment, text); });
     };
     for (const ComparedSystem& system : m_latest->systems) {
@@ -302,7 +302,7 @@ void ComparePage::setTime() {
 }
 
 void ComparePage::look() {
-    const ComparedMomentPtr newest = m_run.thread.newest();
+    const ComparisonStatePtr newest = m_run.thread.newest();
     if (!newest || newest == m_shown) return;
     for (std::size_t i = 0; i < m_panes.size(); ++i)
         if (isAwaited(i, newest.get()) != isAwaited(i, m_shown.get())) m_panes[i]->setSystem(newest->systems[i].plan);
@@ -310,13 +310,13 @@ void ComparePage::look() {
     if (!m_shown->isPast()) m_latest = m_shown;
     const bool glides = !m_live.looks().reducedMotion;
     for (std::size_t i = 0; i < m_panes.size(); ++i)
-        m_panes[i]->showMoment(*m_shown, i, glides);
-    m_band->showMoment(m_shown);
+        m_panes[i]->showComparison(*m_shown, i, glides);
+    m_band->showComparison(m_shown);
     refresh();
 }
 
 /// Whether the moment still has another system in that pane than the one that was chosen.
-bool ComparePage::isAwaited(std::size_t pane, const ComparedMoment* moment) const {
+bool ComparePage::isAwaited(std::size_t pane, const ComparisonState* moment) const {
     const compare::SystemPlan& chosen = m_run.thread.plan().systems[pane];
     return moment && compare::format(moment->systems[pane].plan) != compare::format(chosen);
 }

@@ -38,7 +38,7 @@ public:
     void setOnStage(bool on);
 
     /// The moment on the screen; null: the systems have not started yet.
-    const ComparedMomentPtr& shown() const { return m_shown; }
+    const ComparisonStatePtr& shown() const { return m_shown; }
     ComparisonThread& comparison() { return m_run.thread; }
 
 signals:
@@ -71,7 +71,7 @@ private:
     /// Lets time run or stand, as the user wants it and as the page is seen.
     void setTime();
     /// Shows a moment of the past, and lets time stand there. `event`: what happened then; may be empty.
-    void showPast(const PastMoment& moment, const QString& event = {});
+    void showPast(const HistoryCursor& moment, const QString& event = {});
     /// Returns from there. Time runs if it did so before.
     void showPresent();
     /// Lists the operations that prove what a system does not promise.
@@ -80,14 +80,14 @@ private:
     void execute(const QStringList& commands);
     bool refuseWhileBusy();
     void saveReport();
-    bool isAwaited(std::size_t pane, const ComparedMoment* moment) const;
+    bool isAwaited(std::size_t pane, const ComparisonState* moment) const;
     void look();
     void refresh();
 
     LiveStatus& m_live;
     ComparedRun& m_run;
-    ComparedMomentPtr m_shown;
-    ComparedMomentPtr m_latest;  ///< the last moment on the screen that was the present
+    ComparisonStatePtr m_shown;
+    ComparisonStatePtr m_latest;  ///< the last moment on the screen that was the present
     VirtualTime m_eventAt = VirtualTime::never();
     QString m_event;  ///< what happened at m_eventAt
     bool m_isOnStage = false;

@@ -95,10 +95,10 @@ void ComparePane::showPlots(bool on) {
     hidden->hide();
 }
 
-void ComparePane::showMoment(const ComparedMoment& moment, std::size_t system, bool glides) {
-    m_topologyView->showSystem(moment.systems[system], glides);
-    m_plots->showMoment(moment, system);
-    m_metrics->setLines(metricRowsOf(moment.systems[system], moment));
+void ComparePane::showComparison(const ComparisonState& state, std::size_t system, bool glides) {
+    m_topologyView->showSystem(state.systems[system], glides);
+    m_plots->showComparison(state, system);
+    m_metrics->setLines(metricRowsOf(state.systems[system], state));
 }
 
 }  // namespace qs::app

@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "app/workspaces/compare/compared_moment.h"
+#include "app/workspaces/compare/comparison_state.h"
 
 class QLabel;
 class QMenu;
@@ -26,7 +26,7 @@ public:
     QMenu& systems() const;
     void setSystem(const compare::SystemPlan& system);
     /// Shows the system of that number.
-    void showMoment(const ComparedMoment& moment, std::size_t system, bool glides);
+    void showComparison(const ComparisonState& state, std::size_t system, bool glides);
     /// `on`: the plots stand in the place of the picture.
     void showPlots(bool on);
     /// `isLow`: the window is low, and the rows of the meters with it. `isBrief`: notes and side matter give their room

@@ -44,8 +44,8 @@ class Report {
     Q_DECLARE_TR_FUNCTIONS(CompareReport)
 public:
     /// The figures of the report speak of the whole run.
-    explicit Report(const ComparedMoment& moment) : m_moment(std::make_shared<ComparedMoment>(moment)) {
-        for (ComparedSystem& system : m_moment->systems) {
+    explicit Report(const ComparisonState& state) : m_state(std::make_shared<ComparisonState>(state)) {
+        for (ComparedSystem& system : m_state->systems) {
             system.metrics.lately = system.metrics.whole;
             system.metrics.writes = system.metrics.allWrites;
             system.metrics.reads = system.metrics.allReads;
@@ -53,7 +53,7 @@ public:
     }
 
     QString title() const {
-        const QString name = inWindowLanguage(m_moment->plan.name);
+        const QString name = inWindowLanguage(m_state->plan.name);
         return name.isEmpty() ? tr("Comparison") : name;
     }
 
@@ -81,22 +81,22 @@ private:
     }
 
     QString question() const {
-        const QString text = inWindowLanguage(m_moment->plan.question);
+        const QString text = inWindowLanguage(m_state->plan.question);
         return text.isEmpty() ? QString() : paragraph(text, "question");
     }
 
     QString setting() const {
-        const compare::Workload& load = m_moment->plan.load;
-        const QString fault = faultText(*m_moment);
+        const compare::Workload& load = m_state->plan.load;
+        const QString fault = faultText(*m_state);
         const QString end =
             fault.isEmpty() ? QString() : tr("A fault was still active when the run ended: %1.").arg(fault);
         return paragraph(tr("Each system has %1 nodes. Every node has one reader and one writer that connect only to "
                             "that node. Together they send %2 requests per second, of which %3% are reads. The run "
                             "lasted %4 s of virtual time.")
-                             .arg(m_moment->systems.front().scene.nodes.size())
+                             .arg(m_state->systems.front().scene.nodes.size())
                              .arg(load.rate)
                              .arg(load.reads)
-                             .arg(inSeconds(m_moment->now), 0, 'f', 1),
+                             .arg(inSeconds(m_state->now), 0, 'f', 1),
                          "muted") +
                (end.isEmpty() ? QString() : paragraph(end));
     }
@@ -104,16 +104,16 @@ private:
     /// Places in `cuts` of those that lasted. Several commands of one moment leave others between them.
     std::vector<std::size_t> lastingCuts() const {
         std::vector<std::size_t> out;
-        for (std::size_t i = 0; i < m_moment->cuts.size(); ++i)
-            if (m_moment->cuts[i].since < m_moment->cuts[i].until) out.push_back(i);
+        for (std::size_t i = 0; i < m_state->cuts.size(); ++i)
+            if (m_state->cuts[i].since < m_state->cuts[i].until) out.push_back(i);
         return out;
     }
 
     QString conclusions() const {
         QStringList out;
         for (const std::size_t cut : lastingCuts())
-            out << paragraph(conclusionOn(*m_moment, cut), "conclusion");
-        if (out.isEmpty()) out << paragraph(conclusionOf(*m_moment), "conclusion");
+            out << paragraph(conclusionOn(*m_state, cut), "conclusion");
+        if (out.isEmpty()) out << paragraph(conclusionOf(*m_state), "conclusion");
         out.removeDuplicates();
         return out.join(QString()) + paragraph(capMeaning());
     }
@@ -121,7 +121,7 @@ private:
     /// Returns one paragraph for each system, with its name and the result of `describe`.
     QString perSystem(QString (*describe)(const ComparedSystem&)) const {
         QString out;
-        for (const ComparedSystem& system : m_moment->systems)
+        for (const ComparedSystem& system : m_state->systems)
             out += definition(systemName(system.plan), describe(system));
         return out;
     }
@@ -129,7 +129,7 @@ private:
     /// The beginning of a table with a column for each system.
     QString tableHead() const {
         QString out = u"<table class=\"lined\" width=\"100%\" cellspacing=\"0\">\n<tr><td></td>"_s;
-        for (const ComparedSystem& system : m_moment->systems)
+        for (const ComparedSystem& system : m_state->systems)
             out += u"<td><b>%1</b></td>"_s.arg(systemName(system.plan).toHtmlEscaped());
         return out + u"</tr>\n"_s;
     }
@@ -153,16 +153,16 @@ private:
     QString cuts() const {
         QString rows;
         for (const std::size_t i : lastingCuts()) {
-            const compare::Cut& cut = m_moment->cuts[i];
+            const compare::Cut& cut = m_state->cuts[i];
             QStringList sides;
             for (const NodeSet& side : cut.sides)
                 sides << listed(side);
             const QString time = tr("%1 to %2 s")
                                      .arg(inSeconds(cut.since), 0, 'f', 1)
-                                     .arg(inSeconds(std::min(cut.until, m_moment->now)), 0, 'f', 1);
+                                     .arg(inSeconds(std::min(cut.until, m_state->now)), 0, 'f', 1);
             rows += u"<tr>"_s +
                     cell(tr("Partition %1").arg(sizesOf(cut)), {tr("nodes %1").arg(sides.join(u" | "_s)), time});
-            for (const ComparedSystem& system : m_moment->systems)
+            for (const ComparedSystem& system : m_state->systems)
                 rows += cellOf(system.metrics.cuts.at(i));
             rows += u"</tr>\n"_s;
         }
@@ -191,14 +191,14 @@ private:
 
     QString story() const {
         CompareBand band;
-        band.showMoment(m_moment);
-        return u"<p>%1</p>\n"_s.arg(renderImage(band, BandLine * (static_cast<int>(m_moment->systems.size()) + 1)));
+        band.showComparison(m_state);
+        return u"<p>%1</p>\n"_s.arg(renderImage(band, BandLine * (static_cast<int>(m_state->systems.size()) + 1)));
     }
 
     QString figures() const {
         std::vector<std::vector<MetricRow>> columns;
-        for (const ComparedSystem& system : m_moment->systems)
-            columns.push_back(metricRowsOf(system, *m_moment));
+        for (const ComparedSystem& system : m_state->systems)
+            columns.push_back(metricRowsOf(system, *m_state));
         QString out = tableHead();
         for (std::size_t row = 0; row < columns.front().size(); ++row) {
             out += u"<tr><td class=\"muted\">%1</td>"_s.arg(columns.front()[row].name.toHtmlEscaped());
@@ -216,7 +216,7 @@ private:
                                    : paragraph(title) + u"<pre>%1</pre>\n"_s.arg(lines.join(u'\n').toHtmlEscaped());
         };
         QString out;
-        for (const ComparedSystem& system : m_moment->systems) {
+        for (const ComparedSystem& system : m_state->systems) {
             QStringList operations;
             for (const compare::Operation& op : system.breach)
                 operations << operationText(op);
@@ -233,18 +233,18 @@ private:
     /// Empty: the nodes stayed where they were.
     QString plots() const {
         QString out;
-        for (std::size_t i = 0; i < m_moment->systems.size() && m_moment->distances.size() > 1; ++i) {
+        for (std::size_t i = 0; i < m_state->systems.size() && m_state->distances.size() > 1; ++i) {
             DistancePlots plots;
-            plots.showMoment(*m_moment, i);
-            out += u"<p><b>%1</b><br>%2</p>\n"_s.arg(systemName(m_moment->systems[i].plan).toHtmlEscaped(),
+            plots.showComparison(*m_state, i);
+            out += u"<p><b>%1</b><br>%2</p>\n"_s.arg(systemName(m_state->systems[i].plan).toHtmlEscaped(),
                                                      renderImage(plots, PlotHeight));
         }
         return out.isEmpty() ? out : out + paragraph(tr("Each point represents one node at one distance."), "muted");
     }
 
     QString recipe() const {
-        compare::Plan plan = m_moment->plan;
-        plan.end = m_moment->now;
+        compare::Plan plan = m_state->plan;
+        plan.end = m_state->now;
         // In one language the lines are short enough for a sheet of paper.
         plan.name = {inWindowLanguage(plan.name).toStdString()};
         plan.question = {inWindowLanguage(plan.question).toStdString()};
@@ -256,7 +256,7 @@ private:
 
     QString meanings() const {
         QString out;
-        std::vector<MetricRow> lines = metricRowsOf(m_moment->systems.front(), *m_moment);
+        std::vector<MetricRow> lines = metricRowsOf(m_state->systems.front(), *m_state);
         lines.front().tip =
             tr("The percentage of all requests that succeeded before their deadline. Requests to crashed or frozen "
                "nodes are not counted.");
@@ -287,7 +287,7 @@ private:
             QString::number(height * PaperWidth / PageWidth), QString::fromLatin1(png.data().toBase64()));
     }
 
-    const std::shared_ptr<ComparedMoment> m_moment;
+    const std::shared_ptr<ComparisonState> m_state;
 };
 
 /// Lets a new page begin before what would be torn in two: a paragraph with a picture, a table, or a heading and what
@@ -327,28 +327,28 @@ void keepWhole(QTextDocument& document, QPdfWriter& pdf) {
 
 }  // namespace
 
-QString reportOf(const ComparedMoment& moment) {
+QString reportOf(const ComparisonState& state) {
     QFile file(u":/comparisons/report.html"_s);
     QS_CHECK(file.open(QIODevice::ReadOnly));
-    const Report report(moment);
+    const Report report(state);
     // All placeholders are replaced in one pass, because the title and the body contain text from the comparison file.
     const QString html =
         QString::fromUtf8(file.readAll()).arg(QLocale().bcp47Name(), report.title().toHtmlEscaped(), report.body());
     return QString::fromStdString(printableLines(html.toStdString()));
 }
 
-QString writeReport(const QString& file, const ComparedMoment& moment) {
-    if (!file.endsWith(u".pdf"_s, Qt::CaseInsensitive)) return saveFile(file, reportOf(moment).toUtf8());
-    return saveFile(file, [&moment](QIODevice& out) {
+QString writeReport(const QString& file, const ComparisonState& state) {
+    if (!file.endsWith(u".pdf"_s, Qt::CaseInsensitive)) return saveFile(file, reportOf(state).toUtf8());
+    return saveFile(file, [&state](QIODevice& out) {
         QPdfWriter pdf(&out);
         pdf.setPageSize(QPageSize(QPageSize::A4));
-        pdf.setTitle(Report(moment).title());
+        pdf.setTitle(Report(state).title());
         QTextDocument document;
         QFont font = document.defaultFont();
         font.setPointSizeF(TextPoints);  // headings are multiples of it, and of no size in pixels
         document.setDefaultFont(font);
         document.setMetaInformation(QTextDocument::CssMedia, u"print"_s);
-        document.setHtml(reportOf(moment));
+        document.setHtml(reportOf(state));
         keepWhole(document, pdf);
         document.print(&pdf);
     });
@@ -365,7 +365,7 @@ QString playAndReport(const QString& comparison, const QString& report) {
     if (run.isStopped())
         return u"%1: the run exceeds the limit of %2 trace records for a report"_s.arg(comparison,
                                                                                        QString::number(MaxRecords));
-    return writeReport(report, *run.moment());
+    return writeReport(report, *run.buildState());
 }
 
 }  // namespace qs::app

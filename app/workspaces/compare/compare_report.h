@@ -2,14 +2,14 @@
 // a browser and as PDF, in the language of the window.
 #pragma once
 
-#include "app/workspaces/compare/compared_moment.h"
+#include "app/workspaces/compare/comparison_state.h"
 
 namespace qs::app {
 
 /// The page as HTML, with its pictures inside.
-QString reportOf(const ComparedMoment& moment);
+QString reportOf(const ComparisonState& state);
 /// Writes the report, as PDF if the name ends in ".pdf". Returns what went wrong; empty: nothing did.
-QString writeReport(const QString& file, const ComparedMoment& moment);
+QString writeReport(const QString& file, const ComparisonState& state);
 /// Plays a comparison file to its end, and writes its report. Returns what went wrong; empty: nothing did.
 QString playAndReport(const QString& comparison, const QString& report);
 

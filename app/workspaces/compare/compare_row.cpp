@@ -57,18 +57,18 @@ void CompareRow::setSavedReport(const QString& file) {
 }
 
 /// The button that tells the story on has the accent.
-void CompareRow::refresh(const ComparedMoment* moment, bool hasBegun) {
-    const bool isOver = moment && moment->isOver;
-    const bool isPast = moment && moment->isPast();
-    const bool isBroken = moment && (!moment->faults.isEmpty() || !moment->nextCommand().isNever());
-    const QString wait = !moment     ? tr("The systems are starting.")
+void CompareRow::refresh(const ComparisonState* state, bool hasBegun) {
+    const bool isOver = state && state->isOver;
+    const bool isPast = state && state->isPast();
+    const bool isBroken = state && (!state->faults.isEmpty() || !state->nextCommand().isNever());
+    const QString wait = !state      ? tr("The systems are starting.")
                          : !hasBegun ? tr("Click Start first.")
                          : isPast    ? tr("You are viewing history. Click Go to live first.")
                          : isOver    ? tr("The comparison has finished. Click Start over to run a new one.")
                                      : QString();
-    setStatusText(moment && moment->cut() ? tr("Partitions happen. You only choose the trade-off.") : m_load);
+    setStatusText(state && state->cut() ? tr("Partitions happen. You only choose the trade-off.") : m_load);
     m_start->setText(hasBegun ? tr("Start over") : tr("Start"));
-    setPossible(*m_start, moment ? QString() : wait, tr("Start both systems from scratch with the same workload"));
+    setPossible(*m_start, state ? QString() : wait, tr("Start both systems from scratch with the same workload"));
     setPossible(*m_cut, wait, tr("Partition both systems in the same way. Click the arrow for other faults."));
     setPossible(*m_heal, !wait.isEmpty() || isBroken ? wait : tr("There are no active faults."),
                 tr("Clear all faults in both systems"));

@@ -14,7 +14,7 @@ public:
     explicit CompareRow(const compare::Workload& load, QWidget* parent = nullptr);
 
     /// `moment`: null while the systems start. `hasBegun`: the user has pressed Start.
-    void refresh(const ComparedMoment* moment, bool hasBegun);
+    void refresh(const ComparisonState* state, bool hasBegun);
     /// Whether a fault can be made at the moment of the last refresh().
     bool takesFaults() const;
     /// `on`: the buttons for the report give their room to the words.

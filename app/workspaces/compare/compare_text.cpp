@@ -155,12 +155,12 @@ MetricRow oldReadsLine(const SystemMetrics& metrics) {
 }
 
 /// Whether a cut has healed so recently that writes of both sides are still on their way.
-bool isExchanging(const ComparedMoment& moment) {
+bool isExchanging(const ComparisonState& state) {
     constexpr VirtualTime Exchange = VirtualTime::ofMs(500);
-    return moment.lastCut() && !moment.cut() && moment.now - moment.lastCut()->until < Exchange;
+    return state.lastCut() && !state.cut() && state.now - state.lastCut()->until < Exchange;
 }
 
-MetricRow lostLine(const ComparedSystem& system, const ComparedMoment& moment) {
+MetricRow lostLine(const ComparedSystem& system, const ComparisonState& state) {
     const SystemMetrics& metrics = system.metrics;
     const compare::Lost& lost = metrics.lost;
     const std::size_t gone = lost.withoutCrossed();
@@ -171,7 +171,7 @@ MetricRow lostLine(const ComparedSystem& system, const ComparedMoment& moment) {
         "risk if healing the partition now would lose it. Writes overwritten by a concurrent write without a partition "
         "are counted separately, because clients cannot distinguish that from an ordinary overwrite.");
     out.isBad = gone > 0;
-    if (isExchanging(moment) && system.plan.config.protocol == Protocol::Eventual) {
+    if (isExchanging(state) && system.plan.config.protocol == Protocol::Eventual) {
         out.value = CompareText::tr("...", "unknown");
         out.details = CompareText::tr("the sides are exchanging writes");
     } else if (metrics.atRisk > 0) {
@@ -180,7 +180,7 @@ MetricRow lostLine(const ComparedSystem& system, const ComparedMoment& moment) {
                         ? CompareText::tr("%1 at risk").arg(metrics.atRisk)
                         : CompareText::tr("%1 lost, %2 at risk", "numbers of writes").arg(gone).arg(metrics.atRisk);
         out.details = CompareText::tr("will be lost when the partition heals");
-    } else if (const compare::LostWrite* last = exampleIn(system, moment)) {
+    } else if (const compare::LostWrite* last = exampleIn(system, state)) {
         const QString text = last->to.empty()      ? CompareText::tr("key %1 = %2 on node %3 was lost")
                              : last->toUnconfirmed ? CompareText::tr("key %1 = %2 on node %3 overwritten by unacked %4")
                                                    : CompareText::tr("key %1 = %2 on node %3 overwritten by %4");
@@ -289,36 +289,36 @@ QString lossAfterHealing(const ComparedSystem& system) {
 }
 
 /// Whether nothing is wrong but that links are longer.
-bool isOnlyFar(const ComparedMoment& moment) {
-    return !moment.faults.isEmpty() && std::ranges::all_of(moment.faults, [](const ActiveFault& fault) {
+bool isOnlyFar(const ComparisonState& state) {
+    return !state.faults.isEmpty() && std::ranges::all_of(state.faults, [](const ActiveFault& fault) {
         return std::holds_alternative<command::Delay>(fault.remedy);
     });
 }
 
 /// Words on all systems. `part`: those on one of them; if they are empty, so are all.
-QString joined(const ComparedMoment& moment, QString (*part)(const ComparedSystem&)) {
+QString joined(const ComparisonState& state, QString (*part)(const ComparedSystem&)) {
     QStringList out;
-    for (const ComparedSystem& system : moment.systems) {
+    for (const ComparedSystem& system : state.systems) {
         out << part(system);
         if (out.back().isEmpty()) return {};
     }
     return out.join(CompareText::tr("; ", "clause separator"));
 }
 
-QString together(const ComparedMoment& moment, QString (*part)(const ComparedSystem&)) {
-    return asSentence(joined(moment, part));
+QString together(const ComparisonState& state, QString (*part)(const ComparedSystem&)) {
+    return asSentence(joined(state, part));
 }
 
 /// The writes that were lost, also without a cut; while none is, the time that a write takes.
-QString price(const ComparedMoment& moment) {
+QString price(const ComparisonState& state) {
     const bool isPaid = std::ranges::any_of(
-        moment.systems, [](const ComparedSystem& system) { return system.metrics.lost.withoutCrossed() > 0; });
-    return together(moment, isPaid ? loss : writeTime);
+        state.systems, [](const ComparedSystem& system) { return system.metrics.lost.withoutCrossed() > 0; });
+    return together(state, isPaid ? loss : writeTime);
 }
 
 /// A sentence on what the systems answered, and the time of which that is true.
-QString recentAvailabilitySentence(const ComparedMoment& moment) {
-    const bool isWhole = std::ranges::all_of(moment.systems, [](const ComparedSystem& system) {
+QString recentAvailabilitySentence(const ComparisonState& state) {
+    const bool isWhole = std::ranges::all_of(state.systems, [](const ComparedSystem& system) {
         const compare::Share& lately = system.metrics.lately.together;
         return lately.due > 0 && lately.succeeded == lately.due && lately.excluded == 0;
     });
@@ -326,21 +326,21 @@ QString recentAvailabilitySentence(const ComparedMoment& moment) {
         return availabilityClause(system, system.metrics.lately);
     };
     const QString clauses =
-        isWhole ? CompareText::tr("both systems were fully available") : joined(moment, recentClause);
+        isWhole ? CompareText::tr("both systems were fully available") : joined(state, recentClause);
     if (clauses.isEmpty()) return CompareText::tr("Waiting for responses.");
-    const bool isOld = moment.isPast() || moment.isOver;
-    const bool isSinceChange = moment.systems.front().metrics.isSinceChange;
-    const QString when = isOld                     ? CompareText::tr("just before that, %1")
-                         : !isSinceChange          ? CompareText::tr("in the last two seconds, %1")
-                         : moment.faults.isEmpty() ? CompareText::tr("since recovery, %1")
-                                                   : CompareText::tr("since then, %1");
+    const bool isOld = state.isPast() || state.isOver;
+    const bool isSinceChange = state.systems.front().metrics.isSinceChange;
+    const QString when = isOld                    ? CompareText::tr("just before that, %1")
+                         : !isSinceChange         ? CompareText::tr("in the last two seconds, %1")
+                         : state.faults.isEmpty() ? CompareText::tr("since recovery, %1")
+                                                  : CompareText::tr("since then, %1");
     return asSentence(when.arg(clauses));
 }
 
 /// One of the writes that were lost; empty: none was.
-QString exampleOfLoss(const ComparedMoment& moment) {
-    for (const ComparedSystem& system : moment.systems)
-        if (const compare::LostWrite* last = exampleIn(system, moment))
+QString exampleOfLoss(const ComparisonState& state) {
+    for (const ComparedSystem& system : state.systems)
+        if (const compare::LostWrite* last = exampleIn(system, state))
             return asSentence(CompareText::tr("for example, %1", "a lost write").arg(lostWriteText(*last))) + u' ' +
                    CompareText::tr("Click Why? to jump there.");
     return {};
@@ -353,10 +353,10 @@ QString atNodes(const NodeSet& nodes) {
                              : CompareText::tr("nodes %1").arg(spoken(nodes));
 }
 
-const compare::LostWrite* exampleIn(const ComparedSystem& system, const ComparedMoment& moment) {
+const compare::LostWrite* exampleIn(const ComparedSystem& system, const ComparisonState& state) {
     VirtualTime since;
-    for (const ComparedFault& span : moment.story)
-        if (span.from <= moment.now) since = span.from;
+    for (const ComparedFault& span : state.story)
+        if (span.from <= state.now) since = span.from;
     const compare::LostWrite* out = nullptr;
     int best = 0;
     for (const compare::LostWrite& lost : system.lost) {
@@ -392,10 +392,10 @@ QString sizesOf(const compare::Cut& cut) {
     return out.join(QStringLiteral(" | "));
 }
 
-std::vector<MetricRow> metricRowsOf(const ComparedSystem& system, const ComparedMoment& moment) {
+std::vector<MetricRow> metricRowsOf(const ComparedSystem& system, const ComparisonState& state) {
     const SystemMetrics& metrics = system.metrics;
     std::vector<MetricRow> out{availabilityRow(metrics), consistencyLine(metrics), oldReadsLine(metrics),
-                               lostLine(system, moment), latencyLine(metrics)};
+                               lostLine(system, state), latencyLine(metrics)};
     if (metrics.writes.count + metrics.reads.count + metrics.whole.together.due > 0) return out;
     for (MetricRow& line : out)  // nobody has been answered yet, so there is nothing to judge
         line = {line.name, CompareText::tr("...", "unknown"), {}, line.tip, {}};
@@ -434,12 +434,12 @@ QString verdictOf(const ComparedSystem& system) {
     return out.join(u' ').replace(u"。 "_s, u"。"_s);
 }
 
-QString faultText(const ComparedMoment& moment) {
-    if (moment.faults.isEmpty()) return {};
-    if (const compare::Cut* cut = moment.cut())
+QString faultText(const ComparisonState& state) {
+    if (state.faults.isEmpty()) return {};
+    if (const compare::Cut* cut = state.cut())
         return CompareText::tr("Partition %1", "sizes of the sides").arg(sizesOf(*cut));
-    if (isOnlyFar(moment)) {
-        const std::map<NodeId, VirtualTime>& all = moment.distance().toQuorum;
+    if (isOnlyFar(state)) {
+        const std::map<NodeId, VirtualTime>& all = state.distance().toQuorum;
         VirtualTime farthest;
         for (const auto& [node, distance] : all)
             farthest = std::max(farthest, distance);
@@ -449,9 +449,9 @@ QString faultText(const ComparedMoment& moment) {
         return far.size() == std::ssize(all) ? CompareText::tr("%1 quorum round trip", "a time").arg(millisOf(farthest))
                                              : CompareText::tr("Distant: %1", "the nodes").arg(atNodes(far));
     }
-    const ActiveFault& first = moment.faults.first();
-    if (moment.faults.size() == 1) return first.brief.isEmpty() ? first.label : first.brief;
-    return CompareText::tr("%n fault(s)", nullptr, static_cast<int>(moment.faults.size()));
+    const ActiveFault& first = state.faults.first();
+    if (state.faults.size() == 1) return first.brief.isEmpty() ? first.label : first.brief;
+    return CompareText::tr("%n fault(s)", nullptr, static_cast<int>(state.faults.size()));
 }
 
 QString anomalyText(const ComparedSystem& system) {
@@ -470,9 +470,7 @@ QString anomalyText(const ComparedSystem& system) {
 }
 
 QString operationText(const compare::Operation& op) {
-    const auto second = [](VirtualTime moment) {
-        return QString::number(static_cast<double>(moment.us) / 1e6, 'f', 3);
-    };
+    const auto second = [](VirtualTime time) { return QString::number(static_cast<double>(time.us) / 1e6, 'f', 3); };
     const QString value = op.value.empty() ? CompareText::tr("(no value)") : spelt(op.value);
     const QString what =
         op.isWrite ? CompareText::tr("node %1 writes key %2 = %3") : CompareText::tr("node %1 reads key %2 = %3");
@@ -481,37 +479,37 @@ QString operationText(const compare::Operation& op) {
     return CompareText::tr("%1 to %2 s: %3").arg(second(op.asked), second(op.ended), text);
 }
 
-Sentence sentenceOf(const ComparedMoment& moment, bool hasBegun, const QString& event) {
+Sentence sentenceOf(const ComparisonState& state, bool hasBegun, const QString& event) {
     if (!hasBegun)
         return {CompareText::tr("Ready."), CompareText::tr("Both systems get the same workload and the same faults."),
                 CompareText::tr(
                     "Click Start. Each node then receives %1 requests per second from its own reader and writer.")
-                    .arg(moment.plan.load.rate)};
-    const QString what = recentAvailabilitySentence(moment);
-    if (moment.isPast())
-        return {CompareText::tr("Viewing history at %1.", "a time").arg(secondsOf(moment.now)),
+                    .arg(state.plan.load.rate)};
+    const QString what = recentAvailabilitySentence(state);
+    if (state.isPast())
+        return {CompareText::tr("Viewing history at %1.", "a time").arg(secondsOf(state.now)),
                 event.isEmpty() ? what : asSentence(event), CompareText::tr("Paused until you click Go to live.")};
-    if (moment.isOver)
+    if (state.isOver)
         return {CompareText::tr("Comparison finished."), what, CompareText::tr("Click Start over to run a new one.")};
-    const QString fault = asSentence(faultText(moment));
-    if (moment.cut()) return {fault, what, together(moment, risk)};
-    if (isOnlyFar(moment)) {
-        const QString cost = price(moment);
-        const QString time = together(moment, writeTime);
+    const QString fault = asSentence(faultText(state));
+    if (state.cut()) return {fault, what, together(state, risk)};
+    if (isOnlyFar(state)) {
+        const QString cost = price(state);
+        const QString time = together(state, writeTime);
         return {fault, time, cost == time ? what : cost};
     }
-    if (!fault.isEmpty()) return {fault, what, price(moment)};
-    if (!moment.nextCommand().isNever())
+    if (!fault.isEmpty()) return {fault, what, price(state)};
+    if (!state.nextCommand().isNever())
         return {CompareText::tr("No faults for now."), what,
                 CompareText::tr("The next fault is at %1. Click Heal to cancel it.", "a time")
-                    .arg(secondsOf(moment.nextCommand()))};
-    if (isExchanging(moment))
+                    .arg(secondsOf(state.nextCommand()))};
+    if (isExchanging(state))
         return {CompareText::tr("Healed."), CompareText::tr("The sides are exchanging writes."), what};
-    if (moment.lastCut()) {
-        const QString example = exampleOfLoss(moment);
-        return {CompareText::tr("Healed."), together(moment, lossAfterHealing), example.isEmpty() ? what : example};
+    if (state.lastCut()) {
+        const QString example = exampleOfLoss(state);
+        return {CompareText::tr("Healed."), together(state, lossAfterHealing), example.isEmpty() ? what : example};
     }
-    return {CompareText::tr("No faults."), what, price(moment)};
+    return {CompareText::tr("No faults."), what, price(state)};
 }
 
 }  // namespace qs::app

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/ui/frame/sentence_bar.h"
-#include "app/workspaces/compare/compared_moment.h"
+#include "app/workspaces/compare/comparison_state.h"
 #include "app/workspaces/compare/metric_table.h"
 #include "app/workspaces/compare/system_text.h"
 
@@ -13,21 +13,21 @@ QString atNodes(const NodeSet& nodes);
 QString lostWriteText(const compare::LostWrite& lost);
 /// The lost write that the words name: if possible one since the last fault began, of the register in the pictures, and
 /// lost to the other side of a cut. Null: none is lost.
-const compare::LostWrite* exampleIn(const ComparedSystem& system, const ComparedMoment& moment);
+const compare::LostWrite* exampleIn(const ComparedSystem& system, const ComparisonState& state);
 /// Sizes of the sides of a cut, the largest first: "3 | 2".
 QString sizesOf(const compare::Cut& cut);
 /// The meters of one of the systems at that moment.
-std::vector<MetricRow> metricRowsOf(const ComparedSystem& system, const ComparedMoment& moment);
+std::vector<MetricRow> metricRowsOf(const ComparedSystem& system, const ComparisonState& state);
 /// `servers`: number of all servers.
 QString availabilityText(const AvailabilitySpan& span, int servers);
 /// The same for little room; may be empty.
 QString shortAvailabilityText(const AvailabilitySpan& span, int servers);
 /// `hasBegun`: the clients ask. `event`: what happened at that moment of the past; may be empty.
-Sentence sentenceOf(const ComparedMoment& moment, bool hasBegun, const QString& event = {});
+Sentence sentenceOf(const ComparisonState& state, bool hasBegun, const QString& event = {});
 /// A few sentences on what the system did in the whole run.
 QString verdictOf(const ComparedSystem& system);
 /// The fault that is active at the moment shown, in a few words; empty: there is none.
-QString faultText(const ComparedMoment& moment);
+QString faultText(const ComparisonState& state);
 
 /// The fault that the `breach` of the system proves, in words; empty: there is no breach.
 QString anomalyText(const ComparedSystem& system);

@@ -5,7 +5,7 @@
 #include <QVariantAnimation>
 #include <QWidget>
 
-#include "app/workspaces/compare/compared_moment.h"
+#include "app/workspaces/compare/comparison_state.h"
 
 class QMenu;
 

@@ -15,11 +15,12 @@ using std::chrono::milliseconds;
 
 constexpr milliseconds Tick{20};
 constexpr milliseconds MaxTick{100};  ///< a slow machine lets time pass more slowly, never in leaps
-constexpr milliseconds MomentEvery{250};
+constexpr milliseconds StateInterval{250};
 /// After making a moment the thread runs on for this many times as long, as the history that it judges grows.
 constexpr int RunsFactor = 4;
 
-std::unique_ptr<FollowedRun> begun(compare::Plan plan, const ComparedMoment* like, FollowedRun::ShouldStop shouldStop) {
+std::unique_ptr<FollowedRun> begun(compare::Plan plan, const ComparisonState* like,
+                                   FollowedRun::ShouldStop shouldStop) {
     if (like) plan.script = like->plan.script;
     auto out = std::make_unique<FollowedRun>(plan, std::move(shouldStop));
     if (like) out->reach(like->newest);
@@ -52,7 +53,7 @@ void ComparisonThread::beginAnew() {
     begin(*m_plan, nullptr);
 }
 
-void ComparisonThread::begin(compare::Plan plan, const ComparedMomentPtr& like) {
+void ComparisonThread::begin(compare::Plan plan, const ComparisonStatePtr& like) {
     m_plan = std::make_shared<const compare::Plan>(std::move(plan));
     post([this, &like](Orders& orders) {
         orders.beginsAnew = true;
@@ -83,14 +84,14 @@ void ComparisonThread::execute(const std::vector<compare::TimedCommand>& given) 
     });
 }
 
-void ComparisonThread::show(std::optional<PastMoment> past) {
+void ComparisonThread::show(std::optional<HistoryCursor> past) {
     post([past](Orders& orders) {
         orders.past = past;
         orders.looks = true;
     });
 }
 
-ComparedMomentPtr ComparisonThread::newest() const {
+ComparisonStatePtr ComparisonThread::newest() const {
     const std::lock_guard lock(m_mutex);
     return m_newest;
 }
@@ -100,9 +101,9 @@ scenario::Scenario ComparisonThread::alone(std::size_t system, VirtualTime until
     return m_run->alone(system, until);
 }
 
-ComparedMomentPtr ComparisonThread::present() const {
+ComparisonStatePtr ComparisonThread::present() const {
     const std::lock_guard lock(m_working);
-    return m_run->moment();
+    return m_run->buildState();
 }
 
 ComparisonThread::Orders ComparisonThread::takeOrders() {
@@ -130,7 +131,7 @@ void ComparisonThread::work() {
     };
     bool ran = false;
     Clock::time_point last;
-    Clock::time_point nextMoment;
+    Clock::time_point nextStateTime;
     for (;;) {
         const Orders orders = takeOrders();
         if (orders.ends) return;
@@ -148,14 +149,14 @@ void ComparisonThread::work() {
             orders.beginsAnew || !orders.commands.empty() || orders.looks || orders.runs != ran || m_run->isOver();
         last = now;
         ran = orders.runs;
-        if (!isNew && now < nextMoment) continue;
+        if (!isNew && now < nextStateTime) continue;
         const Clock::time_point begun = Clock::now();
-        const ComparedMomentPtr moment = m_run->moment(orders.past);
+        const ComparisonStatePtr state = m_run->buildState(orders.past);
         const Clock::time_point done = Clock::now();
-        nextMoment = done + std::max<Clock::duration>(MomentEvery, (done - begun) * RunsFactor);
+        nextStateTime = done + std::max<Clock::duration>(StateInterval, (done - begun) * RunsFactor);
         const std::lock_guard lock(m_mutex);
         m_stands = m_run->isOver();
-        if (!m_orders.beginsAnew) m_newest = moment;
+        if (!m_orders.beginsAnew) m_newest = state;
     }
 }
 

@@ -8,7 +8,7 @@
 #include <thread>
 #include <vector>
 
-#include "app/workspaces/compare/compared_moment.h"
+#include "app/workspaces/compare/comparison_state.h"
 #include "engine/simulation/scenario/scenario.h"
 
 namespace qs::app {
@@ -27,7 +27,7 @@ public:
     void beginAnew();
     /// Drops the run, and begins another plan. `like`: a moment of the run before, which the new one reaches at once,
     /// and with the same commands; null: it stands where its clients begin to ask.
-    void begin(compare::Plan plan, const ComparedMomentPtr& like);
+    void begin(compare::Plan plan, const ComparisonStatePtr& like);
     /// While time runs, the present is shown.
     void setRunning(bool on);
     /// `speed`: virtual seconds per wall second; at first 1.
@@ -36,14 +36,14 @@ public:
     /// commands that are not due yet are taken back.
     void execute(const std::vector<compare::TimedCommand>& orders);
     /// Makes a moment of the past, in the present language; nullopt: the present one.
-    void show(std::optional<PastMoment> past);
+    void show(std::optional<HistoryCursor> past);
     /// Null: the systems have not started yet.
-    ComparedMomentPtr newest() const;
+    ComparisonStatePtr newest() const;
     /// The run of one of the systems up to its present moment, or to an earlier one. Waits for no longer than the
     /// making of one moment.
     scenario::Scenario alone(std::size_t system, VirtualTime until = VirtualTime::never()) const;
     /// The present moment, also while the past is shown. Takes as long as the making of two moments.
-    ComparedMomentPtr present() const;
+    ComparisonStatePtr present() const;
     /// The plan as it was begun. For the thread that calls begin().
     const compare::Plan& plan() const { return *m_plan; }
 
@@ -53,12 +53,12 @@ private:
         bool ends = false;
         bool beginsAnew = true;
         std::shared_ptr<const compare::Plan> plan;
-        ComparedMomentPtr like;  ///< with beginsAnew: see begin()
+        ComparisonStatePtr like;  ///< with beginsAnew: see begin()
         std::vector<compare::TimedCommand> commands;
         bool runs = false;
         double speed = 1;
         bool looks = false;  ///< a moment is wanted at once
-        std::optional<PastMoment> past;
+        std::optional<HistoryCursor> past;
     };
     void work();
     /// Waits until there is something to do, and takes the orders.
@@ -71,7 +71,7 @@ private:
     mutable std::mutex m_mutex;  ///< guards the three members that follow, and is held for no longer than a copy takes
     Orders m_orders;
     bool m_stands = false;  ///< the plan has come to its end
-    ComparedMomentPtr m_newest;
+    ComparisonStatePtr m_newest;
     std::condition_variable m_ordered;
     mutable std::mutex m_working;  ///< guards the run
     std::unique_ptr<FollowedRun> m_run;

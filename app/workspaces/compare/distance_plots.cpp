@@ -49,10 +49,10 @@ std::array<DistancePlots::Plot, 2> DistancePlots::plotsOf(const std::vector<comp
     return out;
 }
 
-void DistancePlots::showMoment(const ComparedMoment& moment, std::size_t system) {
-    m_plots = plotsOf(moment.systems[system].served);
-    m_haveMoved = moment.distances.size() > 1;
-    for (const ComparedSystem& each : moment.systems) {
+void DistancePlots::showComparison(const ComparisonState& state, std::size_t system) {
+    m_plots = plotsOf(state.systems[system].served);
+    m_haveMoved = state.distances.size() > 1;
+    for (const ComparedSystem& each : state.systems) {
         const std::array<Plot, 2> plots = plotsOf(each.served);
         for (std::size_t i = 0; i < plots.size(); ++i)
             for (const Mark& mark : plots[i].marks)

@@ -4,7 +4,7 @@
 
 #include <QWidget>
 
-#include "app/workspaces/compare/compared_moment.h"
+#include "app/workspaces/compare/comparison_state.h"
 
 namespace qs::app {
 
@@ -14,7 +14,7 @@ public:
     explicit DistancePlots(QWidget* parent = nullptr);
 
     /// Shows the system of that number. The axes suit all systems, so that plots beside each other compare.
-    void showMoment(const ComparedMoment& moment, std::size_t system);
+    void showComparison(const ComparisonState& state, std::size_t system);
     /// Place of the name of a mark, in pixels: above it, or where there is room. Requires: the mark is within `room`.
     static QRectF labelOf(QPointF mark, const QRectF& room);
 

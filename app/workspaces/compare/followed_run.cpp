@@ -57,10 +57,10 @@ void FollowedRun::execute(const std::vector<compare::TimedCommand>& orders) {
         m_comparison.add({m_comparison.now() + timed.at, timed.command});
 }
 
-void FollowedRun::reach(VirtualTime moment) {
+void FollowedRun::reach(VirtualTime until) {
     constexpr VirtualTime MinStep = VirtualTime::ofMs(500);
     constexpr std::int64_t MaxSteps = 60;  // the work of a step grows with the run
-    const VirtualTime end = std::min(moment, m_comparison.plan().end);
+    const VirtualTime end = std::min(until, m_comparison.plan().end);
     const VirtualTime step = std::max(MinStep, VirtualTime{(end - m_comparison.now()).us / MaxSteps});
     while (m_comparison.now() < end) {
         runUntil(std::min(m_comparison.now() + step, end));
@@ -98,14 +98,14 @@ std::vector<ComparedFault> FollowedRun::story() {
     for (; m_told < script.size() && script[m_told].at <= m_comparison.now(); ++m_told) {
         const VirtualTime at = script[m_told].at;
         if (m_told + 1 < script.size() && script[m_told + 1].at == at) continue;
-        ComparedMoment moment;
-        moment.now = at;
-        moment.cuts = system.cuts();
-        moment.distances = system.distances();
-        m_indices.front().showMoment(at);
-        moment.faults = activeFaults(m_indices.front());
+        ComparisonState partial;
+        partial.now = at;
+        partial.cuts = system.cuts();
+        partial.distances = system.distances();
+        m_indices.front().seekToTime(at);
+        partial.faults = activeFaults(m_indices.front());
         m_indices.front().showLive();
-        const QString text = faultText(moment);
+        const QString text = faultText(partial);
         if (!m_story.empty() && m_story.back().until.isNever()) {
             if (m_story.back().text == text) continue;
             m_story.back().until = at;
@@ -122,9 +122,9 @@ scenario::Scenario FollowedRun::alone(std::size_t system, VirtualTime until) con
 }
 
 /// The figures of a moment of the past are the first that were noted then or later, so that an event has its effect.
-ComparedMomentPtr FollowedRun::moment(std::optional<PastMoment> past) {
+ComparisonStatePtr FollowedRun::buildState(std::optional<HistoryCursor> past) {
     note();
-    auto out = std::make_shared<ComparedMoment>();
+    auto out = std::make_shared<ComparisonState>();
     out->newest = m_comparison.now();
     out->now = past ? std::min(past->at, out->newest) : out->newest;
     out->isOver = isOver();
@@ -135,7 +135,7 @@ ComparedMomentPtr FollowedRun::moment(std::optional<PastMoment> past) {
     const Figures& figures = *std::ranges::lower_bound(m_figures, out->now, {}, &Figures::at);
     for (std::size_t i = 0; i < m_indices.size(); ++i) {
         TraceIndex& index = m_indices[i];
-        if (out->isPast()) index.showMoment(out->now);
+        if (out->isPast()) index.seekToTime(out->now);
         if (i == 0) out->faults = activeFaults(index);
         out->systems.push_back(comparedSystemOf(m_comparison.systems()[i], index, out->plan.load.deadline,
                                                 past ? past->key : ShownRegister));

@@ -6,7 +6,7 @@
 #include <functional>
 #include <optional>
 
-#include "app/workspaces/compare/compared_moment.h"
+#include "app/workspaces/compare/comparison_state.h"
 #include "engine/simulation/scenario/scenario.h"
 
 namespace qs::app {
@@ -25,12 +25,12 @@ public:
     bool isOver() const { return m_comparison.now() >= m_comparison.plan().end; }
     void runFor(VirtualTime span) { runUntil(m_comparison.now() + span); }
     /// Runs up to that moment as if somebody had looked on, so that its past can be shown.
-    void reach(VirtualTime moment);
+    void reach(VirtualTime until);
     /// Gives all systems the commands in place of earlier ones that are not due yet. Their times count from the
     /// present.
     void execute(const std::vector<compare::TimedCommand>& orders);
     /// `past`: the moment to be shown; nullopt: the present one.
-    ComparedMomentPtr moment(std::optional<PastMoment> past = {});
+    ComparisonStatePtr buildState(std::optional<HistoryCursor> past = {});
     /// The run of one system, up to the present moment or to an earlier one.
     scenario::Scenario alone(std::size_t system, VirtualTime until = VirtualTime::never()) const;
 

@@ -25,10 +25,10 @@ struct NodeGroups {
     NodeSet two;  ///< the first two of the others
 };
 
-NodeGroups nodeGroupsOf(const ComparedMoment& moment) {
+NodeGroups nodeGroupsOf(const ComparisonState& state) {
     NodeGroups out;
-    out.leader.insert(leaderIn(moment));
-    for (const NodeItem& node : moment.systems.front().scene.nodes)
+    out.leader.insert(leaderIn(state));
+    for (const NodeItem& node : state.systems.front().scene.nodes)
         if (!out.leader.contains(node.id)) out.others.insert(node.id);
     for (const NodeId node : out.others.nodes())
         if (out.two.size() < 2) out.two.insert(node);
@@ -97,11 +97,11 @@ std::vector<compare::TimedCommand> movingApart() {
 
 }  // namespace
 
-NodeId leaderIn(const ComparedMoment& moment) {
-    for (const ComparedSystem& system : moment.systems)
+NodeId leaderIn(const ComparisonState& state) {
+    for (const ComparedSystem& system : state.systems)
         for (const NodeItem& node : system.scene.nodes)
             if (node.alive && node.role == trace::Role::Leading) return node.id;
-    return moment.systems.front().scene.nodes.back().id;
+    return state.systems.front().scene.nodes.back().id;
 }
 
 std::vector<std::pair<Preset, QString>> presetMenu() {
@@ -114,10 +114,10 @@ std::vector<std::pair<Preset, QString>> presetMenu() {
             {Preset::Apart, PresetText::tr("No partition: nodes &move apart")}};
 }
 
-std::vector<compare::TimedCommand> ordersOf(Preset preset, const ComparedMoment& moment) {
-    const NodeGroups groups = nodeGroupsOf(moment);
+std::vector<compare::TimedCommand> ordersOf(Preset preset, const ComparisonState& state) {
+    const NodeGroups groups = nodeGroupsOf(state);
     const std::vector<NodeSet> sides = sidesOf(preset, groups);
-    const compare::Cut* cut = moment.cut();
+    const compare::Cut* cut = state.cut();
     if (cut && std::ranges::is_permutation(sides, cut->sides)) return {};
     std::vector<compare::TimedCommand> out = cutInto(sides);
     if (preset == Preset::FlappingLink) out = flapping(groups);
@@ -127,7 +127,7 @@ std::vector<compare::TimedCommand> ordersOf(Preset preset, const ComparedMoment&
                           selectionOf(groups.leader),
                       100)}};
     if (preset == Preset::Apart) out = movingApart();
-    if (!moment.faults.isEmpty()) out.insert(out.begin(), {{}, "heal all"});
+    if (!state.faults.isEmpty()) out.insert(out.begin(), {{}, "heal all"});
     return out;
 }
 

@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "app/workspaces/compare/compared_moment.h"
+#include "app/workspaces/compare/comparison_state.h"
 
 namespace qs::app {
 
@@ -20,11 +20,11 @@ enum class Preset {
 };
 
 /// The leader of the first system that has one; where nobody leads, the server with the highest number.
-NodeId leaderIn(const ComparedMoment& moment);
+NodeId leaderIn(const ComparisonState& state);
 /// Returns each preset with the text of its menu item, in menu order.
 std::vector<std::pair<Preset, QString>> presetMenu();
 /// The commands that make the fault, and heal the one before it; none if the servers are cut like that already. Their
 /// times count from the present.
-std::vector<compare::TimedCommand> ordersOf(Preset preset, const ComparedMoment& moment);
+std::vector<compare::TimedCommand> ordersOf(Preset preset, const ComparisonState& state);
 
 }  // namespace qs::app

@@ -64,7 +64,7 @@ ChallengeBox::ChallengeBox(const Context& context, const Challenge& challenge, i
         if (!m_soon.isActive()) m_soon.start(ChallengeRefreshMs);
     });
     connect(&context.live, &LiveStatus::refreshAsked, this, &ChallengeBox::refresh);
-    connect(&context.run.index, &TraceIndex::momentChanged, this, &ChallengeBox::refresh);
+    connect(&context.run.index, &TraceIndex::cursorChanged, this, &ChallengeBox::refresh);
     connect(&context.run.state, &ViewState::changed, this, &ChallengeBox::followSelection);
     connect(m_back, &QPushButton::clicked, &context.live, &LiveStatus::moveBackAsked);
     connect(m_again, &QPushButton::clicked, this, [this] { begin({}, false); });

@@ -36,7 +36,7 @@ void EnsembleRow::finish() {
         if (!m_soon.isActive()) m_soon.start(EnsembleRefreshMs);
     });
     connect(&m_context.live, &LiveStatus::refreshAsked, this, &EnsembleRow::refresh);
-    connect(&m_context.run.index, &TraceIndex::momentChanged, this, &EnsembleRow::refresh);
+    connect(&m_context.run.index, &TraceIndex::cursorChanged, this, &EnsembleRow::refresh);
     connect(&m_context.live, &LiveStatus::trapChanged, this, &EnsembleRow::refresh);
     connect(&m_context.live, &LiveStatus::timeChanged, this, [this, wasByHand = false]() mutable {
         const bool byHand = m_context.live.pace().byHand;

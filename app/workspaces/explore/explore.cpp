@@ -51,13 +51,13 @@ TopologyCanvas* createTopologyView(const Context& context, std::function<void(QM
     connectTo(&LiveStatus::timeChanged, followHand);
     connectTo(&LiveStatus::hintChanged, followHand);
     connectTo(&LiveStatus::usageChanged, [canvas, &live] { canvas->setNotes(notesOf(live.usage())); });
-    connectTo(&LiveStatus::momentChanged, [canvas, &live, &index] {
-        if (index.isLive()) canvas->setMoment(live.moment());
+    connectTo(&LiveStatus::displayTimeChanged, [canvas, &live, &index] {
+        if (index.isLive()) canvas->setTime(live.displayTime());
     });
     const auto showPast = [canvas, &index] {
-        if (!index.isLive()) canvas->setMoment(index.now());
+        if (!index.isLive()) canvas->setTime(index.now());
     };
-    QObject::connect(&index, &TraceIndex::momentChanged, canvas, showPast);
+    QObject::connect(&index, &TraceIndex::cursorChanged, canvas, showPast);
     showPast();
     return canvas;
 }

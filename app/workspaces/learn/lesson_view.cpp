@@ -30,7 +30,7 @@ LessonView::LessonView(const Context& context, LessonState& lesson, const LearnH
     connect(&m_lesson, &LessonState::changed, this, &LessonView::follow);
     showColumn();
     connect(&context.run.index, &TraceIndex::updated, this, &LessonView::showLock);
-    connect(&context.run.index, &TraceIndex::momentChanged, this, &LessonView::showTime);
+    connect(&context.run.index, &TraceIndex::cursorChanged, this, &LessonView::showTime);
     connect(&context.live, &LiveStatus::timeChanged, this, &LessonView::showTime);
     showLock();
 }

@@ -86,7 +86,7 @@ RecipePage::RecipePage(const Context& context, std::shared_ptr<ShownRecipe> show
     connect(&m_soon, &QTimer::timeout, this, &RecipePage::refresh);
     const TraceIndex& index = context.run.index;
     connect(&index, &TraceIndex::updated, this, &RecipePage::refreshLater);
-    connect(&index, &TraceIndex::momentChanged, this, &RecipePage::refresh);
+    connect(&index, &TraceIndex::cursorChanged, this, &RecipePage::refresh);
     connect(&context.live, &LiveStatus::refreshAsked, this, &RecipePage::refresh);
     connect(&context.live, &LiveStatus::timeChanged, this, [this] {
         const bool stands = m_context.live.pace().paused;

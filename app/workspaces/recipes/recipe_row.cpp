@@ -35,7 +35,7 @@ RecipeRow::RecipeRow(const Context& context, std::shared_ptr<const ShownRecipe> 
     connect(&context.run.index, &TraceIndex::updated, this, [this] {
         if (!m_soon.isActive()) m_soon.start(RowRefreshMs);
     });
-    connect(&context.run.index, &TraceIndex::momentChanged, this, &RecipeRow::refresh);
+    connect(&context.run.index, &TraceIndex::cursorChanged, this, &RecipeRow::refresh);
     connect(&context.live, &LiveStatus::refreshAsked, this, &RecipeRow::refresh);
     refresh();
 }

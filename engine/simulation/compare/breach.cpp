@@ -16,12 +16,12 @@ VirtualTime endOf(const Operation& op) {
 }
 
 /// The operations of one register that had begun at that moment, without the answers that came later.
-History upTo(VirtualTime moment, const History& history) {
+History upTo(VirtualTime time, const History& history) {
     History out;
     for (const Operation& op : history) {
-        if (op.asked > moment) break;
+        if (op.asked > time) break;
         out.push_back(op);
-        if (op.ended > moment) out.back().outcome = Outcome::Open;
+        if (op.ended > time) out.back().outcome = Outcome::Open;
     }
     return out;
 }
@@ -33,7 +33,7 @@ VirtualTime firstBreach(const History& history) {
         if (op.outcome == Outcome::Ok) responses.push_back(op.ended);
     std::ranges::sort(responses);
     return *std::ranges::partition_point(responses,
-                                         [&](VirtualTime moment) { return !contradictionIn(upTo(moment, history)); });
+                                         [&](VirtualTime time) { return !contradictionIn(upTo(time, history)); });
 }
 
 /// The operations of `value` that prove that it was there before `last` began and after `first` had ended: one of them

@@ -602,7 +602,7 @@ private slots:
     }
 
     /// A click chooses an event; a double click or Enter goes to its moment.
-    void anEventLeadsToItsMoment() {
+    void activatingEventMovesCursor() {
         openPanel(u"events"_s);
         auto* events = m_window->findChild<QTableView*>(u"eventTable"_s);
         const auto centerOf = [events](int row) { return events->visualRect(events->model()->index(row, 0)).center(); };

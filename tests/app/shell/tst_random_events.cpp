@@ -371,7 +371,7 @@ private slots:
             QApplication::processEvents();
             simulator.live(number);
             window.feed(simulator.step(VirtualTime::ofMs(20)));
-            live.setMoment(run.index.live().now());
+            live.setDisplayTime(run.index.live().now());
             if (!window.isVisible()) window.show();
             const double took = test::cpuMs() - begun;
             longest = std::max(longest, took);

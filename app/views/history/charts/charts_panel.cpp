@@ -25,7 +25,7 @@ constexpr int ChartWidth = 12;
 const QString ChosenKey = u"charts/chosen"_s;
 const QString WholeKey = u"charts/wholeRun"_s;
 
-VirtualTime moment(double seconds) {
+VirtualTime fromSeconds(double seconds) {
     return VirtualTime{std::llround(seconds * 1e6)};
 }
 
@@ -60,7 +60,7 @@ ChartsPanel::ChartsPanel(const TraceIndex& index, ViewState& state, QWidget* par
     m_timer.setSingleShot(true);
     connect(&m_timer, &QTimer::timeout, this, &ChartsPanel::refreshNow);
     connect(&m_index, &TraceIndex::updated, this, &ChartsPanel::refreshLater);
-    connect(&m_index, &TraceIndex::momentChanged, this, &ChartsPanel::refreshLater);
+    connect(&m_index, &TraceIndex::cursorChanged, this, &ChartsPanel::refreshLater);
     connectBar();
     if (QSettings().value(WholeKey).toBool()) m_window.showWholeRun();
     m_bar->setMode(m_window.mode());
@@ -121,13 +121,13 @@ TimeChart* ChartsPanel::chartOf(ChartKind kind) {
     chart = new TimeChart(kind, m_area);
     chart->setTheme(m_theme);
     PlotView& plot = chart->plot();
-    connect(&plot, &PlotView::clicked, this, &ChartsPanel::showMoment);
+    connect(&plot, &PlotView::clicked, this, &ChartsPanel::seekTo);
     connect(&plot, &PlotView::selected, this, [this](double from, double to) {
-        m_window.select(moment(from), moment(to), newest());
+        m_window.select(fromSeconds(from), fromSeconds(to), newest());
         windowMoved();
     });
     connect(&plot, &PlotView::zoomed, this, [this](double factor, double about) {
-        m_window.zoom(factor, moment(about), newest());
+        m_window.zoom(factor, fromSeconds(about), newest());
         windowMoved();
     });
     connect(&plot, &PlotView::panned, this, [this](double fraction) {
@@ -186,8 +186,8 @@ void ChartsPanel::windowMoved() {
     refreshNow();
 }
 
-void ChartsPanel::showMoment(double second) {
-    const VirtualTime at = moment(second);
+void ChartsPanel::seekTo(double second) {
+    const VirtualTime at = fromSeconds(second);
     if (at >= m_index.live().now()) {
         m_state.setCursor({});
     } else {
@@ -212,12 +212,12 @@ void ChartsPanel::refreshNow() {
     const TimeSpan shown = span();
     const Activity& activity = m_index.activity();
     const QList<FaultBand> faults = faultsIn(activity, shown, newest());
-    std::optional<double> moment;
-    if (!m_index.isLive()) moment = static_cast<double>(m_index.now().us) / 1e6;
+    std::optional<double> cursorTime;
+    if (!m_index.isLive()) cursorTime = static_cast<double>(m_index.now().us) / 1e6;
     for (const ChartKind kind : m_chosen) {
         TimeChart* chart = chartOf(kind);
         chart->setContent(contentOf(kind, activity, shown, newest()), faults, shown);
-        chart->plot().setMoment(moment);
+        chart->plot().setCursorTime(cursorTime);
     }
     alignHeadings();
 }

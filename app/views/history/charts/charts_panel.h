@@ -52,7 +52,7 @@ private:
     void setMode(TimeWindow::Mode mode);
     void setFrozen(bool frozen);
     void windowMoved();
-    void showMoment(double second);
+    void seekTo(double second);
     void refreshLater();
     void alignHeadings();
     void askForFile(const QString& title, const QString& filter, const QString& proposed,

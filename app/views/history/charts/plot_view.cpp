@@ -82,8 +82,8 @@ void PlotView::setContent(const ChartContent& content, const QList<FaultBand>& f
     viewport()->update();
 }
 
-void PlotView::setMoment(std::optional<double> second) {
-    m_moment = second;
+void PlotView::setCursorTime(std::optional<double> second) {
+    m_cursorTime = second;
     viewport()->update();
 }
 
@@ -175,8 +175,8 @@ void PlotView::drawForeground(QPainter* p, const QRectF& rect) {
     p->setPen(QPen(fine, 1, Qt::DashLine));
     for (const double mark : m_content.marks)
         p->drawLine(QPointF(xOf(mark), plot.top()), QPointF(xOf(mark), plot.bottom()));
-    if (m_moment && *m_moment >= m_from && *m_moment <= m_to) {
-        const double x = xOf(*m_moment);
+    if (m_cursorTime && *m_cursorTime >= m_from && *m_cursorTime <= m_to) {
+        const double x = xOf(*m_cursorTime);
         p->setPen(QPen(m_theme.accent, 2));
         p->drawLine(QPointF(x, plot.top()), QPointF(x, plot.bottom()));
         p->setBrush(m_theme.accent);

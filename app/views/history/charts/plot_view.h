@@ -30,7 +30,7 @@ public:
     void setSpan(double from, double to);
     void setContent(const ChartContent& content, const QList<FaultBand>& faults, const QString& placeholder);
     /// Marks the shown moment with a vertical line. None: no line, because the newest moment is shown.
-    void setMoment(std::optional<double> second);
+    void setCursorTime(std::optional<double> second);
 
     double secondAt(const QPoint& inViewport) const;
     double xOf(double second) const;
@@ -67,7 +67,7 @@ private:
     ChartContent m_content;
     QList<FaultStretch> m_faults;
     QString m_placeholder;
-    std::optional<double> m_moment;
+    std::optional<double> m_cursorTime;
     std::optional<int> m_pressedAt;  ///< x at which the left button was pressed; none: the button is up
     int m_draggedTo = 0;
 };

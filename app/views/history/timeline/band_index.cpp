@@ -314,20 +314,20 @@ std::vector<int> BandIndex::sides() const {
 
 // --- Places --------------------------------------------------------------------------------------------------------
 
-double BandIndex::positionOf(VirtualTime moment, VirtualTime end, std::uint64_t seq) const {
-    const auto next = std::partition_point(m_stops.begin(), m_stops.end(), [moment, seq](const BandStop& stop) {
-        return stop.at < moment || (stop.at == moment && stop.first <= seq);
+double BandIndex::positionOf(VirtualTime time, VirtualTime end, std::uint64_t seq) const {
+    const auto next = std::partition_point(m_stops.begin(), m_stops.end(), [time, seq](const BandStop& stop) {
+        return stop.at < time || (stop.at == time && stop.first <= seq);
     });
     if (next == m_stops.begin()) return 0;
     const BandStop& last = *std::prev(next);
     const VirtualTime to = next == m_stops.end() ? end : next->at;
     const double room = next == m_stops.end() ? tail() : next->x - last.x;
     if (to <= last.at) return last.x;
-    const double part = static_cast<double>((moment - last.at).us) / static_cast<double>((to - last.at).us);
+    const double part = static_cast<double>((time - last.at).us) / static_cast<double>((to - last.at).us);
     return last.x + room * std::min(1.0, part);
 }
 
-VirtualTime BandIndex::momentAt(double x, VirtualTime end) const {
+VirtualTime BandIndex::timeAt(double x, VirtualTime end) const {
     const auto next =
         std::partition_point(m_stops.begin(), m_stops.end(), [x](const BandStop& stop) { return stop.x <= x; });
     if (next == m_stops.begin()) return {};

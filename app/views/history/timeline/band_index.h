@@ -96,8 +96,8 @@ public:
     const std::vector<Holding>& holdings() const { return m_holdings; }
     /// Place of a moment. `end`: the newest moment. `seq`: the last record before the moment; it tells apart the steps
     /// of a run by hand, between which no time passes.
-    double positionOf(VirtualTime moment, VirtualTime end, std::uint64_t seq = UINT64_MAX) const;
-    VirtualTime momentAt(double x, VirtualTime end) const;
+    double positionOf(VirtualTime time, VirtualTime end, std::uint64_t seq = UINT64_MAX) const;
+    VirtualTime timeAt(double x, VirtualTime end) const;
     /// Place of the present.
     double length() const { return m_stops.back().x + tail(); }
     /// The time after the stop in which nothing happened, up to the next stop. Requires: there is a next stop.

@@ -24,12 +24,12 @@ double TimeAxis::pixelOf(VirtualTime at, std::uint64_t seq) const {
     return (m_mode == AxisMode::Time ? static_cast<double>(at.us) : static_cast<double>(seq)) * m_scale;
 }
 
-double TimeAxis::pixelOf(VirtualTime moment) const {
-    if (m_mode == AxisMode::Time) return static_cast<double>(moment.us) * m_scale;
-    return static_cast<double>(m_records->lastAt(moment)) * m_scale;
+double TimeAxis::pixelOf(VirtualTime time) const {
+    if (m_mode == AxisMode::Time) return static_cast<double>(time.us) * m_scale;
+    return static_cast<double>(m_records->lastAt(time)) * m_scale;
 }
 
-VirtualTime TimeAxis::momentAt(double pixel) const {
+VirtualTime TimeAxis::timeAt(double pixel) const {
     if (m_mode == AxisMode::Time) {
         const auto us = static_cast<std::int64_t>(std::llround(pixel / m_scale));
         return {std::clamp<std::int64_t>(us, 0, m_end.us)};
@@ -51,14 +51,14 @@ std::uint64_t TimeAxis::firstAt(double pixel) const {
 void TimeAxis::setMode(AxisMode mode) {
     if (mode == m_mode) return;
     const double middle = m_left + m_width / 2;
-    const VirtualTime moment = momentAt(middle);
+    const VirtualTime time = timeAt(middle);
     const double from = static_cast<double>(firstAt(m_left));
     const double to = static_cast<double>(firstAt(m_left + m_width));
-    const double span = static_cast<double>((momentAt(m_left + m_width) - momentAt(m_left)).us);
+    const double span = static_cast<double>((timeAt(m_left + m_width) - timeAt(m_left)).us);
     m_mode = mode;
     m_scale = m_width / std::max(1.0, mode == AxisMode::Events ? to - from : span);
     zoom(1, 0);
-    scrollTo(pixelOf(moment) - m_width / 2);
+    scrollTo(pixelOf(time) - m_width / 2);
 }
 
 void TimeAxis::zoom(double factor, double x) {

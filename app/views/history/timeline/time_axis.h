@@ -37,8 +37,8 @@ public:
     double pixelOf(VirtualTime at, std::uint64_t seq) const;
     double pixelOf(const trace::Record& r) const { return pixelOf(r.at, r.seq); }
     /// Pixel of any moment. AxisMode::Events: pixel of the last record at or before the moment.
-    double pixelOf(VirtualTime moment) const;
-    VirtualTime momentAt(double pixel) const;
+    double pixelOf(VirtualTime time) const;
+    VirtualTime timeAt(double pixel) const;
     /// Seq of the first record at or after the pixel; number of records + 1: there is none.
     std::uint64_t firstAt(double pixel) const;
 

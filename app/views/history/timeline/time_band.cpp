@@ -28,7 +28,7 @@ TimeBand::TimeBand(const TraceIndex& index, ViewState& state, QWidget* parent)
     setAccessibleName(tr("Timeline"));
     setAccessibleDescription(tr("Shows leaders, commits and faults. Use the arrow keys to move between marks."));
     connect(&index, &TraceIndex::updated, this, &TimeBand::readRecords);
-    connect(&index, &TraceIndex::momentChanged, this, &TimeBand::showCursor);
+    connect(&index, &TraceIndex::cursorChanged, this, &TimeBand::showCursor);
     connect(&state, &ViewState::changed, this, qOverload<>(&QWidget::update));  // the selected lock
 }
 
@@ -121,13 +121,13 @@ void TimeBand::go(const BandStop& stop) {
 void TimeBand::seek(double x) {
     m_before = m_state.cursor();
     const BandGeometry geometry = bandGeometry();
-    const VirtualTime moment = m_band.momentAt(geometry.toPosition(x), end());
+    const VirtualTime time = m_band.timeAt(geometry.toPosition(x), end());
     if (const BandStop* mark = geometry.markAt(x)) {
         go(*mark);
-    } else if (moment >= end()) {
+    } else if (time >= end()) {
         m_state.setCursor({});
     } else {
-        m_state.setCursor(Cursor{moment, 0});
+        m_state.setCursor(Cursor{time, 0});
     }
 }
 

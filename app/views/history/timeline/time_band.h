@@ -31,7 +31,7 @@ public:
     /// The bars of the holders, in the order of their tokens; empty: the band shows none.
     std::vector<HolderBar> holders() const;
     /// Horizontal position of the moment in the widget; may lie outside of it.
-    double pixelOf(VirtualTime moment) const { return bandGeometry().toView(m_band.positionOf(moment, end())); }
+    double pixelOf(VirtualTime time) const { return bandGeometry().toView(m_band.positionOf(time, end())); }
 
 signals:
     void lanesAsked();

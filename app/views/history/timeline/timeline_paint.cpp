@@ -83,7 +83,7 @@ void TimelineView::paintRuler(QPainter& p) const {
         p.setPen(m_theme.muted);
         const QString text =
             byTime ? timeLabel(unit, step)
-                   : tr("#%1 at %2").arg(unit, 0, 'f', 0).arg(QString::fromStdString(toString(m_axis.momentAt(pixel))));
+                   : tr("#%1 at %2").arg(unit, 0, 'f', 0).arg(QString::fromStdString(toString(m_axis.timeAt(pixel))));
         p.drawText(QPointF(x + 3, LaneLayout::RulerHeight - 7), text);
     }
     p.setPen(m_theme.border);

@@ -36,7 +36,7 @@ TimelineView::TimelineView(const TraceIndex& index, ViewState& state, QWidget* p
     connect(&state, &ViewState::cursorChanged, this, [this] {
         if (!m_state.cursor()) setFollow(true);  // a return to the present also scrolls to the newest moment
     });
-    connect(&index, &TraceIndex::momentChanged, viewport(), qOverload<>(&QWidget::update));
+    connect(&index, &TraceIndex::cursorChanged, viewport(), qOverload<>(&QWidget::update));
     connect(&state, &ViewState::changed, this, [this] {
         const quint64 selected = m_state.selectedRecord();
         const bool another = std::exchange(m_revealed, selected) != selected;  // false: a node or a znode was selected
@@ -210,11 +210,11 @@ void TimelineView::selectNeighbour(int by) {
 }
 
 void TimelineView::moveCursor(double x) {
-    const VirtualTime moment = m_axis.momentAt(toRun(x));
-    if (moment >= m_index.live().now()) {
+    const VirtualTime time = m_axis.timeAt(toRun(x));
+    if (time >= m_index.live().now()) {
         m_state.setCursor({});
     } else {
-        m_state.setCursor(Cursor{moment, 0});
+        m_state.setCursor(Cursor{time, 0});
     }
 }
 

@@ -33,7 +33,7 @@ BallotGrid::BallotGrid(const TraceIndex& index, ViewState& state, QWidget* paren
     connect(&index, &TraceIndex::updated, this, [this] {
         if (isVisible()) refresh();
     });
-    connect(&index, &TraceIndex::momentChanged, this, &BallotGrid::refresh);
+    connect(&index, &TraceIndex::cursorChanged, this, &BallotGrid::refresh);
     connect(m_view, &QTableView::activated, this, [this, &index, &state](const QModelIndex& cell) {
         const std::uint64_t record = m_table.recordOf(cell);
         if (record == 0) return;

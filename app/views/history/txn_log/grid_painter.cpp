@@ -110,11 +110,11 @@ void GridPainter::paintHead(QPainter& p) const {
 }
 
 void GridPainter::paintCells(QPainter& p, CellGlyphs& glyphs) const {
-    const TxnLogIndex::Moment moment = m_logIndex.momentAt(m_index.shown().seq());
+    const TxnLogIndex::CursorState cursorState = m_logIndex.stateAt(m_index.shown().seq());
     const auto [first, last] = m_grid.visibleColumns();
     for (std::size_t row = 0; row < m_grid.rows; ++row) {
         for (std::size_t column = first; column < last; ++column) {
-            const EntryMark mark = m_logIndex.mark(moment, row, txnAt(column));
+            const EntryMark mark = m_logIndex.mark(cursorState, row, txnAt(column));
             if (mark.step == EntryStep::Absent) continue;
             p.setOpacity(isQuiet(txnAt(column)) ? Quiet : 1);
             p.drawPixmap(m_grid.cellRect({row, column}).topLeft(), glyphs.glyph(mark));

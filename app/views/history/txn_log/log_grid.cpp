@@ -47,7 +47,7 @@ LogGrid::LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
     m_more.setSingleShot(true);
     connect(&m_more, &QTimer::timeout, this, &LogGrid::onUpdated);
     connect(&index, &TraceIndex::updated, this, &LogGrid::onUpdated);
-    connect(&index, &TraceIndex::momentChanged, this, &LogGrid::onMomentChanged);
+    connect(&index, &TraceIndex::cursorChanged, this, &LogGrid::onCursorMoved);
     connect(&state, &ViewState::changed, this, &LogGrid::followState);
     connect(&state, &ViewState::cursorChanged, this, [this] {
         if (!m_state.cursor()) m_txn = {};  // the chosen cell belonged to the past that was looked at
@@ -186,7 +186,7 @@ void LogGrid::onUpdated() {
     viewport()->update();
 }
 
-void LogGrid::onMomentChanged() {
+void LogGrid::onCursorMoved() {
     if (m_follow || !m_index.isLive()) showNewest();
     viewport()->update();
 }

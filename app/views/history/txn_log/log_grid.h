@@ -52,7 +52,7 @@ protected:
 
 private:
     void onUpdated();
-    void onMomentChanged();
+    void onCursorMoved();
     void followState();
     void remeasure();
     void layOutLegend();

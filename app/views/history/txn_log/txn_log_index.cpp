@@ -256,8 +256,8 @@ std::uint64_t TxnLogIndex::committedAt(TxnRef txn, std::uint64_t seq) const {
     return ifBy(m_committed.at(txn.index), seq);
 }
 
-TxnLogIndex::Moment TxnLogIndex::momentAt(std::uint64_t seq) const {
-    Moment out{seq, {}};
+TxnLogIndex::CursorState TxnLogIndex::stateAt(std::uint64_t seq) const {
+    CursorState out{seq, {}};
     for (const Replica& row : m_rows) {
         const auto after =
             std::partition_point(row.tree.begin(), row.tree.end(), [&](const Position& p) { return p.seq <= seq; });
@@ -286,14 +286,14 @@ bool TxnLogIndex::knowsCommit(std::size_t row, TxnRef txn, std::uint64_t seq) co
     return !crash || crash->begin < committed;
 }
 
-EntryMark TxnLogIndex::mark(const Moment& moment, std::size_t row, TxnRef txn) const {
-    const Life life = lifeAt(m_rows[row], txn, moment.seq);
+EntryMark TxnLogIndex::mark(const CursorState& state, std::size_t row, TxnRef txn) const {
+    const Life life = lifeAt(m_rows[row], txn, state.seq);
     const bool durable = life.durable != 0 && life.removed == 0;
-    if (moment.applied[row] && m_branches.holds(moment.applied[row], txn)) return {EntryStep::Applied, durable};
+    if (state.applied[row] && m_branches.holds(state.applied[row], txn)) return {EntryStep::Applied, durable};
     if (life.removed != 0) return {EntryStep::Removed, false};
     if (life.begin() == 0) return {};
     if (!durable) return {EntryStep::Written, false};
-    if (knowsCommit(row, txn, moment.seq)) return {EntryStep::Committed, true};
+    if (knowsCommit(row, txn, state.seq)) return {EntryStep::Committed, true};
     return {life.acked != 0 ? EntryStep::Acked : EntryStep::Durable, true};
 }
 

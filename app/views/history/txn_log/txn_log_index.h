@@ -63,12 +63,12 @@ public:
     trace::TxnRef transactionOf(const trace::Record& record) const;
 
     /// The moment after the record `seq`, prepared for many calls of mark().
-    struct Moment {
+    struct CursorState {
         std::uint64_t seq = 0;
         std::vector<trace::TxnRef> applied;  ///< by row: last transaction applied to the tree
     };
-    Moment momentAt(std::uint64_t seq) const;
-    EntryMark mark(const Moment& moment, std::size_t row, trace::TxnRef txn) const;
+    CursorState stateAt(std::uint64_t seq) const;
+    EntryMark mark(const CursorState& state, std::size_t row, trace::TxnRef txn) const;
     EntryHistory seqs(std::uint64_t seq, std::size_t row, trace::TxnRef txn) const;
     /// Seq of the record that committed the transaction; 0: not committed at `seq`.
     std::uint64_t committedAt(trace::TxnRef txn, std::uint64_t seq) const;

@@ -123,7 +123,7 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientIn
     });
     connect(&clients, &ClientInfo::watchesFired, this, &ZnodePanel::sayFired);
     const auto refreshReadOnly = [this, &sink] { setReadOnly(sink.whyNot(command::ClientRequest{})); };
-    connect(&index, &TraceIndex::momentChanged, this, refreshReadOnly);
+    connect(&index, &TraceIndex::cursorChanged, this, refreshReadOnly);
     refreshReadOnly();
 }
 
@@ -203,7 +203,7 @@ void ZnodePanel::connectTree() {
     m_timer.setSingleShot(true);
     connect(&m_timer, &QTimer::timeout, this, &ZnodePanel::refreshNow);
     connect(&m_index, &TraceIndex::updated, this, &ZnodePanel::scheduleRefresh);
-    connect(&m_index, &TraceIndex::momentChanged, this, &ZnodePanel::scheduleRefresh);
+    connect(&m_index, &TraceIndex::cursorChanged, this, &ZnodePanel::scheduleRefresh);
     connect(&m_state, &ViewState::changed, this, &ZnodePanel::followState);
     connect(m_replicas, &ReplicaBar::chosen, this, [this] {
         m_shown = {};

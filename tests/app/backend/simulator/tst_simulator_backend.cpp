@@ -256,17 +256,17 @@ private slots:
     void withoutAMessageUnderWayStepMessageSaysSo() {
         Consumer consumer(paused());
         RunGoal settled;
-        settled.moment = VirtualTime::ofMs(10'000);
+        settled.time = VirtualTime::ofMs(10'000);
         consumer.handle.call(&TimeControl::runUntil, settled);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
         consumer.handle.call(&TimeControl::stepMessage);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.log, QStringList{QStringLiteral("no messages are in flight")},
                                   WaitTimeoutMs);
         consumer.catchUp();
-        QCOMPARE(consumer.upTo().us, settled.moment.us);
+        QCOMPARE(consumer.upTo().us, settled.time.us);
         consumer.user("kill leader");
         consumer.handle.call(&TimeControl::stepMessage);  // the next message belongs to an election
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > settled.moment, WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > settled.time, WaitTimeoutMs);
         QCOMPARE(consumer.log.size(), 1);
     }
 
@@ -286,8 +286,8 @@ private slots:
         options.scenario = *parsed;
         Consumer consumer(options);
         RunGoal later;
-        later.moment = VirtualTime::ofMs(45'000);
-        if (scenario.contains("30s")) later.moment = VirtualTime::ofMs(10'000);
+        later.time = VirtualTime::ofMs(45'000);
+        if (scenario.contains("30s")) later.time = VirtualTime::ofMs(10'000);
         consumer.handle.call(&TimeControl::runUntil, later);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
         for (int i = 0; i < 3; ++i) {
@@ -299,7 +299,7 @@ private slots:
                      qPrintable(QString::number((consumer.upTo() - before).ms())));
         }
         QCOMPARE(consumer.log.last(), QStringLiteral("no messages are in flight"));
-        QCOMPARE(consumer.upTo().us, later.moment.us);
+        QCOMPARE(consumer.upTo().us, later.time.us);
     }
 
     /// By hand a write goes from message to message, and no time passes. Nobody misses a heartbeat afterwards.
@@ -307,7 +307,7 @@ private slots:
         SimulatorBackendOptions options = paused();
         Consumer consumer(options);
         RunGoal settled;
-        settled.moment = VirtualTime::ofMs(10'000);
+        settled.time = VirtualTime::ofMs(10'000);
         consumer.handle.call(&TimeControl::runUntil, settled);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
         consumer.handle.call(&TimeControl::setPace, app::Pace{true, true, 1.0, true});
@@ -325,10 +325,10 @@ private slots:
         }
         QCOMPARE(delivered, 7);  // a request, two proposals, acks and commits; the session opens by itself
         QVERIFY2(consumer.log.last().startsWith(QStringLiteral("x #1: ok")), qPrintable(consumer.log.last()));
-        QCOMPARE(consumer.upTo().us, settled.moment.us);
+        QCOMPARE(consumer.upTo().us, settled.time.us);
         const NodeId leader = consumer.leader;
         consumer.handle.call(&TimeControl::setPace, app::Pace{false, false, 20.0});
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > settled.moment + VirtualTime::ofMs(20'000), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > settled.time + VirtualTime::ofMs(20'000), WaitTimeoutMs);
         QCOMPARE(consumer.leader.value, leader.value);
         QCOMPARE(consumer.count<trace::EpochEstablished>(), 1);
     }
@@ -504,10 +504,10 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > met->at || consumer.last().seq > met->seq, WaitTimeoutMs);
     }
 
-    void runsUntilAMomentARoleAndACommit() {
+    void runsUntilTimeCommitAndRoleChange() {
         Consumer consumer(paused());
         RunGoal goal;
-        goal.moment = VirtualTime::ofMs(40'123);
+        goal.time = VirtualTime::ofMs(40'123);
         consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
         QCOMPARE(consumer.upTo().us, std::int64_t{40'123'000});
@@ -557,11 +557,11 @@ private slots:
         }
     }
 
-    void aMomentThatIsOverPausesAtOnce() {
+    void pausesImmediatelyForGoalInPast() {
         Consumer consumer(quick());
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime::ofMs(10), WaitTimeoutMs);
         RunGoal goal;
-        goal.moment = VirtualTime::ofMs(1);
+        goal.time = VirtualTime::ofMs(1);
         consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
         QCOMPARE(consumer.paces.last(), QStringLiteral("paused"));

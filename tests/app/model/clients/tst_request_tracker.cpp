@@ -197,7 +197,7 @@ private slots:
         QVERIFY(b.responses.empty());
     }
 
-    void the_history_tells_what_was_open_at_a_moment() {
+    void historyReportsRequestsPendingAtGivenTime() {
         Bench b;
         b.ensemble.responds = false;
         b.run("client ada: set /a x");

@@ -181,17 +181,17 @@ private slots:
         }
         QVERIFY(index.records().size() > 3 * 4096);
         QVERIFY(index.isLive());
-        QSignalSpy moved(&index, &TraceIndex::momentChanged);
+        QSignalSpy moved(&index, &TraceIndex::cursorChanged);
         std::uint64_t jump = 1;
         for (int i = 0; i < 300; ++i) {
             jump = jump * 6364136223846793005u + 1442695040888963407u;
             const auto it = std::next(was.begin(), static_cast<std::ptrdiff_t>((jump >> 33) % was.size()));
-            const VirtualTime moment = index.records().at(it->first).at;
+            const VirtualTime time = index.records().at(it->first).at;
             if (it->first == index.records().size()) continue;
             if (i % 2 == 0) {
                 index.showRecord(it->first);
             } else {
-                index.showMoment(moment);
+                index.seekToTime(time);
             }
             QVERIFY(!index.isLive());
             QCOMPARE(test::summaryOf(index.shown()), it->second);

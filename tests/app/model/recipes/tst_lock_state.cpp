@@ -248,7 +248,7 @@ private slots:
         QCOMPARE(describeLoss(b.look().lost.at(0)),
                  u"The client's session expired at 3.0 s. It was notified at 15.0 s and must stop on "
                  u"its own. It may have kept working for 12.0 s after b acquired the lock."_s);
-        b.ensemble.index.showMoment(VirtualTime::ofMs(9000));
+        b.ensemble.index.seekToTime(VirtualTime::ofMs(9000));
         QCOMPARE(describeLoss(b.look().lost.at(0)), untold);
     }
 
@@ -278,7 +278,7 @@ private slots:
         QCOMPARE(b.story(),
                  u"The client's session expired at 1.0 s. %1 It may have kept working for 4.0 s after b"
                  u" acquired the lock."_s.arg(expected));
-        b.ensemble.index.showMoment(VirtualTime::ofMs(3000));
+        b.ensemble.index.seekToTime(VirtualTime::ofMs(3000));
         QVERIFY2(b.story().endsWith(open), qPrintable(b.story()));
     }
 

@@ -291,7 +291,7 @@ private slots:
         Bench b;
         b.executeCommand("hold PING all->all");
         b.pass(1200);
-        b.index.showMoment(b.simulator.now() - VirtualTime::ofMs(100));
+        b.index.seekToTime(b.simulator.now() - VirtualTime::ofMs(100));
         QVERIFY(b.choose(InboxItem::State::Held));
         QVERIFY(!b.button(u"inboxDeliver"_s)->isEnabled());
         QVERIFY(b.button(u"inboxDeliver"_s)->toolTip().contains(u"viewing history"_s));

@@ -470,7 +470,7 @@ private slots:
             const bool isCommitted = each.kind == CaptionKind::Committed;
             if (!isCommitted && each.kind != CaptionKind::FirstProposal) continue;
             ++sentences;
-            const Cursor moment = log.momentOf(each);
+            const Cursor moment = log.cursorFor(each);
             bench.index.showRecord(moment.record);
             QCOMPARE(log.at(moment.record)->record.seq, each.record.seq);
             const MessageKind kind = isCommitted ? MessageKind::Commit : MessageKind::Proposal;

@@ -221,7 +221,7 @@ private slots:
     void time_waits_while_the_past_is_shown() {
         Bench b;
         connect(&b.state, &ViewState::cursorChanged, &b.index, [&b] {
-            if (b.state.cursor()) return b.index.showMoment(b.state.cursor()->moment);
+            if (b.state.cursor()) return b.index.seekToTime(b.state.cursor()->time);
             b.index.showLive();
         });
         trace::Batch batch;
@@ -258,7 +258,7 @@ private slots:
             const auto& cursor = bench.view.cursor();
             if (!cursor) return bench.index.showLive();
             if (cursor->record) return bench.index.showRecord(cursor->record);
-            bench.index.showMoment(cursor->moment);
+            bench.index.seekToTime(cursor->time);
         });
         const VirtualTime written = bench.simulator.now();
         bench.executeCommand("client ada at 3");
@@ -297,14 +297,14 @@ private slots:
         QVERIFY(!past.isPlaying() && !bench.index.isLive());
         const Caption* told = bench.index.captions().at(bench.index.shown().seq());
         QVERIFY(told);
-        QCOMPARE(bench.index.shown().seq(), bench.index.captions().momentOf(*told).record);
+        QCOMPARE(bench.index.shown().seq(), bench.index.captions().cursorFor(*told).record);
     }
 
     /// The button and the key do it, and say so.
     void the_button_pauses_the_past_and_lets_it_go_on() {
         Bench b;
         connect(&b.state, &ViewState::cursorChanged, &b.index, [&b] {
-            if (b.state.cursor()) return b.index.showMoment(b.state.cursor()->moment);
+            if (b.state.cursor()) return b.index.seekToTime(b.state.cursor()->time);
             b.index.showLive();
         });
         trace::Batch batch;
@@ -407,7 +407,7 @@ private slots:
         QVERIFY(goal(0).metBy({1, {}, 0, NodeId{1}, trace::EpochEstablished{}}));
         QVERIFY(!goal(0).metBy({1, {}, 0, NodeId{1}, trace::Committed{}}));
         QCOMPARE(goal(5).what, RunGoal::What::Violation);
-        QCOMPARE(goal(7).moment.ms(), 10'000);
+        QCOMPARE(goal(7).time.ms(), 10'000);
         b.time.showStopped();
         QVERIFY(b.time.pace().paused);
     }

@@ -287,7 +287,7 @@ private slots:
             const bool isBegun = trace::as<trace::BallotBegun>(each.record) != nullptr;
             if (!isBegun && !trace::as<trace::BallotPromised>(each.record)) continue;
             ++sentences;
-            bench.index.showRecord(bench.index.captions().momentOf(each).record);
+            bench.index.showRecord(bench.index.captions().cursorFor(each).record);
             QCOMPARE(bench.index.captions().at(bench.index.shown().seq())->record.seq, each.record.seq);
             const auto told = messagesOf(each, bench.index.records(), bench.index.shown().seq());
             QCOMPARE(static_cast<int>(told.size()), isBegun ? 3 : each.nodes.size());
@@ -373,7 +373,7 @@ private slots:
         bench.executeCommand("hold all->all");
         bench.executeCommand("propose P1 tea");
         bench.pass(100);
-        canvas.setMoment(bench.index.now());
+        canvas.setTime(bench.index.now());
         canvas.grab();
         QPoint at;
         for (int x = 0; x < canvas.width() && at.isNull(); x += 4)
@@ -391,7 +391,7 @@ private slots:
         QVERIFY(!bench.index.flights().contains(sent));
         // A right click offers the same, and to lose the message.
         bench.lines.clear();
-        canvas.setMoment(bench.index.now());
+        canvas.setTime(bench.index.now());
         canvas.grab();
         const auto isThere = [&](int x, int y) { return canvas.explain(QPointF(x, y)).contains(u"PREPARE"_s); };
         for (int i = 0; i < canvas.width() / 4 * (canvas.height() / 4) && !isThere(at.x(), at.y()); ++i)

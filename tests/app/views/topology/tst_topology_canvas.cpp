@@ -236,7 +236,7 @@ private slots:
         const auto asFresh = [&] {
             TopologyCanvas fresh(bench.index, bench.view, bench);
             prepare(fresh);
-            fresh.setMoment(bench.index.now());
+            fresh.setTime(bench.index.now());
             return alike(imageOf(canvas), imageOf(fresh));
         };
         for (const char* commandText : {"client ada at all", "client ada: create -s /a", "kill 2", "freeze 1",
@@ -252,12 +252,12 @@ private slots:
         QCOMPARE(bench.refusals, QStringList());
     }
 
-    void messageMovesWithTheMoment() {
+    void messageMovesWithTime() {
         Fixture f;
         f.send(1, 2, trace::MessageKind::Proposal, 10, 20);
-        f.canvas.setMoment(VirtualTime::ofMs(12));
+        f.canvas.setTime(VirtualTime::ofMs(12));
         const QImage early = f.canvas.grab().toImage();
-        f.canvas.setMoment(VirtualTime::ofMs(18));
+        f.canvas.setTime(VirtualTime::ofMs(18));
         QVERIFY(early != f.canvas.grab().toImage());
     }
 
@@ -274,10 +274,10 @@ private slots:
         QCOMPARE(scene.pies.size(), 1U);
         const QRect pies = pieBoxes(f.layout, scene.pies).front().toAlignedRect();
         f.send(3, 1, trace::MessageKind::Proposal, 10, 30);
-        f.canvas.setMoment(VirtualTime::ofMs(10));
+        f.canvas.setTime(VirtualTime::ofMs(10));
         const QImage bare = f.canvas.grab(pies).toImage();
         for (int ms = 11; ms < 30; ++ms) {
-            f.canvas.setMoment(VirtualTime::ofMs(ms));
+            f.canvas.setTime(VirtualTime::ofMs(ms));
             QVERIFY2(f.canvas.grab(pies).toImage() == bare, qPrintable(QString::number(ms)));
         }
     }
@@ -285,7 +285,7 @@ private slots:
     void clickOnAMessageSelectsItsRecord() {
         Fixture f;
         const auto sent = f.send(1, 2, trace::MessageKind::Proposal, 10, 20);
-        f.canvas.setMoment(VirtualTime::ofMs(15));
+        f.canvas.setTime(VirtualTime::ofMs(15));
         const QPoint at = f.canvas.pointOf({NodeId{1}, NodeId{2}}, 0.5).toPoint();
         QVERIFY(f.canvas.explain(at).contains(QStringLiteral("PROPOSAL 1:5")));
         QVERIFY(f.canvas.explain(at).contains(QStringLiteral("Arrives in 5 ms")));
@@ -295,10 +295,10 @@ private slots:
 
     void hiddenMessagesAreNotDrawn() {
         Fixture f;
-        f.canvas.setMoment(VirtualTime::ofMs(10));
+        f.canvas.setTime(VirtualTime::ofMs(10));
         const QImage nothing = f.canvas.grab().toImage();
         f.send(1, 2, trace::MessageKind::Ping, 10, 20);
-        f.canvas.setMoment(VirtualTime::ofMs(15));
+        f.canvas.setTime(VirtualTime::ofMs(15));
         const QPoint at = f.canvas.pointOf({NodeId{1}, NodeId{2}}, 0.5).toPoint();
         QCOMPARE(f.canvas.grab().toImage(), nothing);
         QVERIFY(!f.canvas.explain(at).contains(u"PING"_s));
@@ -311,9 +311,9 @@ private slots:
         Fixture f;
         f.canvas.setReducedMotion(true);
         f.send(1, 2, trace::MessageKind::Proposal, 10, 2000);
-        f.canvas.setMoment(VirtualTime::ofMs(20));
+        f.canvas.setTime(VirtualTime::ofMs(20));
         const QImage early = f.canvas.grab().toImage();
-        f.canvas.setMoment(VirtualTime::ofMs(900));
+        f.canvas.setTime(VirtualTime::ofMs(900));
         QCOMPARE(f.canvas.grab().toImage(), early);
         f.canvas.setReducedMotion(false);
         QVERIFY(f.canvas.grab().toImage() != early);
@@ -331,10 +331,10 @@ private slots:
         QVERIFY(f.canvas.grab().toImage() != none);
         PaintCount count(f.canvas);
         count.take();
-        f.canvas.setMoment(VirtualTime::ofMs(101));
+        f.canvas.setTime(VirtualTime::ofMs(101));
         QCOMPARE(count.take(), 1);
         QCOMPARE(f.canvas.grab().toImage(), none);
-        f.canvas.setMoment(VirtualTime::ofMs(120));
+        f.canvas.setTime(VirtualTime::ofMs(120));
         QCOMPARE(count.take(), 1);  // of grab()
     }
 
@@ -376,7 +376,7 @@ private slots:
             int paints = 0;
             for (int i = 0; i < frames; ++i) {
                 bench.pass(16);
-                canvas.setMoment(bench.index.now() + VirtualTime::ofMs(8));
+                canvas.setTime(bench.index.now() + VirtualTime::ofMs(8));
                 paints += count.take();
             }
             return paints;
@@ -417,7 +417,7 @@ private slots:
     void arrowsShowOnlyWhileTimeStands() {
         Fixture f;
         f.send(1, 2, trace::MessageKind::Proposal, 10, 20);
-        f.canvas.setMoment(VirtualTime::ofMs(15));
+        f.canvas.setTime(VirtualTime::ofMs(15));
         const QImage running = f.canvas.grab().toImage();
         f.canvas.setPaused(true);
         QVERIFY(f.canvas.grab().toImage() != running);
@@ -452,7 +452,7 @@ private slots:
     void spotlightIsOnWhatIsChosen() {
         Fixture f;
         const auto sent = f.send(1, 2, trace::MessageKind::Proposal, 10, 20);
-        f.canvas.setMoment(VirtualTime::ofMs(15));
+        f.canvas.setTime(VirtualTime::ofMs(15));
         QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, f.centre(2));
         const auto lightness = [&](QPointF at) {
             return f.canvas.grab().toImage().pixelColor(at.toPoint()).lightness();
@@ -516,7 +516,7 @@ private slots:
         QCOMPARE(f.canvas.explain(f.centre(1)), before + u"\n12.0 % CPU"_s);
         QVERIFY(!f.canvas.explain(f.centre(3)).contains(u"CPU"_s));
         f.canvas.grab();
-        f.index.showMoment(VirtualTime::ofMs(1));
+        f.index.seekToTime(VirtualTime::ofMs(1));
         QVERIFY(!f.canvas.explain(f.centre(1)).contains(u"CPU"_s));
         f.index.showLive();
         f.canvas.setNotes({});

@@ -54,8 +54,8 @@ struct Bench {
         QVERIFY2(button->isEnabled(), name);
         button->click();
     }
-    bool passes(VirtualTime moment) {
-        return QTest::qWaitFor([&] { return page.shown() && page.shown()->now >= moment; }, TimeoutMs);
+    bool passes(VirtualTime time) {
+        return QTest::qWaitFor([&] { return page.shown() && page.shown()->now >= time; }, TimeoutMs);
     }
     /// Lets the clients ask until that moment.
     void runTo(int ms) {
@@ -67,7 +67,7 @@ struct Bench {
     /// progress already, so this waits for a second one.
     void catchUp() {
         for (int i = 0; i < 2; ++i) {
-            const ComparedMomentPtr before = page.comparison().newest();
+            const ComparisonStatePtr before = page.comparison().newest();
             page.comparison().show(std::nullopt);
             QVERIFY(QTest::qWaitFor([&] { return page.comparison().newest() != before; }, TimeoutMs));
         }
@@ -121,7 +121,7 @@ private slots:
         }));
         const VirtualTime since = b.page.shown()->cut()->since;
         QVERIFY(b.passes(since + VirtualTime::ofMs(6000)));
-        const ComparedMomentPtr last = b.page.shown();
+        const ComparisonStatePtr last = b.page.shown();
         compare::Plan plan = b.page.comparison().plan();
         plan.script.push_back({since, "cut 1,2<->3,4,5"});
         compare::Comparison alone(plan);
@@ -180,13 +180,13 @@ private slots:
         b.runTo(4000);
         b.page.findChild<QMenu*>(u"compareFaults"_s)->actions().last()->trigger();
         QVERIFY(b.passes(VirtualTime::ofMs(30'000)));
-        const ComparedMomentPtr moment = b.page.shown();
-        QVERIFY(!moment->lastCut());
-        QCOMPARE(moment->distances.size(), std::size_t{5});
-        QCOMPARE(faultText(*moment), u"320 ms quorum round trip"_s);
-        QVERIFY(moment->systems[0].metrics.writes.median >= VirtualTime::ofMs(300));
-        QVERIFY(moment->systems[1].metrics.writes.median < VirtualTime::ofMs(20));
-        QVERIFY(moment->systems[0].served.size() > 15);
+        const ComparisonStatePtr state = b.page.shown();
+        QVERIFY(!state->lastCut());
+        QCOMPARE(state->distances.size(), std::size_t{5});
+        QCOMPARE(faultText(*state), u"320 ms quorum round trip"_s);
+        QVERIFY(state->systems[0].metrics.writes.median >= VirtualTime::ofMs(300));
+        QVERIFY(state->systems[1].metrics.writes.median < VirtualTime::ofMs(20));
+        QVERIFY(state->systems[0].served.size() > 15);
         b.press("compareHeal");
         QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->faults.isEmpty(); }, TimeoutMs));
     }
@@ -251,10 +251,10 @@ private slots:
         run.execute({{{}, "cut 4,5<->1,2,3"}});
         for (int i = 0; i < 40; ++i) {
             run.runFor(VirtualTime::ofMs(250));
-            run.moment();
+            run.buildState();
         }
-        const ComparedMomentPtr moment = run.moment();
-        const ComparedSystem& zab = moment->systems[0];
+        const ComparisonStatePtr state = run.buildState();
+        const ComparedSystem& zab = state->systems[0];
         QVERIFY(zab.metrics.oldReads.count > 0);
         const compare::Operation& last = zab.breach.back();
         QVERIFY2(!last.isWrite && last.node.value >= 4, qPrintable(operationText(last)));
@@ -268,7 +268,7 @@ private slots:
             FollowedRun run(plan);
             run.execute({{{}, "cut 1<->5"}});
             run.runFor(VirtualTime::ofMs(1000));
-            return run.moment()->systems[system].scene.reach->whoLeads;
+            return run.buildState()->systems[system].scene.reach->whoLeads;
         };
         QCOMPARE(textFor(0), u"Every node can still reach a quorum and could lead."_s);
         QCOMPARE(textFor(1), u"Each node serves requests on its own."_s);
@@ -278,11 +278,11 @@ private slots:
 
     /// The clients do not tell whether one order explains the reads, so the window leaves that open.
     void what_is_not_decided_is_not_denied() {
-        ComparedMoment moment;
+        ComparisonState state;
         ComparedSystem system;
         system.metrics.consistency = compare::Consistency::Undecided;
         system.metrics.whole.together.due = 1;
-        QVERIFY(metricRowsOf(system, moment).at(1).details.endsWith(u"possibly sequential"_s));
+        QVERIFY(metricRowsOf(system, state).at(1).details.endsWith(u"possibly sequential"_s));
     }
 
     /// As for another language: the page is made anew, and the run goes on.
@@ -308,20 +308,20 @@ private slots:
             SharedComparison shared;
             FollowedRun run(shared.run().thread.plan());
             run.runFor(VirtualTime::ofMs(4000));
-            QCOMPARE(sentenceOf(*run.moment(), true).what,
+            QCOMPARE(sentenceOf(*run.buildState(), true).what,
                      u"In the last two seconds, both systems were fully available."_s);
             for (const QString& command : QString::fromLatin1(fault).split(u"; "_s))
                 run.execute({{{}, command.toStdString()}});
             for (int ms = 0; ms < 1000; ms += 100) {
-                QCOMPARE(sentenceOf(*run.moment(), true).what, u"Waiting for responses."_s);
+                QCOMPARE(sentenceOf(*run.buildState(), true).what, u"Waiting for responses."_s);
                 run.runFor(VirtualTime::ofMs(100));
             }
             run.runFor(VirtualTime::ofMs(600));
-            const QString soon = sentenceOf(*run.moment(), true).what;
+            const QString soon = sentenceOf(*run.buildState(), true).what;
             QVERIFY2(soon.startsWith(u"Since then, ZAB accepted no writes"_s), qPrintable(soon));
             QVERIFY2(soon.endsWith(u"the AP store was fully available."_s), qPrintable(soon));
             run.runFor(VirtualTime::ofMs(6000));
-            const QString later = sentenceOf(*run.moment(), true).what;
+            const QString later = sentenceOf(*run.buildState(), true).what;
             QVERIFY2(later.startsWith(u"In the last two seconds, "_s), qPrintable(later));
         }
     }
@@ -335,20 +335,20 @@ private slots:
         run.runFor(VirtualTime::ofMs(8000));
         run.execute({{{}, "heal all"}});
         run.runFor(VirtualTime::ofMs(3000));
-        const ComparedMomentPtr moment = run.moment();
-        const QString details = metricRowsOf(moment->systems[1], *moment)[3].details;
+        const ComparisonStatePtr state = run.buildState();
+        const QString details = metricRowsOf(state->systems[1], *state)[3].details;
         const QString value = details.section(u" on node "_s, 0, 0);
         QVERIFY2(details.startsWith(u"key 0 = "_s) && details.contains(u"overwritten by"_s), qPrintable(details));
-        QVERIFY2(std::ranges::any_of(moment->systems[1].lost,
+        QVERIFY2(std::ranges::any_of(state->systems[1].lost,
                                      [&](const compare::LostWrite& lost) {
                                          return lost.toOtherSide && lost.write.key == ShownRegister &&
                                                 value.endsWith(u' ' + QString::fromStdString(lost.write.value));
                                      }),
                  qPrintable(value));
-        const Sentence sentence = sentenceOf(*moment, true);
+        const Sentence sentence = sentenceOf(*state, true);
         QVERIFY2(sentence.why.startsWith(u"For example, "_s + value), qPrintable(sentence.why));
-        QVERIFY2(sentence.what.contains(u"the AP store lost %1 acknowledged write"_s.arg(
-                     moment->systems[1].metrics.lost.withoutCrossed())),
+        QVERIFY2(sentence.what.contains(
+                     u"the AP store lost %1 acknowledged write"_s.arg(state->systems[1].metrics.lost.withoutCrossed())),
                  qPrintable(sentence.what));
     }
 
@@ -364,7 +364,7 @@ private slots:
         run.runFor(VirtualTime::ofMs(8000));
         run.execute({{{}, "heal all"}});
         run.runFor(VirtualTime::ofMs(3000));
-        const std::vector<compare::LostWrite> lost = run.moment()->systems[1].lost;
+        const std::vector<compare::LostWrite> lost = run.buildState()->systems[1].lost;
         const auto toNodeAlone = std::ranges::find_if(lost, &compare::LostWrite::toOtherSide);
         QVERIFY(toNodeAlone != lost.end());
         QVERIFY(toNodeAlone->toUnconfirmed);
@@ -373,20 +373,20 @@ private slots:
     }
 
     /// At the moment to which a line of Why? leads, the figures and the picture already know of the read.
-    void a_moment_of_the_past_shows_what_happened_then() {
+    void historicalStateIncludesSelectedRead() {
         SharedComparison shared;
         FollowedRun run(shared.run().thread.plan());
         run.runFor(VirtualTime::ofMs(2000));
         run.execute({{{}, "cut 1,2<->3,4,5"}});
         for (int i = 0; i < 40; ++i) {
             run.runFor(VirtualTime::ofMs(250));
-            run.moment();
+            run.buildState();
         }
-        const ComparedMomentPtr present = run.moment();
+        const ComparisonStatePtr present = run.buildState();
         for (std::size_t i = 0; i < present->systems.size(); ++i) {
             QVERIFY(!present->systems[i].breach.empty());
             const compare::Operation& proof = present->systems[i].breach.back();
-            const ComparedMomentPtr past = run.moment(PastMoment{proof.ended, proof.key});
+            const ComparisonStatePtr past = run.buildState(HistoryCursor{proof.ended, proof.key});
             const ComparedSystem& then = past->systems[i];
             QVERIFY(past->isPast() && past->now == proof.ended);
             QVERIFY(then.metrics.consistency != compare::Consistency::Linearizable);
@@ -438,15 +438,15 @@ private slots:
     void writes_that_crossed_others_are_no_losses() {
         SharedComparison shared;
         FollowedRun run(shared.run().thread.plan());
-        run.execute(ordersOf(Preset::TwoFar, *run.moment()));
+        run.execute(ordersOf(Preset::TwoFar, *run.buildState()));
         run.runFor(VirtualTime::ofMs(20'000));
-        const ComparedMomentPtr moment = run.moment();
-        const std::size_t crossed = moment->systems[1].metrics.lost.toOwnSide;
+        const ComparisonStatePtr state = run.buildState();
+        const std::size_t crossed = state->systems[1].metrics.lost.toOwnSide;
         QVERIFY(crossed > 1);
-        const MetricRow line = metricRowsOf(moment->systems[1], *moment)[3];
+        const MetricRow line = metricRowsOf(state->systems[1], *state)[3];
         QVERIFY(line.value == u"0"_s && !line.isBad);
         QCOMPARE(line.details, u"overwritten by concurrent writes: %1"_s.arg(crossed));
-        const Sentence sentence = sentenceOf(*moment, true);
+        const Sentence sentence = sentenceOf(*state, true);
         QVERIFY2(!sentence.why.contains(u"lost"_s), qPrintable(sentence.why));
         QVERIFY2(sentence.title.contains(u"nodes 1 and 2"_s), qPrintable(sentence.title));
         QVERIFY2(sentence.what.contains(u"on nodes 1 and 2); a write to the AP store"_s), qPrintable(sentence.what));
@@ -457,10 +457,10 @@ private slots:
         FollowedRun run(shared.run().thread.plan());
         run.execute({{{}, "skew 1 5s"}, {{}, "delay all<->all 500ms"}});
         run.runFor(VirtualTime::ofMs(10'000));
-        const ComparedMomentPtr moment = run.moment();
-        const ComparedSystem& store = moment->systems[1];
+        const ComparisonStatePtr state = run.buildState();
+        const ComparedSystem& store = state->systems[1];
         QVERIFY(!store.lost.empty());
-        const MetricRow line = metricRowsOf(store, *moment)[3];
+        const MetricRow line = metricRowsOf(store, *state)[3];
         QVERIFY(line.isBad);
         QCOMPARE(line.value, QString::number(store.lost.size()));
         QVERIFY2(verdictOf(store).contains(u"lost %1 acknowledged write(s)."_s.arg(store.lost.size())),
@@ -474,7 +474,7 @@ private slots:
             FollowedRun run(shared.run().thread.plan());
             run.execute({{{}, fault + " 1,2"}});
             run.runFor(VirtualTime::ofMs(4000));
-            const ComparedMomentPtr some = run.moment();
+            const ComparisonStatePtr some = run.buildState();
             for (const ComparedSystem& system : some->systems) {
                 QCOMPARE(metricRowsOf(system, *some).front().details, u"all running nodes respond"_s);
                 QVERIFY2(verdictOf(system).contains(u"was available on all running nodes"_s),
@@ -483,7 +483,7 @@ private slots:
             QVERIFY(!sentenceOf(*some, true).what.contains(u"fully available"_s));
             run.execute({{{}, fault + " 3,4,5"}});
             run.runFor(VirtualTime::ofMs(4000));
-            const ComparedMomentPtr all = run.moment();
+            const ComparisonStatePtr all = run.buildState();
             QCOMPARE(metricRowsOf(all->systems[1], *all).front().details, u"no node is running"_s);
             QVERIFY(sentenceOf(*all, true).what.contains(u"had no running nodes"_s));
         }
@@ -498,18 +498,18 @@ private slots:
             run.execute({{{}, "cut 1,2<->3,4,5"}});
             for (int ms = 0; ms < 8000; ms += 100) {
                 run.runFor(VirtualTime::ofMs(100));
-                const ComparedMomentPtr moment = run.moment();
-                for (const std::optional<QStringList>& side : moment->systems[1].values)
+                const ComparisonStatePtr state = run.buildState();
+                for (const std::optional<QStringList>& side : state->systems[1].values)
                     QVERIFY(!side || !side->isEmpty());
             }
-            const ComparedMomentPtr moment = run.moment();
-            QVERIFY2(conclusionOf(*moment).startsWith(u"CAP, partition 3 | 2 with nodes 1 and 5 down: ZAB"_s),
-                     qPrintable(conclusionOf(*moment)));
-            QCOMPARE(availabilityText(moment->systems[0].availability.back(), 5), u"no node responds"_s);
-            QCOMPARE(availabilityText(moment->systems[1].availability.back(), 5), u"all running nodes respond"_s);
+            const ComparisonStatePtr state = run.buildState();
+            QVERIFY2(conclusionOf(*state).startsWith(u"CAP, partition 3 | 2 with nodes 1 and 5 down: ZAB"_s),
+                     qPrintable(conclusionOf(*state)));
+            QCOMPARE(availabilityText(state->systems[0].availability.back(), 5), u"no node responds"_s);
+            QCOMPARE(availabilityText(state->systems[1].availability.back(), 5), u"all running nodes respond"_s);
             CompareBand band;
             band.resize(1000, 90);
-            band.showMoment(moment);
+            band.showComparison(state);
             const QImage image = band.grab().toImage();
             const Theme theme = themeOf(band.palette());
             const int x = image.width() * 2 / 5;  // late in the partition
@@ -523,8 +523,8 @@ private slots:
         FollowedRun run(shared.run().thread.plan());
         run.execute({{{}, "kill 1,2"}, {{}, "cut 1,2<->3,4,5"}});
         run.runFor(VirtualTime::ofMs(4000));
-        const ComparedMomentPtr moment = run.moment();
-        for (const ComparedSystem& system : moment->systems) {
+        const ComparisonStatePtr state = run.buildState();
+        for (const ComparedSystem& system : state->systems) {
             QCOMPARE(system.scene.sides.at(0).title, u"3 of 5: has quorum"_s);
             QCOMPARE(system.scene.sides.at(1).title, u"No node is running"_s);
             QVERIFY(!system.values.at(1));
@@ -539,11 +539,11 @@ private slots:
         const auto cutAndHeal = [&run] {
             run.execute({{{}, "cut 1,2<->3,4,5"}, {VirtualTime::ofMs(5000), "heal all"}});
             run.runFor(VirtualTime::ofMs(8000));
-            return sentenceOf(*run.moment(), true).what;
+            return sentenceOf(*run.buildState(), true).what;
         };
         QVERIFY(cutAndHeal().endsWith(u"to the partition."_s));
         const QString second = cutAndHeal();
-        const std::size_t lost = run.moment()->systems[1].metrics.cuts.back().lost;
+        const std::size_t lost = run.buildState()->systems[1].metrics.cuts.back().lost;
         QVERIFY2(second.endsWith(u"in total, %1 due to the last partition."_s.arg(lost)), qPrintable(second));
         const QString third = cutAndHeal();
         QVERIFY2(third.endsWith(u"in total, none due to the last partition."_s), qPrintable(third));
@@ -554,7 +554,7 @@ private slots:
             ComparedSystem system;
             system.metrics.whole.together.due = 1;
             system.metrics.oldReads = {1, VirtualTime{us}};
-            return metricRowsOf(system, ComparedMoment()).at(2).details.section(u"up to "_s, 1);
+            return metricRowsOf(system, ComparisonState()).at(2).details.section(u"up to "_s, 1);
         };
         QCOMPARE(details(300), u"less than 1 ms stale"_s);
         QCOMPARE(details(12'000), u"12 ms stale"_s);
@@ -569,9 +569,9 @@ private slots:
         FollowedRun run(plan);
         run.execute({{{}, "kill 1"}});
         run.runFor(VirtualTime::ofMs(6000));
-        const ComparedMomentPtr moment = run.moment();
-        const ComparedSystem& store = moment->systems[1];
-        QVERIFY(metricRowsOf(store, *moment).back().details.endsWith(u"no successful reads"_s));
+        const ComparisonStatePtr state = run.buildState();
+        const ComparedSystem& store = state->systems[1];
+        QVERIFY(metricRowsOf(store, *state).back().details.endsWith(u"no successful reads"_s));
         QCOMPARE(availabilityText(store.availability.back(), 5), u"all running nodes respond"_s);
         QCOMPARE(shortAvailabilityText(store.availability.back(), 5), u"4 of 5"_s);
         QCOMPARE(store.availability.size(), std::size_t{1});
@@ -603,31 +603,31 @@ private slots:
         plan.systems[0].syncsReads = plan.systems[1].config.eventual.rules.keepsSiblings = isOtherPair;
         FollowedRun run(plan);
         run.runFor(VirtualTime::ofMs(4000));
-        const QString before = conclusionOf(*run.moment());
+        const QString before = conclusionOf(*run.buildState());
         QVERIFY(before.endsWith(u"None has occurred yet."_s));
-        run.execute(ordersOf(static_cast<Preset>(preset), *run.moment()));
+        run.execute(ordersOf(static_cast<Preset>(preset), *run.buildState()));
         run.runFor(VirtualTime::ofMs(500));
-        QVERIFY(conclusionOf(*run.moment()).contains(u"too few requests"_s));
+        QVERIFY(conclusionOf(*run.buildState()).contains(u"too few requests"_s));
         run.runFor(VirtualTime::ofMs(8000));
-        QCOMPARE(conclusionOf(*run.moment()), expected);
+        QCOMPARE(conclusionOf(*run.buildState()), expected);
         run.execute({{{}, "heal all"}});
         for (int ms = 0; ms < 3000; ms += 100) {
-            QCOMPARE(conclusionOf(*run.moment()), expected);
+            QCOMPARE(conclusionOf(*run.buildState()), expected);
             run.runFor(VirtualTime::ofMs(100));
         }
-        QCOMPARE(conclusionOf(*run.moment(PastMoment{VirtualTime::ofMs(5000)})), before);
+        QCOMPARE(conclusionOf(*run.buildState(HistoryCursor{VirtualTime::ofMs(5000)})), before);
     }
 
     void a_side_that_refuses_shows_no_value() {
         SharedComparison shared;
         FollowedRun run(shared.run().thread.plan());
         run.runFor(VirtualTime::ofMs(4000));
-        run.execute(ordersOf(Preset::NoMajority, *run.moment()));
+        run.execute(ordersOf(Preset::NoMajority, *run.buildState()));
         int refusing = 0;
         for (int ms = 0; ms < 8000; ms += 100) {
             run.runFor(VirtualTime::ofMs(100));
-            const ComparedMomentPtr moment = run.moment();
-            const ComparedSystem& zab = moment->systems[0];
+            const ComparisonStatePtr state = run.buildState();
+            const ComparedSystem& zab = state->systems[0];
             for (std::size_t side = 0; side < zab.scene.sides.size(); ++side) {
                 if (zab.scene.sides[side].state != SideStatus::Refuses) continue;
                 ++refusing;
@@ -635,7 +635,7 @@ private slots:
             }
         }
         QVERIFY(refusing > 100);
-        const ComparedMomentPtr last = run.moment();
+        const ComparisonStatePtr last = run.buildState();
         QCOMPARE(metricRowsOf(last->systems[0], *last).front().details, u"no node responds"_s);
     }
 
@@ -662,10 +662,10 @@ private slots:
         run.runFor(VirtualTime::ofMs(8000));
         run.execute({{{}, "heal all"}});
         run.runFor(VirtualTime::ofMs(3000));
-        const ComparedMomentPtr moment = run.moment();
-        const std::vector<std::string>& siblings = moment->systems[1].metrics.siblings;
+        const ComparisonStatePtr state = run.buildState();
+        const std::vector<std::string>& siblings = state->systems[1].metrics.siblings;
         QVERIFY(siblings.size() > 1);
-        const QString details = metricRowsOf(moment->systems[1], *moment)[3].details;
+        const QString details = metricRowsOf(state->systems[1], *state)[3].details;
         QVERIFY2(details.endsWith(QString::fromStdString(siblings[0] + " | " + siblings[1])), qPrintable(details));
     }
 
@@ -677,17 +677,17 @@ private slots:
         plan.systems[1].config.eventual.rules = {2, 2};
         FollowedRun run(plan);
         run.runFor(VirtualTime::ofMs(3000));
-        QVERIFY(!run.moment()->systems[0].values[0]->isEmpty());
+        QVERIFY(!run.buildState()->systems[0].values[0]->isEmpty());
         run.execute({{{}, "cut 1,2<->3,4,5"}, {{}, "cut 3,4<->5"}});
         for (int ms = 0; ms < 4000; ms += 100) {
             run.runFor(VirtualTime::ofMs(100));
-            const ComparedMomentPtr moment = run.moment();
-            for (const std::optional<QStringList>& side : moment->systems[0].values)
+            const ComparisonStatePtr state = run.buildState();
+            for (const std::optional<QStringList>& side : state->systems[0].values)
                 QVERIFY(!side || side->isEmpty());
         }
-        const ComparedMomentPtr moment = run.moment();
-        QVERIFY(moment->systems[0].values[0] && !moment->systems[1].values[0]->isEmpty());
-        QCOMPARE(moment->systems[1].scene.nodes.front().roleText, u"Serves with peers"_s);
+        const ComparisonStatePtr state = run.buildState();
+        QVERIFY(state->systems[0].values[0] && !state->systems[1].values[0]->isEmpty());
+        QCOMPARE(state->systems[1].scene.nodes.front().roleText, u"Serves with peers"_s);
     }
 
     /// A tool tip stays open for as long as the mouse rests, and the numbers in it go on.
@@ -715,7 +715,7 @@ private slots:
         QVERIFY(b.showsCut(true));
         QVERIFY(b.passes(b.page.shown()->now + VirtualTime::ofMs(4000)));
         b.pause();
-        const ComparedMomentPtr before = b.page.shown();
+        const ComparisonStatePtr before = b.page.shown();
         auto* name = b.page.findChild<QToolButton*>(u"comparedSystem"_s);
         QMenu* menu = name->menu();
         emit menu->aboutToShow();
@@ -725,7 +725,7 @@ private slots:
         QCOMPARE(name->text(), u"ZAB"_s);  // as long as the picture is its own
         QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->systems[0].plan.syncsReads; }, TimeoutMs));
         QCOMPARE(name->text(), u"ZAB with sync"_s);
-        const ComparedMoment& after = *b.page.shown();
+        const ComparisonState& after = *b.page.shown();
         QVERIFY(after.now == before->now && after.cut() && after.cut()->since == before->cut()->since);
         QVERIFY(after.systems[0].metrics.reads.median > before->systems[0].metrics.reads.median);
         QVERIFY(metricRowsOf(after.systems[1], after) == metricRowsOf(before->systems[1], *before));
@@ -752,7 +752,7 @@ private slots:
         b.press("comparePause");
         b.page.hide();
         b.catchUp();
-        const ComparedMomentPtr hidden = b.page.comparison().newest();
+        const ComparisonStatePtr hidden = b.page.comparison().newest();
         QTest::qWait(400);
         QVERIFY(b.page.comparison().present()->now == hidden->now);
         b.page.show();

@@ -51,7 +51,7 @@ private slots:
     void a_run_that_is_still_cut_names_what_is_at_risk() {
         FollowedRun run(*compare::parsePlan(contentOf(Supplied.arg(u"one_cut_two_answers"_s)).toStdString(), "f"));
         run.runFor(VirtualTime::ofMs(12'000));
-        const ComparedMomentPtr moment = run.moment();
+        const ComparisonStatePtr moment = run.buildState();
         const QString html = reportOf(*moment);
         const QString risk =
             u"The AP store has %1 acknowledged write(s) at risk."_s.arg(moment->systems[1].metrics.atRisk);
@@ -65,13 +65,13 @@ private slots:
         std::vector<std::size_t> atRisk;
         for (const Preset preset : {Preset::LeaderWithThree, Preset::NoMajority}) {
             run.runFor(VirtualTime::ofMs(6000));
-            run.execute(ordersOf(preset, *run.moment()));
+            run.execute(ordersOf(preset, *run.buildState()));
             run.runFor(VirtualTime::ofMs(10'100));
-            atRisk.push_back(run.moment()->systems[1].metrics.atRisk);
+            atRisk.push_back(run.buildState()->systems[1].metrics.atRisk);
             run.execute({{{}, "heal all"}});
         }
         run.runFor(VirtualTime::ofMs(4000));
-        const QString html = reportOf(*run.moment());
+        const QString html = reportOf(*run.buildState());
         const QStringList sections = html.split(u"<h2>"_s);
         QCOMPARE(sections.at(1).count(u"ZAB gave up availability"_s), 2);
         QVERIFY(sections.at(2).contains(u"ZooKeeper's protocol"_s) && sections.at(2).contains(u"not linearizable"_s));
@@ -94,7 +94,7 @@ private slots:
     void its_lines_repeat_the_run() {
         FollowedRun run(*compare::parsePlan(contentOf(Supplied.arg(u"no_fault_still_a_price"_s)).toStdString(), "f"));
         run.runFor(VirtualTime::ofMs(11'995));  // between two requests
-        const QString html = reportOf(*run.moment());
+        const QString html = reportOf(*run.buildState());
         QString lines = lastIn(html, u"pre"_s);
         lines.replace(u"&lt;"_s, u"<"_s).replace(u"&gt;"_s, u">"_s).replace(u"&quot;"_s, u"\""_s);
         constexpr int PaperLetters = 125;  // a longer line is wrapped in a PDF, and then no longer a line of the format
@@ -104,14 +104,14 @@ private slots:
         QVERIFY2(plan.ok(), qPrintable(lines));
         FollowedRun again(*plan);
         again.runFor(plan->end);
-        QCOMPARE(reportOf(*again.moment()), html);
+        QCOMPARE(reportOf(*again.buildState()), html);
     }
 
     void theNameIsInsertedAsPlainText() {
         const auto plan = compare::parsePlan(
             "scenario \"{body} %3 </title><script>\\x1b\"\nsystem zab\nsystem eventual\nat 4s\n", "f");
         FollowedRun run(*plan);
-        const QString html = reportOf(*run.moment());
+        const QString html = reportOf(*run.buildState());
         QCOMPARE(lastIn(html, u"title"_s), u"{body} %3 &lt;/title&gt;&lt;script&gt;\\x1b"_s);
         QCOMPARE(html.count(u"<h1>"_s), 1);
         QVERIFY(!html.contains(u"<script"_s) && !html.contains(u'\x1b'));
@@ -123,7 +123,7 @@ private slots:
         FollowedRun run(*plan, [&slices](std::uint64_t) { return ++slices == 5; });
         run.reach(plan->end);
         QVERIFY(run.isStopped());
-        QVERIFY(run.moment()->newest == VirtualTime::ofMs(5000));
+        QVERIFY(run.buildState()->newest == VirtualTime::ofMs(5000));
     }
 
     void it_can_be_a_pdf() {

@@ -127,9 +127,9 @@ private slots:
         for (int row = 0; row < model->rowCount(); ++row)
             results << model->index(row, RequestModel::Result).data().toString();
         QVERIFY2(results.contains(u"connection loss: unknown"_s), qPrintable(results.join(u'\n')));
-        b.run.index.showMoment(then);  // in the past it waits again, and nothing later is there
+        b.run.index.seekToTime(then);  // in the past it waits again, and nothing later is there
         QCOMPARE(b.last(), u"billing | set /a | pending"_s);
-        b.run.index.showMoment(VirtualTime::ofMs(1));
+        b.run.index.seekToTime(VirtualTime::ofMs(1));
         QCOMPARE(model->rowCount(), 0);
         b.run.index.showLive();
         QCOMPARE(model->rowCount(), results.size());
@@ -178,7 +178,7 @@ private slots:
         QCOMPARE(b.run.state.selectedClient(), std::string("billing"));
         QVERIFY(!b.sessions->currentIndex().isValid());
         QVERIFY(!b.button("faultBreak").isEnabled());
-        b.run.index.showMoment(VirtualTime::ofMs(3100));
+        b.run.index.seekToTime(VirtualTime::ofMs(3100));
         QCOMPARE(b.run.state.selectedClient(), std::string("billing"));
     }
 
@@ -350,7 +350,7 @@ private slots:
     }
 
     /// There the requests stand that came before what the user looks into.
-    void in_the_past_the_shown_moment_is_in_sight_after_a_search() {
+    void cursorRowStaysVisibleAfterClearingSearch() {
         Bench b;
         b.executeCommand("client billing at 1");
         for (int i = 0; i < 60; ++i)
@@ -370,9 +370,9 @@ private slots:
         b.run.index.showRecord(seq);
         find({});
         const int last = b.requests->model()->rowCount() - 1;
-        const QModelIndex moment = b.requests->model()->index(last, 0);
-        QCOMPARE(moment.data(RequestModel::SeqRole).toULongLong(), seq);
-        QVERIFY(b.requests->viewport()->rect().intersects(b.requests->visualRect(moment)));
+        const QModelIndex cursorRow = b.requests->model()->index(last, 0);
+        QCOMPARE(cursorRow.data(RequestModel::SeqRole).toULongLong(), seq);
+        QVERIFY(b.requests->viewport()->rect().intersects(b.requests->visualRect(cursorRow)));
     }
 
     /// The list holds no text, and a search in it does not block the window.

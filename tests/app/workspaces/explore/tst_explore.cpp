@@ -181,7 +181,7 @@ private slots:
         PresentSink sink(b, b.run.index);
         const auto* status = row.findChild<QLabel*>();
         QVERIFY(status);
-        b.run.index.showMoment(VirtualTime::ofMs(1000));
+        b.run.index.seekToTime(VirtualTime::ofMs(1000));
         QVERIFY2(status->text().isEmpty(), qPrintable(status->text()));  // this sink takes commands in the past, too
         ExploreRow real(Context{b.run, sink, b.live}, b.writer);
         const auto* said = real.findChild<QLabel*>();

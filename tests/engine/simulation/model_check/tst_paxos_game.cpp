@@ -138,8 +138,8 @@ private slots:
         QVERIFY(won > 0);
     }
 
-    void theWayLeadsToTheEndFromAnyMoment_data() { addVariants(); }
-    void theWayLeadsToTheEndFromAnyMoment() {
+    void solutionWinsFromAnyPosition_data() { addVariants(); }
+    void solutionWinsFromAnyPosition() {
         QFETCH(const ProtocolVariant, variant);
         int lost = 0;  // with most mistakes a value can win so clearly that no second one can be chosen any more
         for (std::uint64_t seed = 1; seed <= 8; ++seed) {

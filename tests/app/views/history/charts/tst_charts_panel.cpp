@@ -140,11 +140,11 @@ private slots:
         QVERIFY(!f.state.cursor());
     }
 
-    void a_click_shows_that_moment_and_the_end_the_present() {
+    void clickMovesCursorAndClickAtEndGoesLive() {
         Fixture f;
         QTest::mouseClick(f.plot().viewport(), Qt::LeftButton, {}, f.at(70));
         QVERIFY(f.state.cursor().has_value());
-        QVERIFY(std::abs(double(f.state.cursor()->moment.us) / 1e6 - 70) < 0.5);
+        QVERIFY(std::abs(double(f.state.cursor()->time.us) / 1e6 - 70) < 0.5);
         QTest::mouseClick(f.plot().viewport(), Qt::LeftButton, {}, f.at(101));
         QVERIFY(!f.state.cursor());
     }

@@ -34,7 +34,7 @@ private slots:
             axis.zoom(3, 100);
             for (const std::uint64_t seq : {2u, 17u, 500u, 999u}) {
                 const double pixel = axis.pixelOf(records.at(seq));
-                QCOMPARE(axis.momentAt(pixel).us, records.at(seq).at.us);
+                QCOMPARE(axis.timeAt(pixel).us, records.at(seq).at.us);
                 QCOMPARE(axis.firstAt(pixel), seq);
                 QCOMPARE(axis.firstAt(pixel + 0.01), seq + 1);
             }
@@ -48,9 +48,9 @@ private slots:
         axis.setWidth(800);
         axis.setEnd(VirtualTime::ofMs(10'000));
         axis.scrollTo(3000);
-        const VirtualTime before = axis.momentAt(axis.left() + 250);
+        const VirtualTime before = axis.timeAt(axis.left() + 250);
         axis.zoom(2.5, 250);
-        QVERIFY(std::abs((axis.momentAt(axis.left() + 250) - before).us) <= 1000);
+        QVERIFY(std::abs((axis.timeAt(axis.left() + 250) - before).us) <= 1000);
     }
 
     void wholeRunFits() {
@@ -73,10 +73,10 @@ private slots:
         axis.setWidth(300);
         axis.fit();
         QCOMPARE(axis.firstAt(10), std::uint64_t{1});
-        QCOMPARE(axis.momentAt(10).us, 0);
+        QCOMPARE(axis.timeAt(10).us, 0);
         axis.setMode(AxisMode::Events);
         QCOMPARE(axis.firstAt(10), std::uint64_t{1});
-        QCOMPARE(axis.momentAt(10).us, 0);
+        QCOMPARE(axis.timeAt(10).us, 0);
     }
 };
 

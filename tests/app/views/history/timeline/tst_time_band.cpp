@@ -50,7 +50,7 @@ struct Bench {
         QObject::connect(&state, &ViewState::cursorChanged, &band, [this] {
             if (!state.cursor()) return index.showLive();
             if (state.cursor()->record != 0) return index.showRecord(state.cursor()->record);
-            index.showMoment(state.cursor()->moment);
+            index.seekToTime(state.cursor()->time);
         });
     }
     void pass(int millis) {
@@ -320,7 +320,7 @@ private slots:
             const double place = band.positionOf(VirtualTime{us}, end);
             QVERIFY(place >= before && place <= band.length());
             before = place;
-            const VirtualTime back = band.momentAt(place, end);
+            const VirtualTime back = band.timeAt(place, end);
             QVERIFY2(std::abs(back.us - us) <= 50, qPrintable(QString::number(back.us - us)));
         }
         for (std::size_t i = 1; i < b.stops().size(); ++i)
@@ -364,7 +364,7 @@ private slots:
         QTest::keyClick(&b.band, Qt::Key_Right);
         QVERIFY(!b.state.cursor());
         QTest::keyClick(&b.band, Qt::Key_Home);
-        QCOMPARE(b.state.cursor()->moment.us, std::int64_t{0});
+        QCOMPARE(b.state.cursor()->time.us, std::int64_t{0});
         QTest::keyClick(&b.band, Qt::Key_End);
         QVERIFY(!b.state.cursor());
         QTest::keyClick(&b.band, Qt::Key_Return);

@@ -87,13 +87,13 @@ private slots:
         const QPoint at(static_cast<int>(view().pointOf(5).x()), 8);
         QTest::mousePress(view().viewport(), Qt::LeftButton, {}, at);
         QVERIFY(m_state->cursor());
-        QVERIFY(std::abs(m_state->cursor()->moment.ms() - 200) <= 2);
+        QVERIFY(std::abs(m_state->cursor()->time.ms() - 200) <= 2);
         QTest::mouseMove(view().viewport(), QPoint(view().viewport()->width() - 2, 8));
         QVERIFY(!m_state->cursor());
         QTest::mouseRelease(view().viewport(), Qt::LeftButton, {}, at);
     }
 
-    void doubleClickAndEnterShowTheMoment() {
+    void doubleClickAndEnterMoveCursor() {
         QTest::mouseDClick(view().viewport(), Qt::LeftButton, {}, view().pointOf(7).toPoint());
         QCOMPARE(m_state->cursor(), std::optional(Cursor{VirtualTime::ofMs(400), 7}));
         m_state->selectRecord(4);
@@ -156,7 +156,7 @@ private slots:
         m_index->append(later);
         m_panel->show();
         QVERIFY(view().timeline().stretches(NodeId{3}).back().alive);
-        QCOMPARE(view().axis().momentAt(view().axis().length()).ms(), 700);
+        QCOMPARE(view().axis().timeAt(view().axis().length()).ms(), 700);
     }
 
     /// A hidden view reads no new records, but its axis by events already covers them. Painting the view in this state

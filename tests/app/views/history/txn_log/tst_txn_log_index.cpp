@@ -54,7 +54,7 @@ struct Run {
     std::uint64_t apply(int node, TxnRef t) { return add(node, trace::Applied{t, zxid(t)}); }
 
     EntryMark at(std::uint64_t seq, int node, TxnRef t) {
-        return logIndex.mark(logIndex.momentAt(seq), static_cast<std::size_t>(node - 1), t);
+        return logIndex.mark(logIndex.stateAt(seq), static_cast<std::size_t>(node - 1), t);
     }
     EntryStep step(std::uint64_t seq, int node, TxnRef t) { return at(seq, node, t).step; }
     EntryHistory info(std::uint64_t seq, int node, TxnRef t) {
@@ -67,7 +67,7 @@ struct Run {
 class TestTxnLogIndex : public QObject {
     Q_OBJECT
 private slots:
-    void everyStepIsFoundAtItsMoment() {
+    void findsEveryStepAtItsRecord() {
         Run run;
         const TxnRef t = run.create(1, 1);
         const auto proposed = run.propose(1, t);

@@ -69,7 +69,7 @@ private slots:
         QCOMPARE(reset.size(), 0);
     }
 
-    void an_earlier_moment_knows_less() {
+    void earlierCursorOmitsLaterChanges() {
         test::SmallEnsemble e;
         e.create("/a", "one");
         const trace::TxnRef then = e.head();

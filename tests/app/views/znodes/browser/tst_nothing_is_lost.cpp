@@ -357,7 +357,7 @@ private:
         TraceIndex& index = m_ensemble.run.index;
         if (!index.isLive()) return present();
         const std::int64_t now = index.now().us;
-        index.showMoment(VirtualTime{m_rng.between(now / 2, now)});
+        index.seekToTime(VirtualTime{m_rng.between(now / 2, now)});
         m_panel->refreshNow();
     }
     void present() {

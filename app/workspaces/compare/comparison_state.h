@@ -20,7 +20,7 @@ namespace qs::app {
 inline constexpr std::uint32_t ShownRegister = 0;  ///< the register whose values stand in the pictures
 
 /// A moment of the past to be looked at, and the register whose values then stand in the pictures.
-struct PastMoment {
+struct HistoryCursor {
     VirtualTime at;
     std::uint32_t key = ShownRegister;
 };
@@ -56,7 +56,7 @@ struct SystemMetrics {
     compare::OldReads oldReads;
     std::size_t atRisk = 0;  ///< 0 while there is no cut
     compare::Lost lost;
-    std::vector<CutCost> cuts;          ///< one for each cut so far, in the order of ComparedMoment::cuts
+    std::vector<CutCost> cuts;          ///< one for each cut so far, in the order of ComparisonState::cuts
     std::size_t settled = 0;            ///< writes in the place of several that stood beside each other
     std::vector<std::string> siblings;  ///< the values that the last of these took the place of
     /// Since the last fault or healing.
@@ -101,7 +101,7 @@ struct ComparedSystem {
     std::vector<compare::LostWrite> lost;  ///< up to the moment shown; Lost::withoutCrossed() of them
 };
 
-struct ComparedMoment {
+struct ComparisonState {
     VirtualTime now;                 ///< the moment that is shown
     VirtualTime newest;              ///< the moment up to which the systems have run
     bool isOver = false;             ///< the plan has come to its end
@@ -122,7 +122,7 @@ struct ComparedMoment {
     /// The distances in force.
     const compare::Distances& distance() const;
 };
-using ComparedMomentPtr = std::shared_ptr<const ComparedMoment>;
+using ComparisonStatePtr = std::shared_ptr<const ComparisonState>;
 
 /// The system at the moment that `index` shows, with its present figures. `key`: the register in the picture.
 ComparedSystem comparedSystemOf(const compare::System& system, const TraceIndex& index, VirtualTime deadline,

@@ -1,4 +1,4 @@
-#include "app/workspaces/compare/compared_moment.h"
+#include "app/workspaces/compare/comparison_state.h"
 
 #include <QCoreApplication>
 #include <algorithm>
@@ -239,22 +239,22 @@ std::vector<AvailabilitySpan> availabilitySpans(const compare::History& history,
     return out;
 }
 
-const compare::Cut* ComparedMoment::lastCut() const {
+const compare::Cut* ComparisonState::lastCut() const {
     const auto next = std::ranges::upper_bound(cuts, now, {}, &compare::Cut::since);
     return next == cuts.begin() ? nullptr : &*(next - 1);
 }
 
-const compare::Cut* ComparedMoment::cut() const {
+const compare::Cut* ComparisonState::cut() const {
     const compare::Cut* last = lastCut();
     return last && now < last->until ? last : nullptr;
 }
 
-VirtualTime ComparedMoment::nextCommand() const {
+VirtualTime ComparisonState::nextCommand() const {
     const auto next = std::ranges::upper_bound(plan.script, now, {}, &compare::TimedCommand::at);
     return next == plan.script.end() ? VirtualTime::never() : next->at;
 }
 
-const compare::Distances& ComparedMoment::distance() const {
+const compare::Distances& ComparisonState::distance() const {
     return *(std::ranges::upper_bound(distances, now, {}, &compare::Distances::since) - 1);
 }
 
