@@ -13,7 +13,7 @@ SimulatorBackendOptions simulatorOptions(const Options& options, quint16 clientP
     simulator.clientPort = clientPort;
     simulator.listen = options.listen;
     if (options.headless) simulator.whenBusy = WhenBusy::Refuse;
-    simulator.pace = Pace{options.paused, !options.headless && !options.speed, options.speed.value_or(1.0)};
+    simulator.speed = Speed{options.paused, !options.headless && !options.speed, options.speed.value_or(1.0)};
     return simulator;
 }
 

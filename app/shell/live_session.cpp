@@ -100,7 +100,7 @@ void LiveSession::end() {
 }
 
 void LiveSession::begin(const SimulatorBackendOptions& simulator) {
-    m_live.setPace(simulator.pace);
+    m_live.setSpeedSetting(simulator.speed);
     if (simulator.scenario) {
         if (!simulator.scenario->file.empty())
             m_window->files().remember(QString::fromStdString(simulator.scenario->file), simulator.repeat);
@@ -144,7 +144,8 @@ void LiveSession::openWindow() {
     connect(&m_window->frame(), &WindowFrame::opened, this, [this](const Workspace& workspace) {
         if (!workspace.showsEnsemble || m_started) return;
         start();
-        m_handle.call(&TimeControl::setPace, m_live.pace());  // the user may have chosen another one on the start page
+        m_handle.call(&TimeControl::setSpeed,
+                      m_live.speedSetting());  // the user may have chosen another one on the start page
     });
     connect(m_window.get(), &MainWindow::endAsked, this, [this] { m_handle.call(&DaemonControl::end); });
     connect(m_window.get(), &MainWindow::closed, this, [this] {
@@ -177,7 +178,7 @@ void LiveSession::connectUp() {
         m_batches.push_back(batch);
         m_nextBatch.start();
     });
-    connect(&backend, &Backend::paceChanged, this, [this](double speed, const Text& why) {
+    connect(&backend, &Backend::speedChanged, this, [this](double speed, const Text& why) {
         m_clock.setSpeed(speed, wallUs());
         Speed now = m_live.speed();
         now.inForce = speed;
@@ -236,8 +237,8 @@ void LiveSession::connectUp() {
 
 void LiveSession::connectDown() {
     const Transport& time = m_window->transport();
-    connect(&time, &Transport::paceChosen, this,
-            [this](const Pace& pace) { m_handle.call(&TimeControl::setPace, pace); });
+    connect(&time, &Transport::speedRequested, this,
+            [this](const Speed& pace) { m_handle.call(&TimeControl::setSpeed, pace); });
     connect(&time, &Transport::stepEventAsked, this, [this] { m_handle.call(&TimeControl::stepEvent); });
     connect(&time, &Transport::stepMessageAsked, this, [this] { m_handle.call(&TimeControl::stepMessage); });
     connect(&time, &Transport::goalChosen, this,
@@ -247,7 +248,7 @@ void LiveSession::connectDown() {
             [this](const QString& what) { m_handle.call(&RunRecorder::say, what); });
     if (const LessonState* lesson = m_info.lesson.get()) {
         const auto goOn = [this](void (LessonControl::*act)()) {
-            if (m_live.pace().paused) m_window->transport().setPaused(false);
+            if (m_live.speedSetting().paused) m_window->transport().setPaused(false);
             m_handle.call(act);
         };
         connect(lesson, &LessonState::goOnAsked, m_window.get(), [goOn] { goOn(&LessonControl::goOnInLesson); });
@@ -309,7 +310,7 @@ void LiveSession::takeBatch() {
     }
     m_handle.backend().acknowledge();
     m_window->feed(*batch);
-    if (m_live.pace().stopsAtSentences && !batch->records.empty())
+    if (m_live.speedSetting().stopsAtSentences && !batch->records.empty())
         m_handle.call(&TimeControl::goOnAfter, batch->records.back().seq);
     m_clock.batchArrived(batch->upTo, wallUs());
     updateDisplayTime();
@@ -319,7 +320,7 @@ void LiveSession::stopAt(quint64 record) {
     while (!m_batches.empty())
         takeBatch();
     m_window->transport().showStopped();
-    if (m_live.pace().paused && m_run.index.records().contains(record)) m_run.state.selectRecord(record);
+    if (m_live.speedSetting().paused && m_run.index.records().contains(record)) m_run.state.selectRecord(record);
     if (!std::exchange(m_repeating, false)) return;
     m_run.markSaved();
     const bool asksByItself =

@@ -16,7 +16,7 @@ SimulatorBackendOptions gameOf(const Challenge& challenge) {
     out.simulator.paxos.rules.variant = challenge.variant;
     out.simulator.paxos.backoff = Backoff::None;
     out.clientPort = 0;
-    out.pace.paused = out.pace.byHand = true;
+    out.speed.paused = out.speed.byHand = true;
     out.challenge = challenge;
     return out;
 }
@@ -38,7 +38,7 @@ World chosenWorld(const Opening& what, SimulatorBackendOptions before) {
         before.scenario = file->scenario;
         before.repeat = file->repeat;
         before.page = isLesson(file->scenario) ? file->page : 0;
-        before.pace.paused = false;  // an opened file is to be played
+        before.speed.paused = false;  // an opened file is to be played
         return before;
     }
     const auto& wanted = std::get<NewEnsemble>(what);
@@ -47,7 +47,7 @@ World chosenWorld(const Opening& what, SimulatorBackendOptions before) {
     before.repeat = false;
     before.page = 0;
     before.clientPort = wanted.clientPort;
-    before.pace.paused = wanted.paused;
+    before.speed.paused = wanted.paused;
     return before;
 }
 

@@ -68,11 +68,11 @@ QWidget* WindowPanels::makeZnodes() {
     connect(panel, &ZnodePanel::said, &m_live, &LiveStatus::noticed);
     connect(&m_live, &LiveStatus::refreshAsked, panel, &ZnodePanel::refreshNow);
     connect(&m_live, &LiveStatus::commandFinished, panel, &ZnodePanel::takeVerdict);
-    const auto followPace = [this, panel] {
-        panel->setPaused(m_live.pace().paused && m_live.capabilities().timeControl);
+    const auto updatePaused = [this, panel] {
+        panel->setPaused(m_live.speedSetting().paused && m_live.capabilities().timeControl);
     };
-    connect(&m_live, &LiveStatus::timeChanged, panel, followPace);
-    followPace();
+    connect(&m_live, &LiveStatus::timeChanged, panel, updatePaused);
+    updatePaused();
     connect(panel, &ZnodePanel::wanted, this, [this] { reveal(u"znodes"_s); });
     connect(panel, &ZnodePanel::sessionAsked, this, [this](SessionId session) {
         m_state.selectClient(m_context.run.clients.requests.nameOf(session));

@@ -70,7 +70,7 @@ signals:
     void leaderChanged(qs::NodeId leader);
     /// `speed` is in virtual seconds per real second. `why` is "paused", "slow: messages in flight" or a speed such as
     /// "2x". It is empty for a backend that runs in real time.
-    void paceChanged(double speed, const qs::Text& why);
+    void speedChanged(double speed, const qs::Text& why);
     /// `waits` is true if slow motion delays the response to an external client by more than one real second.
     void externalClientDelayed(bool waits);
     /// Emitted up to twice a second. `realTime` is the measured number of virtual seconds per real second.

@@ -33,7 +33,7 @@ BackendHandle::BackendHandle(std::unique_ptr<Backend> backend)
     : m_backend(std::move(backend)), m_takesOver(std::make_unique<TakesOver>()) {
     // The signal batchReady is left out, because Backend::sendUp() calls handOver() for each batch.
     handOverWith(*m_backend, &Backend::commandFinished, &Backend::statusReported, &Backend::endpointsChanged,
-                 &Backend::clientsChanged, &Backend::leaderChanged, &Backend::paceChanged, &Backend::rateMeasured,
+                 &Backend::clientsChanged, &Backend::leaderChanged, &Backend::speedChanged, &Backend::rateMeasured,
                  &Backend::usageMeasured, &Backend::goalReached, &Backend::runReported, &Backend::portsBusy,
                  &Backend::failed, &Backend::logged, &Backend::takenOver, &Backend::lessonMoved);
     QCoreApplication::instance()->installEventFilter(m_takesOver.get());

@@ -4,8 +4,8 @@
 
 #include <QString>
 
-#include "app/common/pace.h"
 #include "app/common/run_goal.h"
+#include "app/common/speed.h"
 #include "engine/base/bilingual_text.h"
 
 namespace qs::app {
@@ -15,16 +15,16 @@ class TimeControl {
 public:
     virtual ~TimeControl() = default;
 
-    virtual void setPace(const Pace& pace) = 0;
-    /// Reports that the UI has processed the trace up to sequence number `record`. While Pace::stopsAtSentences is set,
-    /// time stops after each record that may produce a caption until this function is called.
+    virtual void setSpeed(const Speed& speed) = 0;
+    /// Reports that the UI has processed the trace up to sequence number `record`. While Speed::stopsAtSentences is
+    /// set, time stops after each record that may produce a caption until this function is called.
     virtual void goOnAfter(quint64 record) = 0;
     /// Executes the pending requests of external clients and then the next event. Does nothing unless paused.
     virtual void stepEvent() = 0;
     /// Executes events until a node receives a message other than a heartbeat or a session opening. Does not advance
     /// time if that would take more than one virtual second. Does nothing unless paused.
     virtual void stepMessage() = 0;
-    /// Runs until the goal is met, then pauses and emits Backend::goalReached(). setPace() cancels the goal.
+    /// Runs until the goal is met, then pauses and emits Backend::goalReached(). setSpeed() cancels the goal.
     virtual void runUntil(const RunGoal& goal) = 0;
 };
 

@@ -228,7 +228,7 @@ bool DaemonBackend::take(const daemon_protocol::Message& message) {
                     for (const Asked& each : std::as_const(m_asked))
                         m_socket->write(daemon_protocol::encode(daemon_protocol::Ask{each.command}));
                 }
-                emit paceChanged(1.0, {});
+                emit speedChanged(1.0, {});
                 return true;
             },
             [this](const daemon_protocol::Trace& m) { return takeTrace(m); },

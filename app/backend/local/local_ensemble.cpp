@@ -98,7 +98,7 @@ void LocalEnsemble::start() {
     }
     m_frameTimer.start(FrameMs);
     startClients();
-    emit paceChanged(1.0, {});
+    emit speedChanged(1.0, {});
     m_servers.announceEndpoints();
 }
 

@@ -4,7 +4,7 @@
 #include <chrono>
 #include <utility>
 
-#include "app/common/calm.h"
+#include "app/common/slow_motion.h"
 #include "engine/base/phrases.h"
 
 namespace qs::app {
@@ -36,7 +36,7 @@ const sim::SimulatorConfig& configOf(const SimulatorBackendOptions& options) {
 
 SimulatorBackend::SimulatorBackend(const SimulatorBackendOptions& options)
     : m_options(options), m_clock(configOf(options)) {
-    m_clock.setPace(options.pace);
+    m_clock.setSpeed(options.speed);
 }
 
 template <class Work>
@@ -61,16 +61,16 @@ void SimulatorBackend::start() {
         createRun();
         if (!openPorts()) return;
         const bool isDemo = m_options.scenario && !m_options.repeat && m_options.page == 0;
-        if (isDemo && m_clock.pace() == Pace{}) {
+        if (isDemo && m_clock.speed() == Speed{}) {
             m_run->passFirstElection();
             propagate();
         }
         m_timer = std::make_unique<QTimer>();
         m_timer->setTimerType(Qt::PreciseTimer);
         connect(m_timer.get(), &QTimer::timeout, this, &SimulatorBackend::tick);
-        m_timer->start(m_clock.pace().paused ? PausedTickMs : TickMs);
+        m_timer->start(m_clock.speed().paused ? PausedTickMs : TickMs);
         m_wall.start();
-        m_reporter->reportPace(m_clock.report(0));
+        m_reporter->reportSpeed(m_clock.report(0));
         flush();
         m_reporter->reportLesson();
     } catch (const CheckFailed& failure) {
@@ -84,7 +84,7 @@ void SimulatorBackend::createRun() {
         if (m_options.repeat) {
             m_run->limitReplay();
             m_goal = RunGoal{RunGoal::What::ScenarioEnd};
-            m_clock.setPace(Pace{false, true, m_options.pace.speed});
+            m_clock.setSpeed(Speed{false, true, m_options.speed.speed});
         }
         if (m_options.page > 0) m_run->teach(m_options.page);
     } else {
@@ -199,18 +199,18 @@ void SimulatorBackend::say(const QString& sentence) {
     });
 }
 
-void SimulatorBackend::setPace(const Pace& pace) {
+void SimulatorBackend::setSpeed(const Speed& speed) {
     guarded([&] {
         if (!replaying()) m_goal.reset();
         pump();
         m_run->waitForReaders(false);  // A user who changes the pace does not want to wait for a caption.
-        if (!m_goal) m_clock.setPace(pace);
+        if (!m_goal) m_clock.setSpeed(speed);
         m_unread = 0;
         m_loggedWaiting = 0;
         settle();
-        if (m_clock.pace().paused) flush();  // The UI must show everything up to the pause.
-        m_timer->start(m_clock.pace().paused ? PausedTickMs : TickMs);
-        m_reporter->reportPace(m_clock.report(0));
+        if (m_clock.speed().paused) flush();  // The UI must show everything up to the pause.
+        m_timer->start(m_clock.speed().paused ? PausedTickMs : TickMs);
+        m_reporter->reportSpeed(m_clock.report(0));
     });
 }
 
@@ -244,7 +244,7 @@ void SimulatorBackend::stepMessage() {
 }
 
 void SimulatorBackend::stepWhilePaused(const std::function<void()>& step) {
-    if (!m_clock.pace().paused) return;
+    if (!m_clock.speed().paused) return;
     guarded([&] {
         collect();
         serveRequests(timeSlice());
@@ -266,11 +266,11 @@ void SimulatorBackend::runUntil(const RunGoal& goal) {
         }
         collect();
         m_goal = goal;
-        Pace pace = m_clock.pace();
-        pace.paused = false;
-        m_clock.setPace(pace);
+        Speed speed = m_clock.speed();
+        speed.paused = false;
+        m_clock.setSpeed(speed);
         m_timer->start(TickMs);
-        m_reporter->reportPace(m_clock.report(0));
+        m_reporter->reportSpeed(m_clock.report(0));
     });
 }
 
@@ -282,17 +282,17 @@ void SimulatorBackend::tick() {
         if (consumerBehind()) return;
         collect();
         const trace::Batch& pending = m_reporter->pending();
-        const Pace& pace = m_clock.pace();
+        const Speed& speed = m_clock.speed();
         const bool animated = m_clock.speed() != 0 && m_clock.speed() < 1;
         const bool quiet = !simulator().activity().any() && !animated && pending.sayings.empty() &&
                            std::ranges::all_of(pending.records, slow_motion::isRoutine);
         const int interval = quiet && !m_goal ? QuietTickMs : TickMs;
-        if (!pace.paused && m_timer->interval() != interval) m_timer->setInterval(interval);
+        if (!speed.paused && m_timer->interval() != interval) m_timer->setInterval(interval);
         if (now - m_lastPublishUs < (quiet ? QuietFrameUs : FrameUs) && pending.records.size() < LargeBatchRecords)
             return;
-        m_reporter->reportPace(m_clock.report(now - std::exchange(m_lastPublishUs, now)));
+        m_reporter->reportSpeed(m_clock.report(now - std::exchange(m_lastPublishUs, now)));
         m_reporter->reportRate(now);
-        const bool slowMotion = !pace.paused && (pace.automatic || pace.speed < 1);
+        const bool slowMotion = !speed.paused && (speed.automatic || speed.speed < 1);
         m_reporter->reportClientWait(slowMotion, m_gateway->longestWaitMs(), now);
         m_reporter->publish();
     });
@@ -300,8 +300,8 @@ void SimulatorBackend::tick() {
 
 void SimulatorBackend::onRequestsPending() {
     if (m_pumping) return;
-    if (!m_clock.pace().paused) return guarded([this] { pump(); });
-    if (m_clock.pace().byHand) {
+    if (!m_clock.speed().paused) return guarded([this] { pump(); });
+    if (m_clock.speed().byHand) {
         return guarded([this] {
             serveRequests(QDeadlineTimer(QDeadlineTimer::Forever));
             propagate();
@@ -317,10 +317,10 @@ void SimulatorBackend::onRequestsPending() {
 void SimulatorBackend::pump() {
     const qint64 now = wallUs();
     const qint64 passed = now - std::exchange(m_lastPumpUs, now);
-    const Pace& pace = m_clock.pace();
-    if (pace.paused || m_unread != 0 || consumerBehind()) return m_clock.drop();
+    const Speed& speed = m_clock.speed();
+    if (speed.paused || m_unread != 0 || consumerBehind()) return m_clock.drop();
     m_pumping = true;
-    m_run->waitForReaders((pace.automatic || pace.stopsAtSentences) && !m_goal);
+    m_run->waitForReaders((speed.automatic || speed.stopsAtSentences) && !m_goal);
     m_clock.grant(passed);
     const QDeadlineTimer deadline = timeSlice();
     bool hasMore = true;
@@ -331,7 +331,7 @@ void SimulatorBackend::pump() {
     // requests wait for the next call.
     constexpr int MaxRounds = 8;
     for (int round = 0; round < MaxRounds; ++round) {
-        if (pace.paused || m_unread != 0 || replaying() || m_gateway->waiting() == 0) break;
+        if (speed.paused || m_unread != 0 || replaying() || m_gateway->waiting() == 0) break;
         serveRequests(deadline);
         propagate();
     }
@@ -344,7 +344,7 @@ bool SimulatorBackend::advanceOnce(const QDeadlineTimer& deadline) {
         m_clock.drop();
         return false;
     }
-    const Pace& pace = m_clock.pace();
+    const Speed& speed = m_clock.speed();
     const VirtualTime now = simulator().now();
     m_clock.follow(simulator().activity(), now);
     const bool fullSpeed = m_goal && m_goal->flatOut;
@@ -354,10 +354,10 @@ bool SimulatorBackend::advanceOnce(const QDeadlineTimer& deadline) {
     if (m_goal && m_goal->what == RunGoal::What::Time) until = std::min(until, m_goal->time);
     const auto next = m_run->nextAt();
     // Slow motion advances from event to event, because each event can change the speed.
-    const bool slowMotion = pace.automatic && !fullSpeed;
+    const bool slowMotion = speed.automatic && !fullSpeed;
     if (slowMotion) until = std::min(until, next.value_or(until));
     until = std::max(until, now);
-    const bool mayStopAtEvent = m_goal ? m_goal->what != RunGoal::What::Time : pace.stopsAtSentences;
+    const bool mayStopAtEvent = m_goal ? m_goal->what != RunGoal::What::Time : speed.stopsAtSentences;
     if (mayStopAtEvent && next && *next <= until) {
         m_run->step();
     } else {
@@ -366,12 +366,12 @@ bool SimulatorBackend::advanceOnce(const QDeadlineTimer& deadline) {
     m_clock.spend(simulator().now() - now);
     propagate();
     if (slowMotion && simulator().activity().any()) collect();  // The clock must see a commit immediately.
-    if (!pace.paused && !replaying() && m_gateway->nextPing() <= simulator().now()) {
+    if (!speed.paused && !replaying() && m_gateway->nextPing() <= simulator().now()) {
         m_gateway->tick(simulator().now());
         serveRequests(deadline);
         propagate();
     }
-    return !pace.paused && m_unread == 0;
+    return !speed.paused && m_unread == 0;
 }
 
 void SimulatorBackend::workUntil(VirtualTime until, const QDeadlineTimer& deadline) {
@@ -401,7 +401,7 @@ bool SimulatorBackend::waitsForReader() {
 }
 
 void SimulatorBackend::settle() {
-    if (!m_clock.pace().byHand || replaying()) return;
+    if (!m_clock.speed().byHand || replaying()) return;
     workUntil(simulator().now(), timeSlice());
     propagate();
     if (m_run->settle()) propagate();
@@ -412,7 +412,7 @@ void SimulatorBackend::propagate() {
     m_bridge->updateGateway();
     m_reporter->reportChanges();
     if (m_goal) return checkGoal();
-    if (!m_clock.pace().stopsAtSentences || m_clock.pace().paused) return;
+    if (!m_clock.speed().stopsAtSentences || m_clock.speed().paused) return;
     // Time stops until the UI has seen records that may produce a caption, so that the UI can pause there.
     const auto records = collect().records;
     if (std::ranges::all_of(records, slow_motion::isRoutine)) return;
@@ -442,13 +442,13 @@ void SimulatorBackend::checkGoal() {
 }
 
 void SimulatorBackend::stopAtGoal(quint64 record) {
-    Pace pace = m_clock.pace();
-    pace.paused = true;
-    pace.byHand = replaying() && m_options.pace.byHand;
+    Speed speed = m_clock.speed();
+    speed.paused = true;
+    speed.byHand = replaying() && m_options.speed.byHand;
     m_goal.reset();
-    m_clock.setPace(pace);
+    m_clock.setSpeed(speed);
     m_timer->start(PausedTickMs);
-    m_reporter->reportPace(m_clock.report(0));
+    m_reporter->reportSpeed(m_clock.report(0));
     flush();
     emit goalReached(record);
 }

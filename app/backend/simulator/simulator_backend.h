@@ -31,7 +31,7 @@ struct SimulatorBackendOptions {
     WhenBusy whenBusy = WhenBusy::NextBlock;
     /// The pace at the start. A saved run is repeated at full speed, and then stands; its speed and byHand count from
     /// there on.
-    Pace pace;
+    Speed speed;
     Challenge challenge = {};  ///< game that the user plays with the ensemble, of which the Lab knows nothing
 };
 
@@ -52,7 +52,7 @@ public:
     void execute(const command::Command& command, trace::CommandSource source) override;
     void reportStatus() override;
 
-    void setPace(const Pace& pace) override;
+    void setSpeed(const Speed& speed) override;
     void goOnAfter(quint64 record) override;
     void stepEvent() override;
     void stepMessage() override;

@@ -3,21 +3,21 @@
 #include <algorithm>
 #include <cmath>
 
-#include "app/common/calm.h"
+#include "app/common/slow_motion.h"
 #include "engine/base/phrases.h"
 #include "engine/simulation/simulator/client_network.h"
 
 namespace qs::app {
 
-void SimulatorClock::setPace(const Pace& pace) {
-    m_pace = pace;
+void SimulatorClock::setSpeed(const Speed& speed) {
+    m_speed = speed;
     m_debtUs = 0;
     m_standsUs = m_apartUs = 0;
-    m_calmUs = CalmUs;
+    m_idleUs = IdleDelayUs;
     follow(m_activity, m_changedAt);
 }
 
-double SimulatorClock::calmSpeed() const {
+double SimulatorClock::slowMotionSpeed() const {
     static constexpr double MinSpeed = 1e-5;  // in a Lab without latency, time must not stand
     const auto within = [](VirtualTime latency, double wallUs) {
         return std::clamp(static_cast<double>(latency.us) / wallUs, MinSpeed, 1.0);
@@ -40,20 +40,20 @@ double SimulatorClock::calmSpeed() const {
 void SimulatorClock::follow(const sim::Activity& activity, VirtualTime now) {
     if (activity.changes != m_activity.changes || activity.kind != m_activity.kind) m_changedAt = now;
     m_activity = activity;
-    if (m_pace.paused) {
+    if (m_speed.paused) {
         m_speed = 0;
-    } else if (!m_pace.automatic) {
-        m_speed = m_pace.speed;
+    } else if (!m_speed.automatic) {
+        m_speed = m_speed.speed;
     } else {
         // A message takes at most 1.2 times the mean latency, unless a fault delays it.
         const double usual = 1.2 * static_cast<double>(std::max<std::int64_t>(m_latency.us, 1));
         const double late = static_cast<double>((now - m_changedAt).us) / usual;
-        m_speed = std::min(1.0, calmSpeed() * std::max(1.0, late));
+        m_speed = std::min(1.0, slowMotionSpeed() * std::max(1.0, late));
     }
 }
 
 void SimulatorClock::see(std::span<const trace::Record> news) {
-    if (m_pace.paused || !m_pace.automatic || m_apartUs > 0) return;
+    if (m_speed.paused || !m_speed.automatic || m_apartUs > 0) return;
     // The opening of a session is no activity, so that time does not stand at its commit.
     const bool isWriting = m_activity.kind == sim::Activity::Kind::Writing;
     const auto isEarly = [this](const trace::Record& r) { return slow_motion::isEarlyCommit(r, m_voters); };
@@ -91,12 +91,12 @@ qint64 SimulatorClock::readingUs(const BilingualText& text) {
 }
 
 SimulatorClock::Report SimulatorClock::report(qint64 wallUs) {
-    if (m_pace.paused) return {0, say<Phrase::Paused>()};
+    if (m_speed.paused) return {0, say<Phrase::Paused>()};
     if (m_stands) return {0, say<Phrase::WaitsForReading>()};
-    if (!m_pace.automatic) return {m_pace.speed, QString::number(m_pace.speed).toStdString() + "x"};
-    if (m_activity.any()) m_slow = calmSpeed();
-    m_calmUs = m_activity.any() ? 0 : std::min(m_calmUs + wallUs, CalmUs);
-    if (m_calmUs < CalmUs) return {m_slow, say<Phrase::SlowForMessages>()};
+    if (!m_speed.automatic) return {m_speed.speed, QString::number(m_speed.speed).toStdString() + "x"};
+    if (m_activity.any()) m_slow = slowMotionSpeed();
+    m_idleUs = m_activity.any() ? 0 : std::min(m_idleUs + wallUs, IdleDelayUs);
+    if (m_idleUs < IdleDelayUs) return {m_slow, say<Phrase::SlowForMessages>()};
     return {1.0, "1x"};
 }
 

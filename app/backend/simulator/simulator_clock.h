@@ -22,7 +22,7 @@ namespace qs::app {
 class SimulatorClock {
 public:
     /// Wall time that a request of a client or its answer, or a sync of a disk, takes at the calm pace, while no
-    /// message is under way. The times of messages are in calm.h.
+    /// message is under way. The times of messages are in slow_motion.h.
     static constexpr double ClientUs = 500'000;
     static constexpr double DiskUs = 250'000;
     /// Least wall time between two events at which time stands, so that a busy ensemble does not stand at each.
@@ -31,15 +31,15 @@ public:
     static constexpr qint64 MaxDebtUs = 50'000;
     /// At the calm pace, report() says "1x" only after nothing was under way for this much wall time, so that its text
     /// does not flicker.
-    static constexpr qint64 CalmUs = 150'000;
+    static constexpr qint64 IdleDelayUs = 150'000;
 
     explicit SimulatorClock(const sim::SimulatorConfig& simulator = {})
         : m_latency(simulator.latency),
           m_fsync(simulator.fsync),
           m_voters(simulator.protocol == Protocol::Zab ? simulator.voters : 0) {}
 
-    void setPace(const Pace& pace);
-    const Pace& pace() const { return m_pace; }
+    void setSpeed(const Speed& speed);
+    const Speed& speed() const { return m_speed; }
     /// Sets the speed by what is under way at `now`. To be called before reach().
     void follow(const sim::Activity& activity, VirtualTime now);
     /// Virtual time per wall time; 0 while paused.
@@ -73,21 +73,21 @@ public:
 
 private:
     /// The calm speed for messages that take their usual time.
-    double calmSpeed() const;
+    double slowMotionSpeed() const;
 
     VirtualTime m_latency;  ///< mean travel time of a message between replicas
     VirtualTime m_fsync;    ///< mean time of a sync
     int m_voters;           ///< number of voters of ZAB; 0: another protocol
-    Pace m_pace;
+    Speed m_speed;
     double m_speed = 1;
     sim::Activity m_activity;
-    VirtualTime m_changedAt;   ///< virtual time at which m_activity changed last
-    double m_debtUs = 0;       ///< granted wall time not spent yet
-    qint64 m_standsUs = 0;     ///< wall time for which time still stands at an event
-    qint64 m_apartUs = 0;      ///< wall time until it may stand at another event
-    qint64 m_calmUs = CalmUs;  ///< wall time since anything was under way, at most CalmUs
-    double m_slow = 1;         ///< speed while something was under way last
-    bool m_stands = false;     ///< time stands for a reader
+    VirtualTime m_changedAt;        ///< virtual time at which m_activity changed last
+    double m_debtUs = 0;            ///< granted wall time not spent yet
+    qint64 m_standsUs = 0;          ///< wall time for which time still stands at an event
+    qint64 m_apartUs = 0;           ///< wall time until it may stand at another event
+    qint64 m_idleUs = IdleDelayUs;  ///< wall time since anything was under way, at most IdleDelayUs
+    double m_slow = 1;              ///< speed while something was under way last
+    bool m_stands = false;          ///< time stands for a reader
 };
 
 }  // namespace qs::app

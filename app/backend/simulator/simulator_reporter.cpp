@@ -57,10 +57,10 @@ void SimulatorReporter::reportLesson() {
     emit m_backend.lessonMoved(m_lesson);
 }
 
-void SimulatorReporter::reportPace(const SimulatorClock::Report& pace) {
-    if (m_pace == pace) return;
-    m_pace = pace;
-    emit m_backend.paceChanged(pace.speed, pace.why);
+void SimulatorReporter::reportSpeed(const SimulatorClock::Report& speed) {
+    if (m_speed == speed) return;
+    m_speed = speed;
+    emit m_backend.speedChanged(speed.speed, speed.why);
 }
 
 void SimulatorReporter::reportRate(qint64 nowUs) {

@@ -36,7 +36,7 @@ public:
     /// Reports responses to simulated clients, the progress of the lesson and a change of leader.
     void reportChanges();
     void reportLesson();
-    void reportPace(const SimulatorClock::Report& pace);
+    void reportSpeed(const SimulatorClock::Report& speed);
     void reportRate(qint64 nowUs);
     /// Reports whether slow motion is delaying an external client. `longestWaitMs` is the age of the oldest request.
     void reportClientWait(bool slowMotion, qint64 longestWaitMs, qint64 nowUs);
@@ -55,7 +55,7 @@ private:
     bool m_resultReported = false;
     LessonPosition m_lesson;
     NodeId m_leader;
-    std::optional<SimulatorClock::Report> m_pace;
+    std::optional<SimulatorClock::Report> m_speed;
     bool m_clientWaits = false;
     qint64 m_lastLongWaitUs = 0;  ///< when a request was last overdue, or 0
     // The current measurement of the rate: its start in real and virtual time, and the records since.

@@ -6,8 +6,8 @@
 
 namespace qs::app {
 
-void LiveStatus::setPace(const Pace& pace) {
-    if (std::exchange(m_pace, pace) != pace) emit timeChanged();
+void LiveStatus::setSpeedSetting(const Speed& speedSetting) {
+    if (std::exchange(m_speedSetting, speedSetting) != speedSetting) emit timeChanged();
 }
 
 void LiveStatus::setSpeed(const Speed& speed) {

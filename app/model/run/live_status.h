@@ -9,7 +9,7 @@
 #include "app/common/capabilities.h"
 #include "app/common/challenge.h"
 #include "app/common/clients.h"
-#include "app/common/pace.h"
+#include "app/common/speed.h"
 #include "app/common/theme_colors.h"
 #include "app/common/usage.h"
 #include "engine/base/text.h"
@@ -40,7 +40,7 @@ public:
 
     using QObject::QObject;
 
-    const Pace& pace() const { return m_pace; }
+    const Speed& speedSetting() const { return m_speedSetting; }
     const Speed& speed() const { return m_speed; }
     const Capabilities& capabilities() const { return m_capabilities; }
     bool isRecording() const { return m_recording; }
@@ -63,7 +63,7 @@ public:
     /// Number of lines told so far, those included that lines() has dropped.
     quint64 linesTold() const { return m_told; }
 
-    void setPace(const Pace& pace);
+    void setSpeedSetting(const Speed& speedSetting);
     void setSpeed(const Speed& speed);
     void setCapabilities(const Capabilities& capabilities);
     void setRecording(bool on);
@@ -110,7 +110,7 @@ signals:
     void refreshAsked();
 
 private:
-    Pace m_pace;
+    Speed m_speedSetting;
     Speed m_speed;
     Capabilities m_capabilities = SimulatorCapabilities;
     bool m_recording = false;

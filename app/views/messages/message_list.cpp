@@ -87,7 +87,7 @@ private:
 
     /// With manual delivery, the next message is highlighted unless a hint proposes another step.
     bool isHighlighted(const InboxItem& item, bool isChosen) const {
-        if (!m_context.live.pace().byHand || !m_context.live.hintedStep().isEmpty()) return isChosen;
+        if (!m_context.live.speedSetting().byHand || !m_context.live.hintedStep().isEmpty()) return isChosen;
         const FlightView* next = nextByHand(m_context.run.index.shown(), m_context.run.state.selectedRecord());
         return next && next->sent == item.sent;
     }

@@ -94,7 +94,7 @@ void NodeInbox::onCurrentChanged(const QModelIndex& index) {
 }
 
 void NodeInbox::refreshControls() {
-    const bool byHand = m_live.pace().byHand;
+    const bool byHand = m_live.speedSetting().byHand;
     m_byHand->setChecked(byHand);
     m_byHand->setEnabled(m_live.capabilities().timeControl);
     m_hint->setText(byHand ? tr("Time is paused and no timers fire. Select a message to deliver only that message.")

@@ -29,7 +29,7 @@ PaxosInbox::PaxosInbox(const Context& context, QWidget* parent)
 }
 
 void PaxosInbox::refreshControls() {
-    const bool byHand = m_live.pace().byHand;
+    const bool byHand = m_live.speedSetting().byHand;
     m_byHand->setChecked(byHand);
     // A challenge uses manual delivery, so it needs the switch only to turn manual delivery back on.
     m_byHand->setVisible(!m_isPlayed && !(m_hasPart && byHand));

@@ -16,15 +16,15 @@ Luck::Luck(Transport& transport, CommandSink& sink, const TraceIndex& index, Liv
     connect(&transport, &Transport::goalChosen, this, [this](const RunGoal& goal) { m_underWay = goal == m_goal; });
     connect(&transport, &Transport::goalMet, this, [this] {
         if (!std::exchange(m_goOn, false)) return;
-        Pace on = m_transport.pace();
+        Speed on = m_transport.pace();
         on.paused = false;
         m_transport.choose(on);
     });
     // A change of pace cancels the goal, so it is set again. The call is queued, as the new pace must take effect
     // first.
     connect(
-        &transport, &Transport::paceChosen, this,
-        [this](const Pace& pace) {
+        &transport, &Transport::speedRequested, this,
+        [this](const Speed& pace) {
             if (pending() && !pace.paused) m_transport.runUntil(m_goal);
         },
         Qt::QueuedConnection);

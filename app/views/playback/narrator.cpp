@@ -5,7 +5,7 @@
 #include <QKeyEvent>
 #include <algorithm>
 
-#include "app/common/calm.h"
+#include "app/common/slow_motion.h"
 #include "app/model/history/caption_causes.h"
 #include "app/model/store/command_sink.h"
 #include "app/model/store/text.h"
@@ -45,7 +45,7 @@ Narrator::Narrator(const Context& context, QObject* parent)
                            &Narrator::goForward)),
       m_why(makeAction(tr("&Why? Go to cause"), tr("Why?"), QKeySequence(u"Ctrl+Left"_s), &Narrator::goToCause)),
       m_present(makeAction(tr("&Go to live"), tr("Go to live"), QKeySequence(u"Ctrl+End"_s), &Narrator::goToPresent)),
-      m_wasPaused(context.live.pace().paused) {
+      m_wasPaused(context.live.speedSetting().paused) {
     m_back->setIcon(lineIcon(Icon::Back));
     m_forward->setIcon(lineIcon(Icon::Forward));
     m_why->setIcon(lineIcon(Icon::Cause));
@@ -95,7 +95,8 @@ void Narrator::refreshInTime() {
     const quint64 seq = m_index.shown().seq();
     const Caption* caption = m_index.captions().at(seq);
     const bool isUrgent = m_index.captions().saying(seq) || (caption && slow_motion::isTakenOver(caption->record));
-    const qint64 left = m_said.isValid() && !isUrgent && !m_live.pace().paused ? m_readingMs - m_said.elapsed() : 0;
+    const qint64 left =
+        m_said.isValid() && !isUrgent && !m_live.speedSetting().paused ? m_readingMs - m_said.elapsed() : 0;
     if (left > 0) return m_timer.start(static_cast<int>(std::min<qint64>(left, CaptionRefreshMs)));
     refreshNow();
 }
@@ -234,7 +235,7 @@ void Narrator::dropOlderNotice() {
 
 /// A notice ends when the user pauses or continues, having read it.
 void Narrator::dropWithPause() {
-    const bool paused = m_live.pace().paused;
+    const bool paused = m_live.speedSetting().paused;
     if (std::exchange(m_wasPaused, paused) != paused) dropNotice();
 }
 

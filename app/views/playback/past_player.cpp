@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/common/calm.h"
+#include "app/common/slow_motion.h"
 
 namespace qs::app {
 
@@ -45,7 +45,7 @@ quint64 PastPlayer::newsAfter(quint64 seq) const {
 }
 
 double PastPlayer::speed(quint64 news, VirtualTime next) {
-    const Pace& pace = m_live.pace();
+    const Speed& pace = m_live.speedSetting();
     if (!pace.automatic) return pace.speed;
     const double wanted = m_index.leader() ? slow_motion::WriteUs : slow_motion::ElectionUs;
     double shortest = 0;
@@ -76,7 +76,7 @@ void PastPlayer::goOn(qint64 wallUs) {
     const VirtualTime until = std::min(reached, next);  // the speed may change there
     m_leftUs = std::max(0.0, m_leftUs - static_cast<double>((until - now).us) / factor);
     const std::optional<Cursor> sentence = m_index.captions().after(seq);
-    if (m_live.pace().stopsAtSentences && sentence && sentence->time <= until) {
+    if (m_live.speedSetting().stopsAtSentences && sentence && sentence->time <= until) {
         m_state.setCursor(*sentence);
         return stop();
     }
@@ -86,7 +86,7 @@ void PastPlayer::goOn(qint64 wallUs) {
     }
     m_state.setCursor(Cursor{until, 0});
     const bool isZab = m_index.setting().protocol == Protocol::Zab;
-    for (quint64 i = seq + 1; m_live.pace().automatic && i <= m_index.shown().seq(); ++i) {
+    for (quint64 i = seq + 1; m_live.speedSetting().automatic && i <= m_index.shown().seq(); ++i) {
         const trace::Record& r = m_index.records().at(i);
         if (slow_motion::isTakenOver(r)) m_standsUs = slow_motion::TakenOverUs;
         const auto* committed = trace::as<trace::Committed>(r);

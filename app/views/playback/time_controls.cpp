@@ -19,7 +19,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int StepWidth = 88;
-constexpr int PaceWidth = 100;  ///< the widest pace has an arrow beside it
+constexpr int SpeedWidth = 100;  ///< the widest pace has an arrow beside it
 
 }  // namespace
 
@@ -28,17 +28,17 @@ TimeControls::TimeControls(const TraceIndex& index, const LiveStatus& live, cons
       m_index(index),
       m_live(live),
       m_step(addButton(u"timeStep"_s, transport.stepAction(), 1)),
-      m_pace(new QToolButton(this)),
-      m_paces(transport.paceMenu()) {
-    m_pace->setObjectName(u"timePace"_s);
-    m_pace->setAutoRaise(true);
-    m_pace->setPopupMode(QToolButton::InstantPopup);
-    m_pace->setMenu(transport.paceMenu());
-    m_pace->setFocusPolicy(Qt::TabFocus);
-    m_grid->addWidget(m_pace, 1, 1);
+      m_speedButton(new QToolButton(this)),
+      m_paces(transport.speedMenu()) {
+    m_speedButton->setObjectName(u"timePace"_s);
+    m_speedButton->setAutoRaise(true);
+    m_speedButton->setPopupMode(QToolButton::InstantPopup);
+    m_speedButton->setMenu(transport.speedMenu());
+    m_speedButton->setFocusPolicy(Qt::TabFocus);
+    m_grid->addWidget(m_speedButton, 1, 1);
     TimeControls::updateSizes();
-    connect(&m_live, &LiveStatus::timeChanged, this, &TimeControls::refreshPace);
-    connect(m_pace, &QToolButton::clicked, transport.realTimeAction(), &QAction::trigger);
+    connect(&m_live, &LiveStatus::timeChanged, this, &TimeControls::refreshSpeed);
+    connect(m_speedButton, &QToolButton::clicked, transport.realTimeAction(), &QAction::trigger);
     m_second.setSingleShot(true);
     m_second.setInterval(1000);
     connect(&m_second, &QTimer::timeout, this, [this] {
@@ -47,23 +47,23 @@ TimeControls::TimeControls(const TraceIndex& index, const LiveStatus& live, cons
     connect(&m_index, &TraceIndex::updated, this, &TimeControls::refreshTimeSoon);
     connect(&m_live, &LiveStatus::refreshAsked, this, &TimeControls::refreshTime);
     connect(&m_index, &TraceIndex::cursorChanged, this, &TimeControls::refreshTime);
-    refreshPace();
+    refreshSpeed();
 }
 
 void TimeControls::updateSizes() {
     PlaybackControls::updateSizes();
     m_step->setFixedWidth(scaled(StepWidth));
-    m_pace->setFixedWidth(scaled(PaceWidth));
+    m_speedButton->setFixedWidth(scaled(SpeedWidth));
 }
 
-void TimeControls::refreshPace() {
+void TimeControls::refreshSpeed() {
     const Speed& speed = m_live.speed();
     const bool waits = m_live.isExternalClientWaiting();
-    m_pace->setText(!m_live.capabilities().timeControl ? tr("real time")
-                    : waits                            ? tr("use real time")
-                                                       : paceText(m_live.pace()));
+    m_speedButton->setText(!m_live.capabilities().timeControl ? tr("real time")
+                           : waits                            ? tr("use real time")
+                                                              : speedLabel(m_live.speedSetting()));
     offerRealTime(waits);
-    m_pace->setEnabled(m_live.capabilities().timeControl);
+    m_speedButton->setEnabled(m_live.capabilities().timeControl);
     QStringList tip;
     if (waits) tip << tr("An external client is waiting for a response. Click to switch to real time.");
     if (m_live.capabilities().timeControl) {
@@ -71,22 +71,22 @@ void TimeControls::refreshPace() {
         tip << (speed.why.phrase == Phrase{} ? now : tr("%1, %2").arg(now, inWindowLanguage(speed.why)));
     }
     if (speed.inForce > 0) tip << tr("%1 events/s").arg(QLocale().toString(std::llround(speed.records)));
-    m_pace->setToolTip(tip.join(u'\n'));
+    m_speedButton->setToolTip(tip.join(u'\n'));
     refreshTime();
 }
 
 /// The menu then opens from the menu of the ensemble alone.
 void TimeControls::offerRealTime(bool offered) {
-    if (offered == (m_pace->menu() == nullptr)) return;
-    m_pace->setMenu(offered ? nullptr : m_paces);
+    if (offered == (m_speedButton->menu() == nullptr)) return;
+    m_speedButton->setMenu(offered ? nullptr : m_paces);
     QPalette colours;
     if (offered) colours.setColor(QPalette::ButtonText, colours.color(QPalette::Link));
-    m_pace->setPalette(colours);
+    m_speedButton->setPalette(colours);
 }
 
 void TimeControls::refreshTimeSoon() {
     m_isOld = true;
-    if (m_live.pace().paused) return refreshTime();
+    if (m_live.speedSetting().paused) return refreshTime();
     if (m_second.isActive()) return;
     refreshTime();
     m_second.start();
@@ -94,7 +94,7 @@ void TimeControls::refreshTimeSoon() {
 
 /// Shows tenths while time runs, because more could not be read, and thousandths while it stands.
 void TimeControls::refreshTime() {
-    const bool stands = m_live.pace().paused || !m_index.isLive();
+    const bool stands = m_live.speedSetting().paused || !m_index.isLive();
     m_isOld = false;
     showTime(m_index.now().us, stands ? 3 : 1);
     clock().setToolTip(m_live.capabilities().timeControl ? tr("Virtual time of the ensemble")

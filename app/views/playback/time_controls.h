@@ -23,7 +23,7 @@ protected:
     void updateSizes() override;
 
 private:
-    void refreshPace();
+    void refreshSpeed();
     void refreshTime();
     void refreshTimeSoon();
     void offerRealTime(bool offered);
@@ -31,7 +31,7 @@ private:
     const TraceIndex& m_index;
     const LiveStatus& m_live;
     QPushButton* m_step;
-    QToolButton* m_pace;
+    QToolButton* m_speedButton;
     QMenu* const m_paces;
     QTimer m_second;       ///< runs for a second after each change of the time shown
     bool m_isOld = false;  ///< the time has changed since it was shown

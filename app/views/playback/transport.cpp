@@ -41,7 +41,7 @@ QString speedText(double speed) {
     return u"%1x"_s.arg(speed, 0, 'g', 2);
 }
 
-QString paceText(const Pace& pace) {
+QString speedLabel(const Speed& pace) {
     if (pace.byHand) return Transport::tr("manual");
     if (pace.automatic) return Transport::tr("slow motion");
     return pace.speed == 1 ? Transport::tr("real time") : speedText(pace.speed);
@@ -59,7 +59,7 @@ Transport::Transport(const TraceIndex& index, ViewState& state, LiveStatus& live
       m_stepMessage(new QAction(lineIcon(Icon::StepMessage), tr("&Step"), this)),
       m_record(new QAction(lineIcon(Icon::Record), tr("Reco&rd"), this)),
       m_untilMenu(new QMenu(tr("Run &until"), &window)),
-      m_paceMenu(new QMenu(tr("Sp&eed"), &window)) {
+      m_speedMenu(new QMenu(tr("Sp&eed"), &window)) {
     m_pause->setObjectName(u"transportPause"_s);
     m_stepEvent->setObjectName(u"transportStepEvent"_s);
     m_stepEvent->setShortcut(Qt::Key_F10);
@@ -75,7 +75,7 @@ Transport::Transport(const TraceIndex& index, ViewState& state, LiveStatus& live
         tr("Record your actions (F9). Click again to save them as a scenario that reproduces this run."));
     m_newestSentence = newestSentence();
     makeUntilMenu();
-    makePaceMenu();
+    makeSpeedMenu();
     connect(m_pause, &QAction::triggered, this, &Transport::toggle);
     connect(m_past, &PastPlayer::playingChanged, this, &Transport::refresh);
     connect(m_stepEvent, &QAction::triggered, this, [this] {
@@ -99,7 +99,7 @@ Transport::Transport(const TraceIndex& index, ViewState& state, LiveStatus& live
 }
 
 QList<QAction*> Transport::actions() const {
-    return {m_pause, m_stepMessage, m_stepEvent, m_untilMenu->menuAction(), m_paceMenu->menuAction()};
+    return {m_pause, m_stepMessage, m_stepEvent, m_untilMenu->menuAction(), m_speedMenu->menuAction()};
 }
 
 void Transport::makeUntilMenu() {
@@ -125,9 +125,9 @@ void Transport::makeUntilMenu() {
     m_untilMenu->addAction(tr("Cu&stom condition..."), Qt::Key_F7, this, &Transport::askForGoal);
 }
 
-QAction* Transport::addPace(QMenu& menu, const QString& title, const Pace& pace) {
+QAction* Transport::addSpeedAction(QMenu& menu, const QString& title, const Speed& pace) {
     QAction* action = menu.addAction(title, this, [this, pace] {
-        Pace wanted = m_live.pace();
+        Speed wanted = m_live.speedSetting();
         wanted.paused = wanted.paused && !wanted.byHand;
         wanted.byHand = false;
         wanted.automatic = pace.automatic;
@@ -136,7 +136,7 @@ QAction* Transport::addPace(QMenu& menu, const QString& title, const Pace& pace)
     });
     action->setCheckable(true);
     const auto show = [this, action, pace] {
-        const Pace& now = m_live.pace();
+        const Speed& now = m_live.speedSetting();
         const bool same = now.automatic == pace.automatic && (pace.automatic || now.speed == pace.speed);
         action->setChecked(same && !now.byHand);
     };
@@ -146,47 +146,47 @@ QAction* Transport::addPace(QMenu& menu, const QString& title, const Pace& pace)
     return action;
 }
 
-QAction* Transport::addSwitch(const QString& title, bool Pace::*part, void (Transport::*set)(bool)) {
-    QAction* action = m_paceMenu->addAction(title);
+QAction* Transport::addSwitch(const QString& title, bool Speed::*part, void (Transport::*set)(bool)) {
+    QAction* action = m_speedMenu->addAction(title);
     action->setCheckable(true);
     connect(action, &QAction::triggered, this, set);
     connect(&m_live, &LiveStatus::timeChanged, action,
-            [this, action, part] { action->setChecked(m_live.pace().*part); });
-    action->setChecked(m_live.pace().*part);
+            [this, action, part] { action->setChecked(m_live.speedSetting().*part); });
+    action->setChecked(m_live.speedSetting().*part);
     return action;
 }
 
-void Transport::makePaceMenu() {
-    m_paceMenu->setObjectName(u"transportPaceMenu"_s);
-    addPace(*m_paceMenu, tr("Slow &motion while messages are in flight"), {false, true, 1});
-    m_realTime = addPace(*m_paceMenu, tr("&Real time"), {false, false, 1});
-    addPace(*m_paceMenu, tr("&Fast (10x)"), {false, false, Fast});
-    addSwitch(tr("Manual delivery: &hold every message"), &Pace::byHand, &Transport::setByHand);
-    chooseOne(*m_paceMenu);
-    m_paceMenu->addSeparator();
-    m_stops = addSwitch(tr("Pau&se at each caption"), &Pace::stopsAtSentences, &Transport::setStops);
+void Transport::makeSpeedMenu() {
+    m_speedMenu->setObjectName(u"transportPaceMenu"_s);
+    addSpeedAction(*m_speedMenu, tr("Slow &motion while messages are in flight"), {false, true, 1});
+    m_realTime = addSpeedAction(*m_speedMenu, tr("&Real time"), {false, false, 1});
+    addSpeedAction(*m_speedMenu, tr("&Fast (10x)"), {false, false, Fast});
+    addSwitch(tr("Manual delivery: &hold every message"), &Speed::byHand, &Transport::setByHand);
+    chooseOne(*m_speedMenu);
+    m_speedMenu->addSeparator();
+    m_stops = addSwitch(tr("Pau&se at each caption"), &Speed::stopsAtSentences, &Transport::setStops);
     m_stops->setIcon(lineIcon(Icon::Sentence));
     m_stops->setIconVisibleInMenu(false);
-    m_paceMenu->addSeparator();
-    QMenu* others = m_paceMenu->addMenu(tr("&Other speeds"));
+    m_speedMenu->addSeparator();
+    QMenu* others = m_speedMenu->addMenu(tr("&Other speeds"));
     for (const double speed : Speeds)
-        addPace(*others, u'&' + speedText(speed), {false, false, speed});
+        addSpeedAction(*others, u'&' + speedText(speed), {false, false, speed});
     chooseOne(*others);
-    m_paceMenu->addAction(tr("S&lower"), QKeySequence(u"Ctrl+Down"_s), this, [this] { changeSpeed(-1); });
-    m_paceMenu->addAction(tr("F&aster"), QKeySequence(u"Ctrl+Up"_s), this, [this] { changeSpeed(1); });
+    m_speedMenu->addAction(tr("S&lower"), QKeySequence(u"Ctrl+Down"_s), this, [this] { changeSpeed(-1); });
+    m_speedMenu->addAction(tr("F&aster"), QKeySequence(u"Ctrl+Up"_s), this, [this] { changeSpeed(1); });
 }
 
-void Transport::choose(const Pace& pace) {
+void Transport::choose(const Speed& pace) {
     m_afterGoal.reset();
-    if (pace == m_live.pace() || !controlsTime()) return;
+    if (pace == m_live.speedSetting() || !controlsTime()) return;
     m_toGoal = false;
-    m_live.setPace(pace);
-    emit paceChosen(pace);
+    m_live.setSpeedSetting(pace);
+    emit speedRequested(pace);
 }
 
 void Transport::setPaused(bool paused) {
     if (!paused) returnToPresent();
-    Pace wanted = pace();
+    Speed wanted = pace();
     wanted.paused = paused;
     wanted.byHand = wanted.byHand && paused;
     if (paused && std::exchange(m_stopsOnce, false)) wanted.stopsAtSentences = false;
@@ -211,7 +211,7 @@ void Transport::onCursorChanged() {
     if (m_index.isLive()) {
         if (std::exchange(m_waits, false)) setPaused(false);
     } else if (!pace().paused && !m_toGoal && controlsTime() && m_live.clients().isEmpty()) {
-        Pace wanted = pace();
+        Speed wanted = pace();
         wanted.paused = true;
         choose(wanted);
         m_waits = true;
@@ -229,14 +229,14 @@ bool Transport::returnToPresent() {
 
 void Transport::setByHand(bool on) {
     returnToPresent();
-    Pace wanted = pace();
+    Speed wanted = pace();
     wanted.paused = wanted.byHand = on;
     choose(wanted);
 }
 
 void Transport::setStops(bool on) {
     m_stopsOnce = false;
-    Pace wanted = pace();
+    Speed wanted = pace();
     wanted.stopsAtSentences = on;
     choose(wanted);
 }
@@ -244,7 +244,7 @@ void Transport::setStops(bool on) {
 void Transport::goToNextSentence() {
     if (!controlsTime()) return;
     returnToPresent();
-    Pace wanted = pace();
+    Speed wanted = pace();
     m_stopsOnce = m_stopsOnce || !wanted.stopsAtSentences;
     wanted.paused = wanted.byHand = false;
     wanted.stopsAtSentences = true;
@@ -282,11 +282,11 @@ void Transport::stepByHand() {
 }
 
 void Transport::showStopped() {
-    Pace now = pace();
+    Speed now = pace();
     now.paused = true;
     if (std::exchange(m_stopsOnce, false)) now.stopsAtSentences = false;
     m_toGoal = m_waits = false;
-    m_live.setPace(now);
+    m_live.setSpeedSetting(now);
     emit goalMet();
     if (const auto after = std::exchange(m_afterGoal, {})) choose(*after);
 }
@@ -295,23 +295,23 @@ void Transport::runUntil(const RunGoal& goal) {
     m_afterGoal.reset();
     if (!controlsTime()) return;
     returnToPresent();
-    Pace now = pace();
+    Speed now = pace();
     now.paused = now.byHand = false;
     m_toGoal = true;
-    m_live.setPace(now);
+    m_live.setSpeedSetting(now);
     emit goalChosen(goal);
 }
 
 void Transport::hurryTo(const RunGoal& goal) {
     if (!controlsTime()) return;
-    const Pace before = pace();
+    const Speed before = pace();
     runUntil(goal);
     m_afterGoal = before;
 }
 
 /// A pace that is set anew cancels the goal.
 void Transport::dropGoal() {
-    if (!pace().paused && controlsTime()) emit paceChosen(pace());
+    if (!pace().paused && controlsTime()) emit speedRequested(pace());
 }
 
 void Transport::askForGoal() {
@@ -329,7 +329,7 @@ void Transport::changeSpeed(int direction) {
         const auto slower = std::find_if(Speeds.rbegin(), Speeds.rend(), [&](double each) { return each < from; });
         wanted = slower == Speeds.rend() ? Speeds.front() : *slower;
     }
-    Pace chosen = pace();
+    Speed chosen = pace();
     chosen.paused = chosen.paused && !chosen.byHand;
     chosen.byHand = chosen.automatic = false;
     chosen.speed = wanted;
@@ -350,9 +350,9 @@ void Transport::refresh() {
     m_record->setChecked(m_live.isRecording());
     m_record->setText(m_live.isRecording() ? tr("Save &recording...") : tr("Reco&rd"));
     for (QAction* action :
-         {pauseAction(), m_stepEvent, m_stepMessage, m_record, m_untilMenu->menuAction(), m_paceMenu->menuAction()})
+         {pauseAction(), m_stepEvent, m_stepMessage, m_record, m_untilMenu->menuAction(), m_speedMenu->menuAction()})
         action->setEnabled(runs);
-    for (QMenu* menu : {m_untilMenu, m_paceMenu})
+    for (QMenu* menu : {m_untilMenu, m_speedMenu})
         for (QAction* action : menu->actions())
             action->setEnabled(runs);
 }

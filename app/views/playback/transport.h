@@ -24,7 +24,7 @@ public:
     /// `window` becomes the parent of this object, its menus and its dialogs.
     Transport(const TraceIndex& index, ViewState& state, LiveStatus& live, QWidget& window);
 
-    const Pace& pace() const { return m_live.pace(); }
+    const Speed& pace() const { return m_live.speedSetting(); }
     bool controlsTime() const { return m_live.capabilities().timeControl; }
     QAction* pauseAction() const { return m_pause; }
     /// Pauses or, in a pause, goes to the next message.
@@ -32,7 +32,7 @@ public:
     QAction* recordAction() const { return m_record; }
     /// Actions for the menu of the ensemble: pause or resume, both steps, run until, pace.
     QList<QAction*> actions() const;
-    QMenu* paceMenu() const { return m_paceMenu; }
+    QMenu* speedMenu() const { return m_speedMenu; }
     /// Lets time run as fast as it does for a program outside.
     QAction* realTimeAction() const { return m_realTime; }
     /// The switch by which the run stops at each sentence.
@@ -48,7 +48,7 @@ public slots:
     void step();
     /// Lets the run go on until there is something new to say, and pauses it there.
     void goToNextSentence();
-    void choose(const qs::app::Pace& pace);
+    void choose(const qs::app::Speed& pace);
     /// Shows the run as paused, because it has reached its goal, and emits goalMet().
     void showStopped();
     /// Emits goalChosen(), so that the run goes on until it meets the goal. Does nothing in real time.
@@ -63,7 +63,7 @@ public slots:
     void changeSpeed(int direction);
 
 signals:
-    void paceChosen(const qs::app::Pace& pace);
+    void speedRequested(const qs::app::Speed& pace);
     void stepEventAsked();
     void stepMessageAsked();
     /// The user takes one step by hand, such as to let one message arrive, and no other.
@@ -76,9 +76,9 @@ signals:
 
 private:
     void makeUntilMenu();
-    void makePaceMenu();
-    QAction* addPace(QMenu& menu, const QString& title, const Pace& pace);
-    QAction* addSwitch(const QString& title, bool Pace::*part, void (Transport::*set)(bool));
+    void makeSpeedMenu();
+    QAction* addSpeedAction(QMenu& menu, const QString& title, const Speed& pace);
+    QAction* addSwitch(const QString& title, bool Speed::*part, void (Transport::*set)(bool));
     void setStops(bool on);
     /// First record of the newest sentence; 0: nothing is said yet.
     quint64 newestSentence() const;
@@ -102,19 +102,19 @@ private:
     QAction* m_stepMessage;
     QAction* m_record;
     QMenu* m_untilMenu;
-    QMenu* m_paceMenu;
+    QMenu* m_speedMenu;
     QAction* m_realTime = nullptr;
     QAction* m_stops = nullptr;
-    quint64 m_newestSentence = 0;     ///< last value of newestSentence()
-    std::optional<Pace> m_afterGoal;  ///< pace at which the run goes on after its goal; none: it stays paused
-    bool m_toGoal = false;            ///< the run goes on until it meets a goal, whatever is said on the way
-    bool m_stopsOnce = false;         ///< the run stops at the next sentence alone, not at each
-    bool m_waits = false;             ///< the run is paused only while the past is shown
+    quint64 m_newestSentence = 0;      ///< last value of newestSentence()
+    std::optional<Speed> m_afterGoal;  ///< pace at which the run goes on after its goal; none: it stays paused
+    bool m_toGoal = false;             ///< the run goes on until it meets a goal, whatever is said on the way
+    bool m_stopsOnce = false;          ///< the run stops at the next sentence alone, not at each
+    bool m_waits = false;              ///< the run is paused only while the past is shown
 };
 
 /// The speed as text: "1x", "1/20x", "2x"; "0x" for a paused run.
 QString speedText(double speed);
 /// The pace in one or two words, like "calm pace" or "10x".
-QString paceText(const Pace& pace);
+QString speedLabel(const Speed& pace);
 
 }  // namespace qs::app

@@ -31,7 +31,7 @@ constexpr qreal MaxFitScale = 1.5;
 constexpr qreal NodeSpot = 2.2;  ///< radius of the spotlight on a node, as a multiple of the node radius
 constexpr int GlideMs = 300;
 /// With reduced motion, virtual time between two paintings that differ in the remaining time of the timers alone.
-constexpr VirtualTime CalmStep = VirtualTime::ofMs(250);
+constexpr VirtualTime ReducedMotionStep = VirtualTime::ofMs(250);
 
 QImage imageOf(QWidget& widget) {
     QImage image(widget.size() * widget.devicePixelRatioF(), QImage::Format_RGB32);
@@ -258,7 +258,7 @@ void TopologyCanvas::repaintChanges(bool glide) {
     refreshScene(glide);
     const bool messagesMoved = !m_reducedMotion && std::min(m_paintedTime, m_time) < m_traffic.until;
     if (messagesMoved || m_traffic != m_paintedTraffic || m_scene != m_cache.scene()) return update();
-    const bool skipsTimers = m_reducedMotion && m_time >= m_paintedTime && m_time - m_paintedTime < CalmStep;
+    const bool skipsTimers = m_reducedMotion && m_time >= m_paintedTime && m_time - m_paintedTime < ReducedMotionStep;
     for (const QRectF& box : m_clocks.dirtyBoxes(m_scene, m_layout, m_time, !skipsTimers))
         update(m_camera.transform().mapRect(box).toAlignedRect());
 }

@@ -39,7 +39,7 @@ void EnsembleRow::finish() {
     connect(&m_context.run.index, &TraceIndex::cursorChanged, this, &EnsembleRow::refresh);
     connect(&m_context.live, &LiveStatus::trapChanged, this, &EnsembleRow::refresh);
     connect(&m_context.live, &LiveStatus::timeChanged, this, [this, wasByHand = false]() mutable {
-        const bool byHand = m_context.live.pace().byHand;
+        const bool byHand = m_context.live.speedSetting().byHand;
         if (std::exchange(wasByHand, byHand) != byHand || !m_context.run.index.isLive()) refresh();
     });
     refresh();
@@ -47,8 +47,8 @@ void EnsembleRow::finish() {
 
 QString EnsembleRow::historyStatusText() const {
     if (!m_context.live.capabilities().timeControl) return tr("Viewing history. The servers are still running.");
-    return m_context.live.pace().paused ? tr("Viewing history. The simulation is paused.")
-                                        : tr("Viewing history. The simulation is still running.");
+    return m_context.live.speedSetting().paused ? tr("Viewing history. The simulation is paused.")
+                                                : tr("Viewing history. The simulation is still running.");
 }
 
 void EnsembleRow::refresh() {
@@ -63,7 +63,7 @@ void EnsembleRow::refresh() {
     const QString& trap = m_context.live.trap();
     if (!past.isEmpty()) return setStatusText(historyStatusText());
     if (!trap.isEmpty()) return setStatusText(tr("Armed: %1").arg(trap));
-    if (faults.isEmpty()) return setStatusText(m_context.live.pace().byHand ? m_manualDeliveryText : QString());
+    if (faults.isEmpty()) return setStatusText(m_context.live.speedSetting().byHand ? m_manualDeliveryText : QString());
     if (faults.size() > 1) return setStatusText(tr("%n active fault(s)", nullptr, static_cast<int>(faults.size())));
     const ActiveFault& only = faults.first();
     setStatusText(only.brief.isEmpty() ? only.label : tr("Active: %1").arg(only.brief));

@@ -46,8 +46,10 @@ TopologyCanvas* createTopologyView(const Context& context, std::function<void(QM
         canvas->setReducedMotion(live.looks().reducedMotion);
     });
     connectTo(&LiveStatus::timeChanged,
-              [canvas, &live] { canvas->setPaused(live.speed().inForce == 0, live.pace().paused); });
-    const auto followHand = [canvas, &live] { canvas->setByHand(live.pace().byHand, live.hintedStep().isEmpty()); };
+              [canvas, &live] { canvas->setPaused(live.speed().inForce == 0, live.speedSetting().paused); });
+    const auto followHand = [canvas, &live] {
+        canvas->setByHand(live.speedSetting().byHand, live.hintedStep().isEmpty());
+    };
     connectTo(&LiveStatus::timeChanged, followHand);
     connectTo(&LiveStatus::hintChanged, followHand);
     connectTo(&LiveStatus::usageChanged, [canvas, &live] { canvas->setNotes(notesOf(live.usage())); });

@@ -51,7 +51,7 @@ void LessonView::showColumn() {
 
 void LessonView::showTime() {
     using enum LessonColumn::Time;
-    m_column->setTime(!m_context.run.index.isLive() ? Past : m_context.live.pace().paused ? Paused : Running);
+    m_column->setTime(!m_context.run.index.isLive() ? Past : m_context.live.speedSetting().paused ? Paused : Running);
     showHint();
 }
 

@@ -89,7 +89,7 @@ RecipePage::RecipePage(const Context& context, std::shared_ptr<ShownRecipe> show
     connect(&index, &TraceIndex::cursorChanged, this, &RecipePage::refresh);
     connect(&context.live, &LiveStatus::refreshAsked, this, &RecipePage::refresh);
     connect(&context.live, &LiveStatus::timeChanged, this, [this] {
-        const bool stands = m_context.live.pace().paused;
+        const bool stands = m_context.live.speedSetting().paused;
         if (std::exchange(m_stands, stands) != stands) refresh();
     });
 }
@@ -270,7 +270,7 @@ RecipePage::Waiting RecipePage::waiting() const {
     const RecipeTracker& tracker = index.shown().recipes();
     const trace::RecipeChanged* group = tracker.group(m_shown->recipe);
     const NodeView* node = newestNode(index);
-    const bool stands = m_context.live.pace().paused && index.isLive();
+    const bool stands = m_context.live.speedSetting().paused && index.isLive();
     if (!stands || !group || !node || index.tables().text(group->path) != m_shown->path) return {};
     std::set<SessionId> readers;
     for (const Belief& each : beliefsAbout(m_shown->path, tree::WatchKind::ChildWatch, index, m_context.run.clients))

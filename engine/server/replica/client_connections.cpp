@@ -211,7 +211,7 @@ void ClientConnections::pump(ConnectionId id, StepContext& ctx) {
         if (c->queue.empty()) return;
         PendingRequest& head = c->queue.front();
         if (head.isHeld) return ctx.writes.forwardHeld(*c, ctx);
-        if (head.awaitsLeader() || !ctx.watches.catchUp(id, Pace::Sliced, ctx)) return;
+        if (head.awaitsLeader() || !ctx.watches.catchUp(id, SendMode::Sliced, ctx)) return;
         if (head.forwarded) {
             ctx.writes.completeFirst(*c, ctx);
         } else {

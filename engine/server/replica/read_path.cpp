@@ -222,7 +222,7 @@ void ReadPath::runLongReads(StepContext& ctx) {
 void ReadPath::admitNext(std::size_t maxWork, StepContext& ctx) {
     ClientConnection& c = ctx.connections.at(m_waiting.front());
     c.hasYielded = false;
-    if (!ctx.watches.catchUp(c.id, Pace::Sliced, ctx)) return;
+    if (!ctx.watches.catchUp(c.id, SendMode::Sliced, ctx)) return;
     c.hasYielded = true;
     Listing listing;
     advance(listing, c, ctx.replication.tree(), maxWork, ctx);

@@ -61,7 +61,7 @@ void Replica::runDeferredWork(StepContext& ctx) {
     m_reads.runLongReads(ctx);
     m_budget.reset();  // The remaining work gets a time slice of its own.
     if (m_writes.canAdmit(m_budget)) return m_writes.admitNext(ctx);
-    if (m_watches.hasPendingEvents()) return m_watches.sendPendingEvents(Pace::Sliced, ctx);
+    if (m_watches.hasPendingEvents()) return m_watches.sendPendingEvents(SendMode::Sliced, ctx);
     if (m_replication.mustApplyAhead(m_budget)) return m_replication.applyAhead(ctx);
     m_leader.runDeferredWork(ctx);
 }

@@ -120,7 +120,7 @@ void Replication::handleEffects(zab::Effects& effects, StepContext& ctx) {
 /// must not see those transactions.
 void Replication::flushWatchEvents(StepContext& ctx) {
     std::optional<TreeView> before = std::exchange(m_view, std::move(ctx.watches.pendingView()));
-    ctx.watches.sendPendingEvents(Pace::AtOnce, ctx);
+    ctx.watches.sendPendingEvents(SendMode::AtOnce, ctx);
     m_view = std::move(before);
 }
 
@@ -137,7 +137,7 @@ void Replication::onDelivered(zab::Delivered& delivered, StepContext& ctx) {
     } else {
         const bool closes = std::holds_alternative<tree::CloseSessionTxn>(txn->body);
         // A connection that is about to close gets no further time slice for its events.
-        if (connection && closes) ctx.watches.catchUp(connection, Pace::AtOnce, ctx);
+        if (connection && closes) ctx.watches.catchUp(connection, SendMode::AtOnce, ctx);
         if (connection) ctx.writes.onCommitted(connection, txn, delivered.outcome, ctx);
         if (closes) ctx.sessions.onClosed(txn->session, connection, ctx);
     }

@@ -98,12 +98,12 @@ void WatchManager::trigger(std::vector<tree::Change>&& changes, StepContext& ctx
     if (m_table.size() == 0 || changes.empty()) return;
     const bool batched = changes.size() >= MinChangesToBatch;
     m_pending = PendingEvents{std::move(changes), batched};
-    sendPendingEvents(Pace::Sliced, ctx);
+    sendPendingEvents(SendMode::Sliced, ctx);
 }
 
-void WatchManager::sendPendingEvents(Pace pace, StepContext& ctx) {
+void WatchManager::sendPendingEvents(SendMode mode, StepContext& ctx) {
     PendingEvents& pending = *m_pending;
-    const auto hasTime = [&] { return pace == Pace::AtOnce || !ctx.budget.exhausted(); };
+    const auto hasTime = [&] { return mode == SendMode::AtOnce || !ctx.budget.exhausted(); };
     const auto isAhead = [&pending](ConnectionId id) {
         const auto batch = pending.batches.find(id);
         return batch != pending.batches.end() && batch->second.fired > pending.fired;
@@ -122,13 +122,13 @@ void WatchManager::sendPendingEvents(Pace pace, StepContext& ctx) {
     if (pending.fired == pending.changes.size() && pending.batches.empty()) m_pending.reset();
 }
 
-bool WatchManager::catchUp(ConnectionId id, Pace pace, StepContext& ctx) {
+bool WatchManager::catchUp(ConnectionId id, SendMode mode, StepContext& ctx) {
     if (!m_pending) return true;
     const std::vector<tree::Change>& changes = m_pending->changes;
     std::size_t& fired = m_pending->batches[id].fired;
     fired = m_table.bytesOf(id) == 0 ? changes.size() : std::max(fired, m_pending->fired);
     for (; fired < changes.size(); ++fired) {
-        if (pace == Pace::Sliced && ctx.connections.mustYield(ctx.connections.at(id), ctx.budget)) return false;
+        if (mode == SendMode::Sliced && ctx.connections.mustYield(ctx.connections.at(id), ctx.budget)) return false;
         fire(changes[fired], {id}, ctx);
     }
     sendBatch(id, ctx);

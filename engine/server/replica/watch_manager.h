@@ -15,7 +15,7 @@
 namespace qs::node {
 
 /// Whether sending events stops at the end of the time slice.
-enum class Pace : std::uint8_t { Sliced, AtOnce };
+enum class SendMode : std::uint8_t { Sliced, AtOnce };
 
 class WatchManager {
 public:
@@ -38,10 +38,10 @@ public:
     /// Whether some events of the last applied transaction are not sent yet.
     bool hasPendingEvents() const { return m_pending.has_value(); }
     /// Continues with the events of all connections and the replies queued behind them. Requires hasPendingEvents().
-    void sendPendingEvents(Pace pace, StepContext& ctx);
+    void sendPendingEvents(SendMode mode, StepContext& ctx);
     /// Sends the pending events of one connection. Watches that it sets afterward do not fire for the transaction.
     /// Returns false if the connection has yielded or was closed.
-    bool catchUp(ConnectionId id, Pace pace, StepContext& ctx);
+    bool catchUp(ConnectionId id, SendMode mode, StepContext& ctx);
     /// The state right after the transaction, or nullopt while it is being delivered. Requires hasPendingEvents().
     std::optional<TreeView>& pendingView() { return m_pending->view; }
 

@@ -35,7 +35,7 @@ public:
     SeedResult run() {
         SeedResult out = runChecked([this] {
             storm();
-            calm();
+            runRecoveryPhase();
         });
         out.totals.epochs = m_ballots.size();
         out.totals.goals = m_goals.counts();
@@ -92,7 +92,7 @@ private:
         return learners.without(m_knowing).empty();
     }
 
-    void calm() {
+    void runRecoveryPhase() {
         if (over()) return;
         for (const char* text : {"heal all", "disk all ok", "slow all ok", "drift all 1000", "thaw all"})
             execute(text);

@@ -38,7 +38,7 @@ public:
         SeedResult out = runChecked([this] {
             begin();
             storm();
-            calm();
+            runRecoveryPhase();
         });
         out.recipes = true;
         return out;
@@ -128,7 +128,7 @@ private:
         }
     }
 
-    void calm() {
+    void runRecoveryPhase() {
         if (over()) return;
         for (const char* text : {"heal all", "disk all ok", "slow all ok", "drift all 1000", "thaw all", "restart all",
                                  "recipe names /names each=8", "recipe config /config value=end"})

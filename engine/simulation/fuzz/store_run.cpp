@@ -36,7 +36,7 @@ public:
                 execute("client c" + std::to_string(n) + " at " + std::to_string(n));
             execute("client mover at all");
             storm();
-            calm();
+            runRecoveryPhase();
         });
     }
 
@@ -97,7 +97,7 @@ private:
     }
 
     /// Longer than the limit of A-02, so that A-02 reports first.
-    void calm() {
+    void runRecoveryPhase() {
         if (over()) return;
         for (const char* text : {"heal all", "disk all ok", "slow all ok", "drift all 1000", "thaw all", "restart all"})
             execute(text);

@@ -69,8 +69,8 @@ private:
 
     void take(const scenario::Action& action) {
         if (const auto* step = std::get_if<scenario::Do>(&action)) return take(*step);
-        if (const auto* step = std::get_if<scenario::ExpectLeader>(&action)) return calmUntilLeader(*step);
-        if (scenario::isOneOf<scenario::ExpectConverged>(action)) return calm([] { return false; });
+        if (const auto* step = std::get_if<scenario::ExpectLeader>(&action)) return runUntilLeader(*step);
+        if (scenario::isOneOf<scenario::ExpectConverged>(action)) return runWithoutFaults([] { return false; });
         if (!scenario::isOneOf<scenario::Delay, scenario::Say, scenario::By, scenario::Verify>(action)) refuse();
     }
     void refuse() {
@@ -162,7 +162,7 @@ private:
 
     /// Lets the ensemble work without faults until `done`: messages first, then syncs, finalizeWait and redial.
     template <class Done>
-    void calm(Done&& done) {
+    void runWithoutFaults(Done&& done) {
         for (std::size_t i = 0; i < MaxFaultFreeEvents && !m_error && !done(); ++i) {
             std::vector<ExploreEvent> all;
             m_model.possible(m_state, all);
@@ -177,9 +177,9 @@ private:
             perform(*next);
         }
     }
-    void calmUntilLeader(const scenario::ExpectLeader& s) {
+    void runUntilLeader(const scenario::ExpectLeader& s) {
         if (s.none || !s.except.empty()) return refuse();
-        calm([this] { return static_cast<bool>(leader()); });
+        runWithoutFaults([this] { return static_cast<bool>(leader()); });
         if (!leader()) fail("no leader was elected: " + m_model.status(m_state));
         if (!s.as.empty()) m_names.insert_or_assign(s.as, leader());
     }

@@ -31,7 +31,7 @@ private slots:
         LanguageChoice language(u"en"_s);
         SimulatorBackendOptions options;
         options.clientPort = 0;
-        options.pace = app::Pace{false, false, 1};  // at the calm pace the election takes ten seconds
+        options.speed = app::Speed{false, false, 1};  // at the calm pace the election takes ten seconds
         LiveSession session(options, m_screen, m_theme, language, {});
         QTRY_VERIFY(session.run().index.live().leader());
         m_screen.resize(m_screen.width(), Height);
@@ -105,7 +105,7 @@ private slots:
         LanguageChoice language(u"en"_s);
         SimulatorBackendOptions options;
         options.clientPort = 0;
-        options.pace = app::Pace{false, false, 1};
+        options.speed = app::Speed{false, false, 1};
         LiveSession session(options, m_screen, m_theme, language, {}, LiveSession::Begin::WhenNeeded);
         QTest::qWait(3 * SettleMs);
         QCOMPARE(session.run().index.records().size(), std::size_t{0});
@@ -139,7 +139,7 @@ private slots:
         game.simulator.protocol = Protocol::Paxos;
         game.simulator.paxos.backoff = Backoff::None;
         game.clientPort = 0;
-        game.pace.paused = game.pace.byHand = true;
+        game.speed.paused = game.speed.byHand = true;
         game.challenge.kind = Challenge::Kind::BreakIt;
         std::optional<Opening> asked;
         const auto reopen = [&asked](const Opening& what) { asked = what; };

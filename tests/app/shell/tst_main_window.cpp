@@ -366,16 +366,16 @@ private slots:
         entryNamed(u"&Light"_s)->trigger();
         QCOMPARE(colours->currentData().toString(), u"light"_s);
         auto* motion = m_window->findChild<QCheckBox*>(u"settingsMotion"_s);
-        QAction* calm = entryNamed(u"Reduced &motion"_s);
-        QCOMPARE(motion->isChecked(), calm->isChecked());
+        QAction* reducedMotion = entryNamed(u"Reduced &motion"_s);
+        QCOMPARE(motion->isChecked(), reducedMotion->isChecked());
         for (int i = 0; i < 2; ++i) {
             QTest::keyClick(motion, Qt::Key_Space);
-            QCOMPARE(calm->isChecked(), motion->isChecked());
+            QCOMPARE(reducedMotion->isChecked(), motion->isChecked());
             QCOMPARE(Preferences().reducedMotion(), motion->isChecked());
         }
-        calm->trigger();
-        QCOMPARE(motion->isChecked(), calm->isChecked());
-        calm->trigger();
+        reducedMotion->trigger();
+        QCOMPARE(motion->isChecked(), reducedMotion->isChecked());
+        reducedMotion->trigger();
         auto* language = m_window->findChild<QComboBox*>(u"settingsLanguage"_s);
         QCOMPARE(language->currentData().toString(), u"en"_s);
         QSignalSpy changed(m_language.get(), &LanguageChoice::languageChanged);

@@ -54,8 +54,8 @@ public:
 
     /// What the keys of the menus can change.
     auto state() {
-        const Pace& pace = m_live.pace();
-        return std::tuple(m_commands, pace.paused, pace.speed, pace.automatic, m_live.isRecording(),
+        const Speed& speed = m_live.speedSetting();
+        return std::tuple(m_commands, speed.paused, speed.speed, speed.automatic, m_live.isRecording(),
                           m_run.index.isLive(), window.frame().lanesHeight(), window.frame().panels().openPanels());
     }
 

@@ -21,7 +21,7 @@ private slots:
         QCOMPARE(lines->limits.syncLimit, TimeLimits{}.syncLimit);
     }
 
-    void theySetThePace() {
+    void overridesTimeouts() {
         const auto lines = readOwnLines(u"# slower\nzookeeper.tickTime = 2000\nsyncLimit=7\nmaxClientCnxns=5"_s);
         QVERIFY2(lines.ok(), lines.ok() ? "" : lines.error().message().c_str());
         QCOMPARE(lines->limits.tick.ms(), 2000);

@@ -24,13 +24,13 @@ constexpr int WaitTimeoutMs = 20'000;
 SimulatorBackendOptions quick() {
     SimulatorBackendOptions options;
     options.clientPort = 0;
-    options.pace = app::Pace{false, false, 20.0};
+    options.speed = app::Speed{false, false, 20.0};
     return options;
 }
 
 SimulatorBackendOptions paused() {
     SimulatorBackendOptions options = quick();
-    options.pace = app::Pace{true, true, 1.0};
+    options.speed = app::Speed{true, true, 1.0};
     return options;
 }
 
@@ -53,7 +53,8 @@ public:
             responses.append(command + (ok ? QStringLiteral(" ok ") : QStringLiteral(" error ")) + english(text));
         });
         connect(ensemble, &Backend::leaderChanged, this, [this](NodeId now) { leader = now; });
-        connect(ensemble, &Backend::paceChanged, this, [this](double, const Text& why) { paces.append(english(why)); });
+        connect(ensemble, &Backend::speedChanged, this,
+                [this](double, const Text& why) { paces.append(english(why)); });
         connect(ensemble, &Backend::endpointsChanged, this, [this](const QList<Endpoint>& now) { endpoints = now; });
         connect(ensemble, &Backend::clientsChanged, this, [this](const QList<ExternalClient>& now) { clients = now; });
         connect(ensemble, &Backend::failed, this, [this](const Text& text) { failures.append(english(text)); });
@@ -188,7 +189,7 @@ private slots:
         QCOMPARE(consumer.batches.size(), std::size_t{1});
         QCOMPARE(consumer.upTo().us, std::int64_t{0});
         QTRY_COMPARE_WITH_TIMEOUT(consumer.paces, QStringList{QStringLiteral("paused")}, WaitTimeoutMs);
-        consumer.handle.call(&TimeControl::setPace, app::Pace{false, false, 2.0});
+        consumer.handle.call(&TimeControl::setSpeed, app::Speed{false, false, 2.0});
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.paces.last(), QStringLiteral("2x"), WaitTimeoutMs);
     }
@@ -200,10 +201,10 @@ private slots:
         connect(&consumer.handle.backend(), &Backend::batchReady, &consumer, [&](const trace::BatchPtr& batch) {
             const bool crash = std::ranges::any_of(
                 batch->records, [](const auto& record) { return trace::as<trace::NodeKilled>(record) != nullptr; });
-            if (crash) consumer.handle.call(&TimeControl::setPace, app::Pace{true, false, 20.0});
+            if (crash) consumer.handle.call(&TimeControl::setSpeed, app::Speed{true, false, 20.0});
             if (!batch->records.empty()) consumer.handle.call(&TimeControl::goOnAfter, batch->records.back().seq);
         });
-        consumer.handle.call(&TimeControl::setPace, app::Pace{false, false, 20.0, false, true});
+        consumer.handle.call(&TimeControl::setSpeed, app::Speed{false, false, 20.0, false, true});
         const VirtualTime before = consumer.upTo();
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() - before > VirtualTime::ofMs(2000), WaitTimeoutMs);  // time goes on
         consumer.user("kill leader");
@@ -217,9 +218,9 @@ private slots:
         QCOMPARE(records.back().at.us, crash->at.us);
     }
 
-    void automaticPaceSaysWhy() {
+    void automaticSpeedReportsReason() {
         SimulatorBackendOptions options = quick();
-        options.pace = app::Pace{};
+        options.speed = app::Speed{};
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.paces.contains(QStringLiteral("slow motion: messages in flight")),
                                  WaitTimeoutMs);
@@ -310,7 +311,7 @@ private slots:
         settled.time = VirtualTime::ofMs(10'000);
         consumer.handle.call(&TimeControl::runUntil, settled);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
-        consumer.handle.call(&TimeControl::setPace, app::Pace{true, true, 1.0, true});
+        consumer.handle.call(&TimeControl::setSpeed, app::Speed{true, true, 1.0, true});
         consumer.user("client x at all");
         consumer.user("client x: create /x");
         int delivered = 0;
@@ -327,7 +328,7 @@ private slots:
         QVERIFY2(consumer.log.last().startsWith(QStringLiteral("x #1: ok")), qPrintable(consumer.log.last()));
         QCOMPARE(consumer.upTo().us, settled.time.us);
         const NodeId leader = consumer.leader;
-        consumer.handle.call(&TimeControl::setPace, app::Pace{false, false, 20.0});
+        consumer.handle.call(&TimeControl::setSpeed, app::Speed{false, false, 20.0});
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > settled.time + VirtualTime::ofMs(20'000), WaitTimeoutMs);
         QCOMPARE(consumer.leader.value, leader.value);
         QCOMPARE(consumer.count<trace::EpochEstablished>(), 1);
@@ -339,7 +340,7 @@ private slots:
         options.clientPort = 24440;
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
-        consumer.handle.call(&TimeControl::setPace, app::Pace{false, false, 0.01});
+        consumer.handle.call(&TimeControl::setSpeed, app::Speed{false, false, 0.01});
         QTcpSocket socket;
         socket.connectToHost(QHostAddress(QHostAddress::LocalHost), consumer.endpoints[0].port);
         socket.write(
@@ -352,7 +353,7 @@ private slots:
                                 "00000000000000000000000000000000"
                                 "00"));
         QTRY_COMPARE_WITH_TIMEOUT(consumer.waits, QList<bool>{true}, WaitTimeoutMs);
-        consumer.handle.call(&TimeControl::setPace, app::Pace{false, false, 1});
+        consumer.handle.call(&TimeControl::setSpeed, app::Speed{false, false, 1});
         QTRY_COMPARE_WITH_TIMEOUT(consumer.waits, (QList<bool>{true, false}), WaitTimeoutMs);
     }
 
@@ -360,7 +361,7 @@ private slots:
     void aQuietEnsembleSendsFewBatches() {
         Consumer consumer(quick());
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
-        consumer.handle.call(&TimeControl::setPace, app::Pace{});
+        consumer.handle.call(&TimeControl::setSpeed, app::Speed{});
         QTRY_COMPARE_WITH_TIMEOUT(consumer.paces.last(), QStringLiteral("1x"), WaitTimeoutMs);
         const VirtualTime quiet = consumer.upTo() + VirtualTime::ofMs(300);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > quiet, WaitTimeoutMs);
@@ -405,7 +406,7 @@ private slots:
         QVERIFY(consumer.log.last().startsWith(QStringLiteral("paused: 1 external connection is waiting")));
         QTest::qWait(100);
         QCOMPARE(socket.bytesAvailable(), 0);
-        consumer.handle.call(&TimeControl::setPace, app::Pace{});
+        consumer.handle.call(&TimeControl::setSpeed, app::Speed{});
         QTRY_COMPARE_WITH_TIMEOUT(socket.bytesAvailable(), qint64{4}, WaitTimeoutMs);
         QCOMPARE(socket.readAll(), QByteArray("imok"));
     }
@@ -567,14 +568,14 @@ private slots:
         QCOMPARE(consumer.paces.last(), QStringLiteral("paused"));
     }
 
-    void anotherPaceGivesTheGoalUp() {
+    void speedChangeCancelsGoal() {
         Consumer consumer(paused());
         RunGoal goal;
         goal.what = RunGoal::What::Violation;  // no check has a finding in this run
         goal.flatOut = false;
         consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime{}, WaitTimeoutMs);
-        consumer.handle.call(&TimeControl::setPace, app::Pace{true, true, 1.0});
+        consumer.handle.call(&TimeControl::setSpeed, app::Speed{true, true, 1.0});
         QTRY_COMPARE_WITH_TIMEOUT(consumer.paces.last(), QStringLiteral("paused"), WaitTimeoutMs);
         const VirtualTime stood = consumer.upTo();
         QTest::qWait(150);
@@ -644,7 +645,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(live.responses.size(), 4, WaitTimeoutMs);
         const VirtualTime then = live.upTo();
         QTRY_VERIFY_WITH_TIMEOUT(live.upTo() > then + VirtualTime::ofMs(3000), WaitTimeoutMs);
-        live.handle.call(&TimeControl::setPace, app::Pace{true, true, 1.0});
+        live.handle.call(&TimeControl::setSpeed, app::Speed{true, true, 1.0});
         live.handle.call(&RunRecorder::setRecording, true);
         live.user("hold all<->all");
         live.handle.call(&TimeControl::stepEvent);
@@ -756,7 +757,7 @@ private slots:
     /// a step, need not wait.
     void aSentenceStandsUntilItCanBeRead() {
         SimulatorBackendOptions options = quick();
-        options.pace = app::Pace{};
+        options.speed = app::Speed{};
         std::string text;
         for (const char* const words : {"A", "B", "C", "D", "E", "F", "G"})
             text += std::string("say ") + words + "\n";
@@ -777,12 +778,12 @@ private slots:
         consumer.user("client ada at 1");
         QVERIFY(reaches(3));
         since.start();
-        consumer.handle.call(&TimeControl::setPace, app::Pace{true, true, 1.0});
-        consumer.handle.call(&TimeControl::setPace, app::Pace{});
+        consumer.handle.call(&TimeControl::setSpeed, app::Speed{true, true, 1.0});
+        consumer.handle.call(&TimeControl::setSpeed, app::Speed{});
         QVERIFY(reaches(4));
         QVERIFY(reaches(5));
         QVERIFY(since.elapsed() >= readingMs);
-        consumer.handle.call(&TimeControl::setPace, app::Pace{true, true, 1.0});
+        consumer.handle.call(&TimeControl::setSpeed, app::Speed{true, true, 1.0});
         consumer.handle.call(&TimeControl::stepEvent);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.sayings.size(), 7, WaitTimeoutMs);
     }

@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "app/backend/simulator/simulator_clock.h"
-#include "app/common/calm.h"
-#include "tests/support/calm_play.h"
+#include "app/common/slow_motion.h"
+#include "tests/support/slow_motion_player.h"
 
 namespace tst_simulator_clock {
 
@@ -18,9 +18,9 @@ constexpr sim::Activity Nothing{};
 constexpr sim::Activity Write{sim::Activity::Kind::Writing, 1};
 constexpr sim::Activity Election{sim::Activity::Kind::Electing, 2};
 
-SimulatorClock calm() {
+SimulatorClock slowMotionClock() {
     SimulatorClock clock;
-    clock.setPace(app::Pace{});
+    clock.setSpeed(app::Speed{});
     return clock;
 }
 
@@ -40,7 +40,7 @@ void execute(sim::Simulator& simulator, const char* text) {
 /// Plays the Lab at the calm pace. Returns the wall time in seconds until `done`.
 template <class Done>
 double secondsUntil(sim::Simulator& simulator, Done done) {
-    return test::CalmPlay{simulator}.secondsUntil(done, [](const trace::Batch&) {});
+    return test::SlowMotionPlayer{simulator}.secondsUntil(done, [](const trace::Batch&) {});
 }
 
 }  // namespace
@@ -50,7 +50,7 @@ class SimulatorClockTest : public QObject {
 private slots:
     void fixedSpeed() {
         SimulatorClock clock;
-        clock.setPace(app::Pace{false, false, 2.5});
+        clock.setSpeed(app::Speed{false, false, 2.5});
         clock.grant(4000);
         for (const sim::Activity& activity : {Nothing, Write, Election}) {
             clock.follow(activity, {});
@@ -58,8 +58,8 @@ private slots:
         }
     }
 
-    void calmGoesByMessages() {
-        SimulatorClock clock = calm();
+    void slowMotionDependsOnActivity() {
+        SimulatorClock clock = slowMotionClock();
         clock.grant(4000);
         clock.follow(Nothing, {});
         QCOMPARE(clock.reach({}).us, std::int64_t{4000});
@@ -115,7 +115,7 @@ private slots:
         execute(simulator, "client x: create /a");
         const double seconds = secondsUntil(simulator, [&] { return simulator.pendingClientRequests() == 0; });
         QVERIFY2(seconds < 40, qPrintable(QString::number(seconds)));
-        SimulatorClock clock = calm();
+        SimulatorClock clock = slowMotionClock();
         clock.follow(Write, {});
         double before = clock.speed();
         for (int ms = 1; ms < 500; ++ms) {
@@ -143,7 +143,7 @@ private slots:
     /// A busy ensemble would hardly get on if time stood at each of its commits. At other paces it never stands.
     void timeStandsAtACommitNowAndThen() {
         const trace::Record commit{1, {}, 0, NodeId{3}, trace::Committed{{}, {}, 0b1010}};
-        SimulatorClock clock = calm();
+        SimulatorClock clock = slowMotionClock();
         clock.follow(Write, {});
         clock.see({&commit, 1});
         clock.grant(slow_motion::CommitUs);
@@ -156,7 +156,7 @@ private slots:
         clock.see({&commit, 1});
         clock.grant(8000);
         QCOMPARE(clock.reach({}).us, std::int64_t{0});
-        clock.setPace(app::Pace{false, false, 1.0});
+        clock.setSpeed(app::Speed{false, false, 1.0});
         clock.see({&commit, 1});
         clock.grant(8000);
         QCOMPARE(clock.reach({}).us, std::int64_t{8000});
@@ -168,7 +168,7 @@ private slots:
         const trace::Record own{1, {}, 0, NodeId{2}, proposed};
         proposed.reporter = NodeId{4};
         const trace::Record takenOver{2, {}, 0, NodeId{2}, proposed};
-        SimulatorClock clock = calm();
+        SimulatorClock clock = slowMotionClock();
         clock.see({&own, 1});
         clock.grant(4000);
         QCOMPARE(clock.reach({}).us, std::int64_t{4000});
@@ -180,7 +180,7 @@ private slots:
     }
 
     void spendingAtTwoSpeeds() {
-        SimulatorClock clock = calm();
+        SimulatorClock clock = slowMotionClock();
         clock.grant(4000);
         clock.follow(Write, {});
         clock.spend(VirtualTime{25});  // costs 2000 us of wall time
@@ -189,7 +189,7 @@ private slots:
     }
 
     void carriesOverRemainders() {
-        SimulatorClock clock = calm();
+        SimulatorClock clock = slowMotionClock();
         std::int64_t now = 0;
         for (int i = 0; i < 1000; ++i) {  // 7 us of wall time are 0.0875 us of virtual time
             clock.grant(7);
@@ -202,7 +202,7 @@ private slots:
     }
 
     void debtIsBounded() {
-        SimulatorClock clock = calm();
+        SimulatorClock clock = slowMotionClock();
         clock.grant(60'000'000);
         QCOMPARE(clock.reach({}).us, std::int64_t{SimulatorClock::MaxDebtUs});
         clock.drop();
@@ -210,15 +210,15 @@ private slots:
     }
 
     void reports() {
-        SimulatorClock clock = calm();
+        SimulatorClock clock = slowMotionClock();
         QCOMPARE(clock.report(16'000).why.english, std::string("1x"));
         clock.follow(Write, {});
         QCOMPARE(clock.report(16'000).why.english, std::string("slow motion: messages in flight"));
         QCOMPARE(clock.report(0).speed, 1.0 / 80);
         clock.follow(Nothing, {});
         QCOMPARE(clock.report(16'000).why.english, std::string("slow motion: messages in flight"));
-        QCOMPARE(clock.report(SimulatorClock::CalmUs).why.english, std::string("1x"));
-        clock.setPace(app::Pace{true, true, 1.0});
+        QCOMPARE(clock.report(SimulatorClock::IdleDelayUs).why.english, std::string("1x"));
+        clock.setSpeed(app::Speed{true, true, 1.0});
         QCOMPARE(clock.report(0).why.english, std::string("paused"));
         QCOMPARE(clock.report(0).speed, 0.0);
     }

@@ -225,9 +225,9 @@ private slots:
         b.click(b.byHand);
         QCOMPARE(asked.size(), 1);
         QVERIFY(asked.first().first().toBool());
-        b.live.setPace({true, true, 1, true});
+        b.live.setSpeedSetting({true, true, 1, true});
         QVERIFY(b.byHand->isChecked());
-        b.live.setPace({});
+        b.live.setSpeedSetting({});
         QVERIFY(!b.byHand->isChecked());
     }
 

@@ -28,7 +28,7 @@ struct Stage {
 
     explicit Stage(int voters = 3) : bench(voters) {
         QObject::connect(&bar, &Transport::goalChosen, [this](const RunGoal& g) { goal = g; });
-        QObject::connect(&bar, &Transport::paceChosen, [this] { goal.reset(); });
+        QObject::connect(&bar, &Transport::speedRequested, [this] { goal.reset(); });
     }
 
     NodeId leader() const { return bench.index.live().leader(); }

@@ -288,7 +288,7 @@ private slots:
         b.run.append(b.b.take());
         waitForRefresh();
         QVERIFY(b.captionText().contains(u"frozen"_s));
-        b.live.setPace(app::Pace{true, false, 1});
+        b.live.setSpeedSetting(app::Speed{true, false, 1});
         waitForRefresh();
         QVERIFY2(b.captionText().contains(u"crashed"_s), qPrintable(b.captionText()));
     }
@@ -379,7 +379,7 @@ private slots:
         };
         Bench b;
         QCOMPARE(noticed(b), u"No messages are in flight."_s);
-        b.live.setPace(app::Pace{true, false, 1});
+        b.live.setSpeedSetting(app::Speed{true, false, 1});
         QVERIFY(b.narrator->notice().isEmpty());
         noticed(b);
         QWidget window;

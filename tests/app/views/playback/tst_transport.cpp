@@ -34,17 +34,17 @@ struct Bench {
     ViewState state;
     Transport& time = *new Transport(index, state, live, window);
     TimeControls& row = *new TimeControls(index, live, time, &window);
-    QSignalSpy paces{&time, &Transport::paceChosen};
+    QSignalSpy paces{&time, &Transport::speedRequested};
     QSignalSpy goals{&time, &Transport::goalChosen};
     QPushButton* pause = row.findChild<QPushButton*>(u"timePause"_s);
     QPushButton* step = row.findChild<QPushButton*>(u"timeStep"_s);
     QLabel* shown = row.findChild<QLabel*>(u"timeShown"_s);
-    QToolButton* pace = row.findChild<QToolButton*>(u"timePace"_s);
+    QToolButton* speed = row.findChild<QToolButton*>(u"timePace"_s);
 
     Bench() { window.show(); }
     static void click(QWidget* button) { QTest::mouseClick(button, Qt::LeftButton); }
     void choose(const QString& text) {
-        for (QAction* action : time.paceMenu()->actions())
+        for (QAction* action : time.speedMenu()->actions())
             if (action->text() == text) return action->trigger();
         qFatal("no speed %s", qPrintable(text));
     }
@@ -62,8 +62,8 @@ private slots:
         const QRect place = b.pause->geometry();
         b.live.setCapabilities({});
         b.live.setSpeed({1.0, {}, 120, 1.0});
-        QCOMPARE(b.pace->text(), u"real time"_s);
-        QVERIFY2(b.pace->toolTip().contains(u"120 events/s"_s), qPrintable(b.pace->toolTip()));
+        QCOMPARE(b.speed->text(), u"real time"_s);
+        QVERIFY2(b.speed->toolTip().contains(u"120 events/s"_s), qPrintable(b.speed->toolTip()));
         for (QAction* action : b.time.actions() + QList<QAction*>{b.time.recordAction()})
             QVERIFY2(!action->isEnabled(), qPrintable(action->text()));
         QVERIFY(b.pause->isVisible() && !b.pause->isEnabled() && !b.step->isEnabled());
@@ -88,7 +88,7 @@ private slots:
         b.click(b.pause);
         QVERIFY(!b.time.pace().paused);
         QCOMPARE(b.paces.size(), 2);
-        QCOMPARE(b.paces.first().first().value<app::Pace>(), (app::Pace{true, true, 1.0}));
+        QCOMPARE(b.paces.first().first().value<app::Speed>(), (app::Speed{true, true, 1.0}));
     }
 
     void a_step_pauses_first() {
@@ -131,27 +131,27 @@ private slots:
         QCOMPARE(bench.lines.last(), u"propose P2 coffee"_s);
     }
 
-    void a_pace_is_chosen_in_the_menu() {
+    void selectsSpeedFromMenu() {
         Bench b;
-        QCOMPARE(b.pace->text(), u"slow motion"_s);
+        QCOMPARE(b.speed->text(), u"slow motion"_s);
         b.choose(u"&Fast (10x)"_s);
-        QCOMPARE(b.pace->text(), u"10x"_s);
-        QCOMPARE(b.paces.last().first().value<app::Pace>(), (app::Pace{false, false, 10.0}));
+        QCOMPARE(b.speed->text(), u"10x"_s);
+        QCOMPARE(b.paces.last().first().value<app::Speed>(), (app::Speed{false, false, 10.0}));
         b.choose(u"&Real time"_s);
-        QCOMPARE(b.pace->text(), u"real time"_s);
+        QCOMPARE(b.speed->text(), u"real time"_s);
         b.choose(u"Slow &motion while messages are in flight"_s);
         QVERIFY(b.time.pace().automatic);
         QCOMPARE(b.paces.size(), 3);
     }
 
     /// The menu shows them as a choice of one.
-    void one_pace_is_checked() {
+    void exactlyOneSpeedIsChecked() {
         Bench b;
         for (const QString& text :
              {u"&Real time"_s, u"Manual delivery: &hold every message"_s, u"&Fast (10x)"_s, u"&Fast (10x)"_s}) {
             b.choose(text);
             QStringList checked;
-            for (const QAction* action : b.time.paceMenu()->actions().first(4)) {
+            for (const QAction* action : b.time.speedMenu()->actions().first(4)) {
                 QVERIFY(action->actionGroup() && action->actionGroup()->isExclusive());
                 if (action->isChecked()) checked << action->text();
             }
@@ -160,12 +160,12 @@ private slots:
     }
 
     /// By hand is a pause in which messages are delivered. Any other pace, and Continue, let time run again.
-    void by_hand_stands_until_another_pace_is_chosen() {
+    void manualDeliveryPausesUntilSpeedIsSelected() {
         Bench b;
         for (const QString& other : {u"Slow &motion while messages are in flight"_s, u"&Real time"_s}) {
             b.choose(u"Manual delivery: &hold every message"_s);
             QVERIFY(b.time.pace().byHand && b.time.pace().paused);
-            QCOMPARE(b.pace->text(), u"manual"_s);
+            QCOMPARE(b.speed->text(), u"manual"_s);
             QCOMPARE(b.pause->text(), u"Resume"_s);
             b.choose(other);
             QVERIFY(!b.time.pace().byHand && !b.time.pace().paused);
@@ -173,7 +173,7 @@ private slots:
         b.time.setByHand(true);
         b.click(b.pause);
         QVERIFY(!b.time.pace().byHand && !b.time.pace().paused);
-        QCOMPARE(b.pace->text(), u"real time"_s);
+        QCOMPARE(b.speed->text(), u"real time"_s);
     }
 
     void the_run_stops_at_each_new_sentence() {
@@ -183,9 +183,9 @@ private slots:
         Transport time(bench.index, bench.view, live, window);
         bench.executeCommand("kill 1");
         QVERIFY(!time.pace().paused);
-        live.setPace({false, true, 1, false, true});
+        live.setSpeedSetting({false, true, 1, false, true});
         bench.pass(1000);
-        live.setPace({false, true, 1, false, true});
+        live.setSpeedSetting({false, true, 1, false, true});
         bench.pass(1000);
         QVERIFY(!time.pace().paused);  // nothing new is said
         bench.executeCommand("freeze 2");
@@ -267,7 +267,7 @@ private slots:
         const std::uint64_t end = bench.index.live().seq();
         PastPlayer past(bench.index, bench.view, live, &window);
         bench.view.setCursor(Cursor{written, 0});
-        QVERIFY(live.pace().paused);
+        QVERIFY(live.speedSetting().paused);
         past.play();
         QVERIFY(past.isPlaying());
         int wallMs = 0;
@@ -287,9 +287,9 @@ private slots:
         QVERIFY2(onTheWay > 600 && onTheWay < 1500, qPrintable(QString::number(onTheWay)));
         QVERIFY(!past.isPlaying());
         QCOMPARE(bench.index.shown().seq(), end);
-        QVERIFY(!live.pace().paused);  // the run itself goes on
+        QVERIFY(!live.speedSetting().paused);  // the run itself goes on
 
-        live.setPace({false, true, 1, false, true});  // stops at each sentence
+        live.setSpeedSetting({false, true, 1, false, true});  // stops at each sentence
         bench.view.setCursor(Cursor{written, 0});
         past.play();
         for (int i = 0; i < 1000 && past.isPlaying(); ++i)
@@ -370,11 +370,11 @@ private slots:
     void one_click_gives_a_waiting_program_real_time() {
         Bench b;
         b.live.setExternalClientWaiting(true);
-        QCOMPARE(b.pace->text(), u"use real time"_s);  // what a click does, not what is
-        b.click(b.pace);
-        QCOMPARE(b.time.pace(), (app::Pace{false, false, 1.0}));
+        QCOMPARE(b.speed->text(), u"use real time"_s);  // what a click does, not what is
+        b.click(b.speed);
+        QCOMPARE(b.time.pace(), (app::Speed{false, false, 1.0}));
         b.live.setExternalClientWaiting(false);
-        QVERIFY(b.pace->menu());
+        QVERIFY(b.speed->menu());
     }
 
     void slower_and_faster_go_by_1_2_and_5_and_stop_at_the_ends() {
@@ -382,14 +382,14 @@ private slots:
         b.time.changeSpeed(1);
         QCOMPARE(b.time.pace().speed, 2.0);
         for (const auto& [direction, wanted] : {std::pair(1, 5.0), std::pair(-1, 2.0)}) {
-            b.live.setPace({false, false, 3.0});
+            b.live.setSpeedSetting({false, false, 3.0});
             b.time.changeSpeed(direction);
             QCOMPARE(b.time.pace().speed, wanted);
         }
         for (int i = 0; i < 50; ++i)
             b.time.changeSpeed(-1);
         QCOMPARE(b.time.pace().speed, 0.01);
-        QCOMPARE(b.pace->text(), u"1/100x"_s);
+        QCOMPARE(b.speed->text(), u"1/100x"_s);
         for (int i = 0; i < 50; ++i)
             b.time.changeSpeed(1);
         QCOMPARE(b.time.pace().speed, 1000.0);
@@ -459,7 +459,7 @@ private slots:
         b.index.append(batch);
         QCOMPARE(b.shown->text(), u"12.3 s"_s);
         b.live.setSpeed({0.05, say<Phrase::SlowForMessages>(), 12345.4, 0.05});
-        QCOMPARE(b.pace->toolTip(), u"1/20x, slow motion: messages in flight\n12,345 events/s"_s);
+        QCOMPARE(b.speed->toolTip(), u"1/20x, slow motion: messages in flight\n12,345 events/s"_s);
         b.time.setPaused(true);
         QCOMPARE(b.shown->text(), u"12.345 s"_s);
     }
@@ -467,7 +467,7 @@ private slots:
     void clicks_leave_the_keyboard_where_it_was() {
         Bench b;
         for (const QWidget* button :
-             {static_cast<QWidget*>(b.pause), static_cast<QWidget*>(b.step), static_cast<QWidget*>(b.pace)})
+             {static_cast<QWidget*>(b.pause), static_cast<QWidget*>(b.step), static_cast<QWidget*>(b.speed)})
             QCOMPARE(button->focusPolicy(), Qt::TabFocus);
     }
 };

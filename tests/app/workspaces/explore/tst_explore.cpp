@@ -7,8 +7,8 @@
 #include "app/model/run/present_sink.h"
 #include "app/views/topology/scene.h"
 #include "app/workspaces/explore/explore_row.h"
-#include "tests/support/calm_play.h"
 #include "tests/support/run_bench.h"
+#include "tests/support/slow_motion_player.h"
 
 namespace tst_explore {
 
@@ -118,7 +118,7 @@ private slots:
     /// The point of the program: two of three are enough. In an ensemble of equal nodes the third ack follows at once.
     void the_quorum_of_the_first_write_can_be_seen() {
         Bench b;
-        test::CalmPlay play{b.simulator};
+        test::SlowMotionPlayer play{b.simulator};
         b.writer.writeNext();
         std::map<QString, qint64> since;  // wall time at which the picture began to say this
         const auto look = [&] {
@@ -186,7 +186,7 @@ private slots:
         ExploreRow real(Context{b.run, sink, b.live}, b.writer);
         const auto* said = real.findChild<QLabel*>();
         QCOMPARE(said->text(), u"Viewing history. The simulation is still running."_s);
-        b.live.setPace({true, true, 1});
+        b.live.setSpeedSetting({true, true, 1});
         QCOMPARE(said->text(), u"Viewing history. The simulation is paused."_s);
         b.live.setCapabilities({});
         QCOMPARE(said->text(), u"Viewing history. The servers are still running."_s);

@@ -447,14 +447,14 @@ private slots:
     /// While time stands still, new clients cannot arrive.
     void a_pause_is_named_and_can_be_ended() {
         Bench b;
-        b.live.setPace({true});
+        b.live.setSpeedSetting({true});
         b.press("lockAdd");
         QVERIFY2(b.after(0).empty.contains(u"4 client(s) still connecting"_s), qPrintable(b.after(0).empty));
         b.press("recipeGoOn");
         QCOMPARE(b.goneOn, 1);
-        b.live.setPace({});
+        b.live.setSpeedSetting({});
         QVERIFY(!b.after(2000).waits);
-        b.live.setPace({true});
+        b.live.setSpeedSetting({true});
         QVERIFY(!b.after(0).waits);
         b.press("lockAdd");
         QVERIFY2(b.after(0).rule.contains(u"1 client(s) still connecting"_s), qPrintable(b.after(0).rule));

@@ -38,7 +38,7 @@ namespace {
 SimulatorBackendOptions simulatorOptions() {
     SimulatorBackendOptions out;
     out.clientPort = 21'700;
-    out.pace = Pace{false, false, 5.0};
+    out.speed = Speed{false, false, 5.0};
     return out;
 }
 

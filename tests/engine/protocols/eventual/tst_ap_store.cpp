@@ -76,7 +76,7 @@ public:
     void lose(std::size_t which) { m_flights.erase(m_flights.begin() + static_cast<std::ptrdiff_t>(which)); }
 
     /// Time passes, and nothing disturbs the servers.
-    void calm(VirtualTime span) {
+    void settle(VirtualTime span) {
         const VirtualTime end = m_now + span;
         while (m_now < end) {
             pass(VirtualTime::ofMs(10));
@@ -198,7 +198,7 @@ private slots:
         QCOMPARE(dataAt(ensemble, 2, "/a"), std::string("none"));  // not on disk yet
         ensemble.sync(NodeId{2});
         QCOMPARE(dataAt(ensemble, 2, "/a"), std::string("x"));
-        ensemble.calm(VirtualTime::ofMs(50));
+        ensemble.settle(VirtualTime::ofMs(50));
         for (std::uint16_t n = 1; n <= Servers; ++n)
             QCOMPARE(dataAt(ensemble, n, "/a"), std::string("x"));
     }
@@ -212,7 +212,7 @@ private slots:
         ensemble.sync(NodeId{2});
         QCOMPARE(dataAt(ensemble, 2, "/a"), std::string("x"));
         QVERIFY(!ensemble.acknowledged("/a").node);
-        ensemble.calm(VirtualTime::ofMs(50));
+        ensemble.settle(VirtualTime::ofMs(50));
         QVERIFY(ensemble.acknowledged("/a").node);
     }
 
@@ -261,7 +261,7 @@ private slots:
         ensemble.start(NodeId{1}, fresh);
         ensemble.start(NodeId{2}, old);
         ensemble.start(NodeId{3}, fresh);
-        ensemble.calm(VirtualTime::ofMs(20000));
+        ensemble.settle(VirtualTime::ofMs(20000));
         QCOMPARE(dataAt(ensemble, 2, "/z"), std::string("x"));
         for (std::uint16_t n = 1; n <= Servers; ++n)
             QCOMPARE(ensemble.store(NodeId{n}).versions().size(), 1U);
@@ -301,7 +301,7 @@ private slots:
                     what < 13 ? ensemble.lose(which) : ensemble.deliver(which, what == 13);
                 }
             }
-            ensemble.calm(VirtualTime::ofMs(12000));
+            ensemble.settle(VirtualTime::ofMs(12000));
             QVERIFY2(ensemble.unwritten() == 0, qPrintable(QString::number(seed)));
             const Versions& first = ensemble.store(NodeId{1}).versions();
             for (std::uint16_t n = 1; n <= Servers; ++n) {

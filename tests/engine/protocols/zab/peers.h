@@ -64,7 +64,7 @@ public:
 
     /// Runs with faults and reconfigurations for the duration `storm`, then without for `calm`. Returns true if no
     /// check failed and a leader serves in the end. Otherwise problem() says what went wrong.
-    bool run(VirtualTime storm, VirtualTime calm) {
+    bool run(VirtualTime storm, VirtualTime recoveryPhase) {
         m_storm = true;
         m_reconfigures = !m_faults.mixed;
         for (auto& [id, m] : m_machines)
@@ -77,7 +77,7 @@ public:
         if (m_faults.mixed) end();
         for (auto& [id, m] : m_machines)
             if (!m.peer) start(m);
-        runUntil(VirtualTime{storm.us + calm.us});
+        runUntil(VirtualTime{storm.us + recoveryPhase.us});
         const Machine* leader = leading();
         if (!leader) return fail("no leader at the end");
         hasAll(leader->peer->core().history());

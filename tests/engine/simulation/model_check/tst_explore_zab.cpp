@@ -95,8 +95,8 @@ std::vector<ExploreEvent> randomWalk(ZabModel& model, const ExploreBounds& bound
         if (events.empty()) break;
         // Faults are possible in every state. Without a bias the walk would use up all of them before a leader is
         // elected.
-        const auto calm = [](const ExploreEvent& e) { return e.kind <= ExploreEvent::Kind::Sync; };
-        const auto end = std::stable_partition(events.begin(), events.end(), calm);
+        const auto isNotFault = [](const ExploreEvent& e) { return e.kind <= ExploreEvent::Kind::Sync; };
+        const auto end = std::stable_partition(events.begin(), events.end(), isNotFault);
         if (end != events.begin() && rng.chance(9, 10)) events.erase(end, events.end());
         out.push_back(events[rng.below(events.size())]);
         state = model.apply(state, out.back());

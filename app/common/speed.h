@@ -6,7 +6,7 @@
 namespace qs::app {
 
 /// The speed of virtual time in the Lab. Server processes run in real time and ignore it.
-struct Pace {
+struct Speed {
     bool paused = false;
     bool automatic = true;  ///< calm: each message is long enough on its way to be seen; real time between messages
     double speed = 1.0;     ///< virtual time per wall time when not automatic; > 0
@@ -14,9 +14,9 @@ struct Pace {
     /// disks, connections and clients finish at once what they are at.
     bool byHand = false;
     bool stopsAtSentences = false;  ///< the window pauses the run whenever it has a new sentence to say
-    bool operator==(const Pace&) const = default;
+    bool operator==(const Speed&) const = default;
 };
 
 }  // namespace qs::app
 
-Q_DECLARE_METATYPE(qs::app::Pace)
+Q_DECLARE_METATYPE(qs::app::Speed)

@@ -1,4 +1,4 @@
-#include "app/common/calm.h"
+#include "app/common/slow_motion.h"
 
 #include <bit>
 

@@ -7,7 +7,7 @@
 
 namespace qs::test {
 
-struct CalmPlay {
+struct SlowMotionPlayer {
     sim::Simulator& simulator;
     app::SimulatorClock clock{simulator.config()};
     qint64 wallUs = 0;  ///< wall time that has passed so far
@@ -18,7 +18,7 @@ struct CalmPlay {
     double secondsUntil(Done done, Take take) {
         constexpr qint64 TickUs = 5000;
         constexpr qint64 MaxUs = 100'000'000;
-        clock.setPace(app::Pace{});
+        clock.setSpeed(app::Speed{});
         const qint64 begin = wallUs;
         for (; !done() && wallUs - begin < MaxUs; wallUs += TickUs) {
             clock.grant(TickUs);
