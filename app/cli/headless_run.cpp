@@ -65,14 +65,14 @@ HeadlessRun::HeadlessRun(const World& world, std::unique_ptr<TraceFile> trace, b
     if (keep) {
         const QString folder = folderOf(std::get<LocalEnsembleOptions>(world));
         m_daemonServer = std::make_unique<DaemonServer>(folder, settingOf(world), m_ensemble, m_dispatcher);
-        connect(m_daemonServer.get(), &DaemonServer::endAsked, this, [this] { finish(0); });
+        connect(m_daemonServer.get(), &DaemonServer::shutdownRequested, this, [this] { finish(0); });
     }
     if (m_play) {
         playWith(world);
     } else {
         connectInput();
     }
-    connect(&m_quit, &QuitSignals::quitAsked, this, [this] { finish(m_play ? 1 : 0); });
+    connect(&m_quit, &QuitSignals::quitRequested, this, [this] { finish(m_play ? 1 : 0); });
 }
 
 void HeadlessRun::connectInput() {

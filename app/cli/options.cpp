@@ -229,8 +229,8 @@ ParsedArguments ArgumentParser::parse(const QStringList& arguments) {
                                 junit.empty() || informational ? QString() : QString::fromStdString(junit.back())};
         }
     }
-    if (m_help) return HelpAsked{m_app.help()};
-    if (m_version) return VersionAsked{};
+    if (m_help) return HelpRequested{m_app.help()};
+    if (m_version) return VersionRequested{};
     return m_options;
 }
 

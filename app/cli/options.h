@@ -44,15 +44,15 @@ struct Options {
     bool ensembleChosen = false;  ///< --replicas, --observers, --seed or --protocol was given
 };
 
-struct HelpAsked {
+struct HelpRequested {
     std::string text;
 };
-struct VersionAsked {};
+struct VersionRequested {};
 struct BadArguments {
     QString line;   ///< the error message, not yet escaped for the terminal
     QString junit;  ///< the value of --junit, so that an earlier report is not mistaken for the result of this run
 };
-using ParsedArguments = std::variant<Options, HelpAsked, VersionAsked, BadArguments>;
+using ParsedArguments = std::variant<Options, HelpRequested, VersionRequested, BadArguments>;
 
 /// `arguments` starts with the program name, as argv does.
 ParsedArguments parseArguments(const QStringList& arguments);

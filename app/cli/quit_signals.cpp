@@ -38,7 +38,7 @@ QuitSignals::QuitSignals(QObject* parent) : QObject(parent) {
     connect(m_notifier, &QSocketNotifier::activated, this, [this] {
         char buffer[16];
         [[maybe_unused]] const ssize_t count = ::read(pipeEnds[0], buffer, sizeof buffer);
-        emit quitAsked();
+        emit quitRequested();
     });
     install(onSignal);
 }

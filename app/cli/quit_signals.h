@@ -18,7 +18,7 @@ public:
     static int received();
 
 signals:
-    void quitAsked();
+    void quitRequested();
 
 private:
     QSocketNotifier* m_notifier = nullptr;

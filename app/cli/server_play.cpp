@@ -220,7 +220,8 @@ ServerPlay::Progress ServerPlay::execute(const scenario::Do& step) {
         m_awaitingResponse = false;
         if (!ok) return fail(scenario::withoutPassword(text) + ": " + response.english);
         ++m_timesDone;
-        if (const auto* request = std::get_if<command::ClientRequest>(&given)) m_evaluator.asked(request->client);
+        if (const auto* request = std::get_if<command::ClientRequest>(&given))
+            m_evaluator.onRequestSent(request->client);
         proceed();
     });
     return Progress::Waiting;

@@ -17,20 +17,20 @@ void LessonState::setPosition(const LessonPosition& position) {
 }
 
 void LessonState::choose(int choice) {
-    if (m_position.stage != Stage::Asked && m_position.stage != Stage::Task) return;
+    if (m_position.stage != Stage::Question && m_position.stage != Stage::Task) return;
     m_guess = choice;
     emit changed();
-    if (m_position.stage == Stage::Asked && !page()->task.text.empty()) leave();
+    if (m_position.stage == Stage::Question && !page()->task.text.empty()) leave();
 }
 
 /// A second click must not leave the place that comes next.
 void LessonState::leave() {
-    if (!std::exchange(m_leaves, true)) emit goOnAsked();
+    if (!std::exchange(m_leaves, true)) emit continueRequested();
 }
 
 bool LessonState::mayGoOn() const {
     return m_position.stage == Stage::Explained ||
-           (m_position.stage == Stage::Asked && m_guess >= 0 && page()->task.text.empty());
+           (m_position.stage == Stage::Question && m_guess >= 0 && page()->task.text.empty());
 }
 
 void LessonState::next() {

@@ -38,8 +38,8 @@ public:
 
 signals:
     void changed();
-    void goOnAsked();
-    void taskAsked();
+    void continueRequested();
+    void taskRequested();
 
 private:
     void leave();
@@ -47,7 +47,7 @@ private:
     const Lesson m_lesson;
     LessonPosition m_position;
     int m_guess = -1;
-    bool m_leaves = false;  ///< goOnAsked() was emitted, and the place is still the same
+    bool m_leaves = false;  ///< continueRequested() was emitted, and the place is still the same
 };
 
 }  // namespace qs::app

@@ -32,7 +32,7 @@ void EnsembleActions::addUndoTo(QMenu& menu) {
     if (m_info.challenge.kind == Challenge::Kind::None) return followHistory();
     m_undo->setText(tr("Und&o last move"));
     setCanMoveBack(m_info.challenge.replaced != nullptr);
-    connect(m_undo, &QAction::triggered, &m_context.live, &LiveStatus::moveBackAsked);
+    connect(m_undo, &QAction::triggered, &m_context.live, &LiveStatus::undoMoveRequested);
     m_redo->setVisible(false);
 }
 
@@ -124,17 +124,17 @@ void EnsembleActions::addKeysTo(PresenterMode& presenter) {
         {Qt::Key_V, tr("Hold the best candidate's votes until another node wins"),
          [this] { m_luck->withholdBestVote(); }},
         {Qt::Key_D, tr("Disarm the fault trigger"), [this] { m_luck->disarm(); }},
-        {Qt::Key_N, tr("Add a caption (saved in recordings)"), [this] { askForCaption(); }}};
+        {Qt::Key_N, tr("Add a caption (saved in recordings)"), [this] { promptForNarration(); }}};
     for (const PresenterMode::Key& key : keys)
         presenter.addKey(key);
 }
 
-void EnsembleActions::askForCaption() {
+void EnsembleActions::promptForNarration() {
     auto* box = new QInputDialog(&m_window);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setWindowTitle(tr("Add caption"));
     box->setLabelText(tr("Caption for the audience:"));
-    connect(box, &QInputDialog::textValueSelected, &m_context.live, &LiveStatus::sayAsked);
+    connect(box, &QInputDialog::textValueSelected, &m_context.live, &LiveStatus::narrationRequested);
     box->open();
 }
 

@@ -41,7 +41,7 @@ private:
     /// Undoes or redoes a fault. Asks `question` first if the step `kills` a real process.
     void stepHistory(void (FaultHistory::*step)(), bool kills, const QString& question);
     void confirmStopServers();
-    void askForCaption();
+    void promptForNarration();
 
     const WindowInfo& m_info;
     const Context& m_context;

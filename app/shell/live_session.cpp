@@ -147,7 +147,7 @@ void LiveSession::openWindow() {
         m_handle.call(&TimeControl::setSpeed,
                       m_live.speedSetting());  // the user may have chosen another one on the start page
     });
-    connect(m_window.get(), &MainWindow::endAsked, this, [this] { m_handle.call(&DaemonControl::end); });
+    connect(m_window.get(), &MainWindow::stopClusterRequested, this, [this] { m_handle.call(&DaemonControl::end); });
     connect(m_window.get(), &MainWindow::closed, this, [this] {
         saveLayout();
         QApplication::quit();
@@ -223,7 +223,7 @@ void LiveSession::connectUp() {
         if (m_takesBack) return takeBack(text);
         m_window->files().save(text);
     });
-    connect(&m_live, &LiveStatus::moveBackAsked, this, [this] {
+    connect(&m_live, &LiveStatus::undoMoveRequested, this, [this] {
         if (!std::exchange(m_takesBack, true)) m_handle.call(&RunRecorder::reportRun, {});
     });
     connect(&backend, &Backend::failed, this, &LiveSession::showFailure);
@@ -239,26 +239,28 @@ void LiveSession::connectDown() {
     const Transport& time = m_window->transport();
     connect(&time, &Transport::speedRequested, this,
             [this](const Speed& pace) { m_handle.call(&TimeControl::setSpeed, pace); });
-    connect(&time, &Transport::stepEventAsked, this, [this] { m_handle.call(&TimeControl::stepEvent); });
-    connect(&time, &Transport::stepMessageAsked, this, [this] { m_handle.call(&TimeControl::stepMessage); });
+    connect(&time, &Transport::stepEventRequested, this, [this] { m_handle.call(&TimeControl::stepEvent); });
+    connect(&time, &Transport::stepMessageRequested, this, [this] { m_handle.call(&TimeControl::stepMessage); });
     connect(&time, &Transport::goalChosen, this,
             [this](const RunGoal& goal) { m_handle.call(&TimeControl::runUntil, goal); });
-    connect(&time, &Transport::recordingAsked, this, &LiveSession::record);
-    connect(&m_live, &LiveStatus::sayAsked, m_window.get(),
+    connect(&time, &Transport::recordingRequested, this, &LiveSession::record);
+    connect(&m_live, &LiveStatus::narrationRequested, m_window.get(),
             [this](const QString& what) { m_handle.call(&RunRecorder::say, what); });
     if (const LessonState* lesson = m_info.lesson.get()) {
         const auto goOn = [this](void (LessonControl::*act)()) {
             if (m_live.speedSetting().paused) m_window->transport().setPaused(false);
             m_handle.call(act);
         };
-        connect(lesson, &LessonState::goOnAsked, m_window.get(), [goOn] { goOn(&LessonControl::goOnInLesson); });
-        connect(lesson, &LessonState::taskAsked, m_window.get(), [goOn] { goOn(&LessonControl::doTask); });
+        connect(lesson, &LessonState::continueRequested, m_window.get(),
+                [goOn] { goOn(&LessonControl::goOnInLesson); });
+        connect(lesson, &LessonState::taskRequested, m_window.get(), [goOn] { goOn(&LessonControl::doTask); });
     }
     const RunFiles& files = m_window->files();
-    connect(&files, &RunFiles::windowAsked, this, [this] { m_screen.openAnother(); });
-    connect(&files, &RunFiles::textAsked, this, [this] { m_handle.call(&RunRecorder::reportRun, m_info.title); });
+    connect(&files, &RunFiles::newWindowRequested, this, [this] { m_screen.openAnother(); });
+    connect(&files, &RunFiles::scenarioTextRequested, this,
+            [this] { m_handle.call(&RunRecorder::reportRun, m_info.title); });
     // Queued, because the receiver may delete the window, and with it `files`, which emits this signal.
-    connect(&files, &RunFiles::openAsked, this, &LiveSession::leaveFor, Qt::QueuedConnection);
+    connect(&files, &RunFiles::openRequested, this, &LiveSession::leaveFor, Qt::QueuedConnection);
 }
 
 /// Asks for the run before recording is switched off, because setRecording(false) forgets where the recording began.
@@ -272,9 +274,9 @@ void LiveSession::leaveFor(const Opening& what) {
     const auto* next = std::get_if<Challenge>(&what);
     const bool isTry = m_info.challenge.kind != Challenge::Kind::None && m_live.failure().isEmpty();
     if (!next || !isTry) return m_reopen(what);
-    const bool isAsked = m_nextTry.has_value();
+    const bool isRequested = m_nextTry.has_value();
     m_nextTry = *next;
-    if (!isAsked) m_handle.call(&RunRecorder::reportRun, {});
+    if (!isRequested) m_handle.call(&RunRecorder::reportRun, {});
 }
 
 void LiveSession::beginNextTry(const QString& run) {

@@ -174,7 +174,7 @@ int dispatch(int argc, char** argv, const ParsedArguments& parsed) {
     const auto* options = std::get_if<Options>(&parsed);
     const auto* bad = std::get_if<BadArguments>(&parsed);
     if (!options && !bad) {
-        const auto* help = std::get_if<HelpAsked>(&parsed);
+        const auto* help = std::get_if<HelpRequested>(&parsed);
         std::fputs(help ? help->text.c_str() : "quorumscope " QS_VERSION "\n", stdout);
         return 0;
     }

@@ -103,10 +103,11 @@ MainWindow::MainWindow(const WindowInfo& info, const Context& context, ThemeChoi
     new EnterPresses(this);
     connect(&m_sink, &PresentSink::refused, &m_live, &LiveStatus::noticed);
     connect(m_files, &RunFiles::said, &m_live, &LiveStatus::noticed);
-    connect(m_transport, &Transport::stepByHandAsked, this, [this](const command::Command& it) { m_sink.submit(it); });
+    connect(m_transport, &Transport::manualStepRequested, this,
+            [this](const command::Command& it) { m_sink.submit(it); });
     connect(&m_live, &LiveStatus::failed, this, [this] { m_files->setOver(true); });
     connect(&m_live, &LiveStatus::connectionsChanged, this, [this] { m_files->setEndpoints(m_live.endpoints()); });
-    connect(&m_live, &LiveStatus::challengeAsked, m_files, &RunFiles::beginChallenge);
+    connect(&m_live, &LiveStatus::challengeRequested, m_files, &RunFiles::beginChallenge);
     connect(&m_run.state, &ViewState::cursorChanged, this, &MainWindow::showCursor);
     connect(&m_run.index, &TraceIndex::updated, this, [this] { m_history->follow(); });
     connect(&m_run.index, &TraceIndex::updated, this, &MainWindow::refreshBadges);
@@ -126,7 +127,7 @@ MainWindow::MainWindow(const WindowInfo& info, const Context& context, ThemeChoi
     const bool hasZnodes = m_run.index.setting().protocol != Protocol::Paxos;
     const auto* menus = new WindowMenus(*this, targets, m_info.lesson.get(), hasZnodes);
     connect(menus, &WindowMenus::settingsRequested, this, &MainWindow::showSettings);
-    connect(m_actions, &EnsembleActions::stopServersRequested, this, &MainWindow::endAsked);
+    connect(m_actions, &EnsembleActions::stopServersRequested, this, &MainWindow::stopClusterRequested);
     m_files->setTextCheck([this] { return m_panels->znodes().unsavedTexts(); });
     m_frame->currentView()->setFocus();
 }
@@ -155,9 +156,9 @@ WindowFrame* MainWindow::makeFrame() {
     QWidget* lanes = makeTimeRow(m_timeline->tools(), Qt::AlignTop, m_timeline, {RowMargin, 8, RowMargin, 8});
     auto* frame = new WindowFrame(bar, lanes, time, this);
     time->setFocusProxy(band);
-    connect(band, &TimeBand::lanesAsked, frame, &WindowFrame::toggleLanes);
+    connect(band, &TimeBand::diagramRequested, frame, &WindowFrame::toggleLanes);
     connect(m_narrator, &Narrator::noticeChanged, frame, [this, frame] { frame->setNotice(m_narrator->notice()); });
-    connect(frame, &WindowFrame::noticeCloseAsked, m_narrator, &Narrator::dropNotice);
+    connect(frame, &WindowFrame::noticeCloseRequested, m_narrator, &Narrator::dropNotice);
     return frame;
 }
 
@@ -166,7 +167,7 @@ void MainWindow::addWorkspaces() {
     m_frame->setCorner(new WorldChip(m_info, m_run, *m_files));
     const auto makeStart = [this] {
         StartPage* page = makeStartPage(*m_files, nullptr);
-        connect(page, &StartPage::comparisonAsked, this, [this] { m_frame->open(u"compare"_s); });
+        connect(page, &StartPage::comparisonRequested, this, [this] { m_frame->open(u"compare"_s); });
         return page;
     };
     m_frame->addWorkspace({u"start"_s, tr("Start"), 1, makeStart, {}, false, false});

@@ -58,7 +58,7 @@ signals:
     /// The user closes the window, and RunFiles::end() has allowed the run to end.
     void closed();
     /// The user asks to end the servers that otherwise keep running without the window.
-    void endAsked();
+    void stopClusterRequested();
 
 protected:
     void closeEvent(QCloseEvent* event) override;

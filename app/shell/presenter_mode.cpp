@@ -19,7 +19,7 @@ constexpr qreal MinScale = 1.25;
 
 PresenterMode::PresenterMode(QMainWindow& window, WindowFrame& frame)
     : QObject(&window), m_window(window), m_frame(frame) {
-    connect(&m_frame, &WindowFrame::leaveStageAsked, this, [this] { setOn(false); });
+    connect(&m_frame, &WindowFrame::exitPresenterModeRequested, this, [this] { setOn(false); });
 }
 
 PresenterMode::~PresenterMode() = default;

@@ -50,7 +50,7 @@ void RunFiles::makeBeginnings() {
     connect(servers, &QAction::triggered, this, [this] { chooseLocal(); });
     auto* window = new QAction(tr("New &window"), this);
     window->setToolTip(tr("Start another ensemble in a new window while this one keeps running"));
-    connect(window, &QAction::triggered, this, &RunFiles::windowAsked);
+    connect(window, &QAction::triggered, this, &RunFiles::newWindowRequested);
     m_beginnings = {simulator, servers, window};
 }
 
@@ -77,7 +77,7 @@ void RunFiles::addOpeningsTo(QMenu& menu) {
 QList<QAction*> RunFiles::addSaveTo(QMenu& menu) {
     m_save = menu.addAction(tr("&Save run..."), QKeySequence(u"Ctrl+Shift+S"_s), this, [this] {
         m_afterSave = {};
-        emit textAsked();
+        emit scenarioTextRequested();
     });
     // Elsewhere the key saves the data of a znode.
     if (isPaxos()) m_save->setShortcuts({m_save->shortcut(), QKeySequence::Save});
@@ -195,7 +195,7 @@ void RunFiles::openProfile(const QString& name) {
         QMessageBox::warning(&m_window, tr("Cannot start profile"), problem);
         return;
     }
-    std::visit([this](const auto& what) { end([this, what] { emit openAsked(what); }); }, *ensemble);
+    std::visit([this](const auto& what) { end([this, what] { emit openRequested(what); }); }, *ensemble);
 }
 
 void RunFiles::exportConfigs() {
@@ -243,13 +243,13 @@ void RunFiles::chooseNew() {
     m_dialog = new NewEnsembleDialog(begin, &m_window);
     m_dialog->setAttribute(Qt::WA_DeleteOnClose);
     m_dialog->setUnsaved(hasUnsaved());
-    connect(m_dialog, &NewEnsembleDialog::saveAsked, this, &RunFiles::textAsked);
+    connect(m_dialog, &NewEnsembleDialog::saveRequested, this, &RunFiles::scenarioTextRequested);
     connect(m_dialog, &QDialog::accepted, this, [this] {
         const NewEnsemble chosen = m_dialog->chosen();
         QSettings settings;
         rememberEnsemble(settings, chosen);
         if (chosen.clientPort != 0 && chosen.clientPort != usualPort()) m_preferences.setClientPort(chosen.clientPort);
-        leavePrograms([this, chosen] { leaveText([this, chosen] { emit openAsked(chosen); }); });
+        leavePrograms([this, chosen] { leaveText([this, chosen] { emit openRequested(chosen); }); });
     });
     m_dialog->open();
 }
@@ -296,7 +296,7 @@ void RunFiles::chooseLocal(bool atOnce) {
         // A port that was offered because the usual one is in use today does not become the usual one.
         const auto* own = std::get_if<OwnServers>(&chosen.servers);
         if (own && own->clientPort != offered) m_preferences.setClientPort(own->clientPort);
-        end([this, chosen] { emit openAsked(chosen); });
+        end([this, chosen] { emit openRequested(chosen); });
     });
     if (atOnce) return dialog->accept();
     dialog->open();
@@ -306,18 +306,18 @@ void RunFiles::startSimulator(int voters) {
     NewEnsemble wanted;
     wanted.simulator.voters = voters;
     wanted.clientPort = usualPort();
-    end([this, wanted] { emit openAsked(wanted); });
+    end([this, wanted] { emit openRequested(wanted); });
 }
 
 void RunFiles::beginPaxos() {
     NewEnsemble wanted;
     wanted.simulator.protocol = Protocol::Paxos;
     wanted.clientPort = 0;
-    end([this, wanted] { emit openAsked(wanted); });
+    end([this, wanted] { emit openRequested(wanted); });
 }
 
 void RunFiles::beginChallenge(const Challenge& challenge) {
-    const auto open = [this, challenge] { emit openAsked(challenge); };
+    const auto open = [this, challenge] { emit openRequested(challenge); };
     if (m_isTry) return leaveText(open);
     end(open);
 }
@@ -330,7 +330,7 @@ void RunFiles::chooseFile(bool repeat) {
         dialog.setSidebarUrls(dialog.sidebarUrls() << QUrl::fromLocalFile(supplied));
         if (!repeat && !hasRunFolder()) dialog.setDirectory(supplied);
     }
-    const QString file = dialog.ask();
+    const QString file = dialog.getFileName();
     if (!file.isEmpty()) open(file, repeat);
 }
 
@@ -342,7 +342,7 @@ void RunFiles::open(const QString& file, bool repeat, std::size_t page) {
             return;
         }
         chooseFuture(*scenario, m_window, [this, repeat, page](const scenario::Scenario& future) {
-            end([this, what = PlayedFile{future, repeat, page}] { emit openAsked(what); });
+            end([this, what = PlayedFile{future, repeat, page}] { emit openRequested(what); });
         });
     };
     delete m_reading;
@@ -353,7 +353,7 @@ void RunFiles::open(const QString& file, bool repeat, std::size_t page) {
 }
 
 void RunFiles::goOnWith(const scenario::Scenario& run) {
-    end([this, what = PlayedFile{run, true}] { emit openAsked(what); },
+    end([this, what = PlayedFile{run, true}] { emit openRequested(what); },
         tr("The run on the Explore tab will be lost. The comparison is not affected. You can save the run as a "
            "scenario file and replay it later."));
 }
@@ -362,7 +362,7 @@ void RunFiles::end(std::function<void()> then, const QString& question) {
     // The text comes last, because more can be typed while the run is saved.
     auto leave = [this, then = std::move(then)] { leavePrograms([this, then] { leaveText(then); }); };
     if (!hasUnsaved() || !m_preferences.askBeforeEnding()) return leave();
-    m_asked = std::move(leave);
+    m_onEndConfirmed = std::move(leave);
     ask(question);
 }
 
@@ -413,7 +413,8 @@ void RunFiles::Confirmation::ask(const QString& title, const QString& text, cons
 }
 
 void RunFiles::ask(const QString& question) {
-    if (m_asking) return m_asking->activateWindow();  // the answer in the open dialog applies to the latest m_asked
+    if (m_asking)
+        return m_asking->activateWindow();  // the answer in the open dialog applies to the latest m_onEndConfirmed
     auto* box = new QMessageBox(
         QMessageBox::Question, tr("End the run?"),
         !question.isEmpty() ? question
@@ -433,11 +434,11 @@ void RunFiles::ask(const QString& question) {
         const QAbstractButton* button = box->clickedButton();
         const bool goesOn = button == save || button == let;
         if (goesOn && never->isChecked()) m_preferences.setAskBeforeEnding(false);
-        auto then = std::exchange(m_asked, {});
+        auto then = std::exchange(m_onEndConfirmed, {});
         if (button == let) return then();
         if (button != save) return;
         m_afterSave = std::move(then);
-        emit textAsked();
+        emit scenarioTextRequested();
     });
     box->open();
 }
@@ -447,7 +448,7 @@ void RunFiles::save(const QString& text) {
     const QString ensemble = isPaxos() ? u"paxos"_s : u"%1-nodes"_s.arg(m_run.index.nodes().size());
     const QString now = QDateTime::currentDateTime().toString(u"yyyy-MM-dd-HHmm"_s);
     const QString usual = u"%1-%2.scenario"_s.arg(ensemble, now);
-    const QString file = FileDialog(&m_window, tr("Save run"), tr("Scenarios (*.scenario)"), usual).ask();
+    const QString file = FileDialog(&m_window, tr("Save run"), tr("Scenarios (*.scenario)"), usual).getFileName();
     if (file.isEmpty()) return;
     if (const auto problem = writeScenario(file, text)) {
         QMessageBox::warning(&m_window, tr("Not saved"), QString::fromStdString(problem->message()));

@@ -94,11 +94,11 @@ public:
 
 signals:
     void recentChanged();
-    void openAsked(const qs::app::Opening& what);
+    void openRequested(const qs::app::Opening& what);
     /// Asks for a further window, with a run of its own.
-    void windowAsked();
+    void newWindowRequested();
     /// Asks for the run as scenario text; the receiver answers with save().
-    void textAsked();
+    void scenarioTextRequested();
     void said(const QString& line);
 
 private:
@@ -143,8 +143,8 @@ private:
     std::optional<quint16> m_port;
     QList<Endpoint> m_endpoints;
     QPointer<NewEnsembleDialog> m_dialog;
-    std::function<void()> m_asked;      ///< called if the user agrees to end the run
-    std::function<void()> m_afterSave;  ///< called once the run is saved; may be empty
+    std::function<void()> m_onEndConfirmed;  ///< called if the user agrees to end the run
+    std::function<void()> m_afterSave;       ///< called once the run is saved; may be empty
     std::function<QString()> m_unsavedTexts = [] { return QString(); };
     bool m_over = false;
     bool m_isLesson = false;

@@ -80,15 +80,15 @@ StartPage* makeStartPage(RunFiles& files, QWidget* parent) {
         const auto file = std::ranges::find(recent, path, &RecentFile::path);
         if (file != recent.end()) files.openRecent(*file);
     });
-    QObject::connect(page, &StartPage::ensembleAsked, &files, &RunFiles::startSimulator);
-    QObject::connect(page, &StartPage::paxosAsked, &files, &RunFiles::beginPaxos);
-    QObject::connect(page, &StartPage::otherEnsembleAsked, &files, &RunFiles::chooseNew);
-    QObject::connect(page, &StartPage::serversAsked, &files, [&files] { files.chooseLocal(true); });
-    QObject::connect(page, &StartPage::otherServersAsked, &files, [&files] { files.chooseLocal(false); });
-    QObject::connect(page, &StartPage::connectAsked, page, [page] { askWhereToLook(page->window()); });
+    QObject::connect(page, &StartPage::ensembleRequested, &files, &RunFiles::startSimulator);
+    QObject::connect(page, &StartPage::paxosRequested, &files, &RunFiles::beginPaxos);
+    QObject::connect(page, &StartPage::customEnsembleRequested, &files, &RunFiles::chooseNew);
+    QObject::connect(page, &StartPage::localClusterRequested, &files, [&files] { files.chooseLocal(true); });
+    QObject::connect(page, &StartPage::customClusterRequested, &files, [&files] { files.chooseLocal(false); });
+    QObject::connect(page, &StartPage::connectRequested, page, [page] { showConnectDialog(page->window()); });
     QObject::connect(&files, &RunFiles::recentChanged, page,
                      [page, &files] { page->setContent(StartContentBuilder::content(files.recentFiles())); });
-    QObject::connect(page, &StartPage::openAsked, &files, [&files] { files.chooseFile(false); });
+    QObject::connect(page, &StartPage::openRequested, &files, [&files] { files.chooseFile(false); });
     return page;
 }
 

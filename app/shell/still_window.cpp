@@ -31,7 +31,7 @@ StillWindow::StillWindow(const PlayedScenario& played, const Setting& setting)
     m_window->feed(played.batch);
     m_live.setDisplayTime(info.lesson ? played.batch.upTo : setting.at);
     if (info.lesson) {
-        info.lesson->setPosition({played.position.page, LessonPosition::Stage::Asked});
+        info.lesson->setPosition({played.position.page, LessonPosition::Stage::Question});
         info.lesson->choose(setting.guess);
         info.lesson->setPosition(played.position);
         m_window->frame().open(QStringLiteral("learn"));
@@ -40,7 +40,7 @@ StillWindow::StillWindow(const PlayedScenario& played, const Setting& setting)
 }
 
 void StillWindow::settle() {
-    emit m_live.refreshAsked();
+    emit m_live.refreshRequested();
     // A label with wrapped text knows its height only once its width is set, and the layout around it follows one pass
     // later.
     constexpr int Passes = 5;

@@ -75,7 +75,7 @@ void WindowMenus::addFileMenu(const LessonState* lesson) {
     menu.setToolTipsVisible(true);
     menu.addAction(tr("Start pa&ge"), this, [this] { m_targets.frame.open(u"start"_s); });
     m_targets.files.addOpeningsTo(menu);
-    menu.addAction(tr("Connect to Zoo&Keeper..."), this, [this] { askWhereToLook(&m_window); });
+    menu.addAction(tr("Connect to Zoo&Keeper..."), this, [this] { showConnectDialog(&m_window); });
     menu.addSeparator();
     for (QAction* save : m_targets.files.addSaveTo(menu))
         m_runActions.addAction(save);
@@ -87,7 +87,7 @@ void WindowMenus::addFileMenu(const LessonState* lesson) {
 
 void WindowMenus::exportWorksheet(const Lesson& lesson) {
     const QString usual = QFileInfo(lesson.file).completeBaseName() + u".pdf"_s;
-    const QString file = FileDialog(&m_window, tr("Save worksheet"), tr("PDF (*.pdf)"), usual).ask();
+    const QString file = FileDialog(&m_window, tr("Save worksheet"), tr("PDF (*.pdf)"), usual).getFileName();
     if (file.isEmpty()) return;
     const QString problem = saveWorksheet(lesson, file);
     emit m_targets.live.noticed(problem.isEmpty() ? tr("Saved: %1").arg(file) : tr("Could not save %1").arg(problem));

@@ -36,7 +36,7 @@ WindowPanels::WindowPanels(const WindowInfo& info, const Context& context, Windo
       m_frame(frame),
       m_column(frame.panels()) {
     m_frame.setPanels(describePanels());
-    connect(&m_state, &ViewState::panelAsked, this, &WindowPanels::reveal);
+    connect(&m_state, &ViewState::panelRequested, this, &WindowPanels::reveal);
     // The timeline returns to the present when the user leaves the panel in which a record was selected.
     connect(&m_column, &PanelColumn::left, this, [this] {
         if (m_state.cursor()) return;
@@ -66,7 +66,7 @@ void WindowPanels::reveal(const QString& name) {
 QWidget* WindowPanels::makeZnodes() {
     auto* panel = dressed(new ZnodePanel(m_index, m_state, m_context.run.clients, m_context.sink), m_live);
     connect(panel, &ZnodePanel::said, &m_live, &LiveStatus::noticed);
-    connect(&m_live, &LiveStatus::refreshAsked, panel, &ZnodePanel::refreshNow);
+    connect(&m_live, &LiveStatus::refreshRequested, panel, &ZnodePanel::refreshNow);
     connect(&m_live, &LiveStatus::commandFinished, panel, &ZnodePanel::takeVerdict);
     const auto updatePaused = [this, panel] {
         panel->setPaused(m_live.speedSetting().paused && m_live.capabilities().timeControl);
@@ -74,7 +74,7 @@ QWidget* WindowPanels::makeZnodes() {
     connect(&m_live, &LiveStatus::timeChanged, panel, updatePaused);
     updatePaused();
     connect(panel, &ZnodePanel::wanted, this, [this] { reveal(u"znodes"_s); });
-    connect(panel, &ZnodePanel::sessionAsked, this, [this](SessionId session) {
+    connect(panel, &ZnodePanel::sessionRequested, this, [this](SessionId session) {
         m_state.selectClient(m_context.run.clients.requests.nameOf(session));
         if (!hasRail()) return;  // The workspace itself shows the sessions.
         m_column.open(u"clients"_s);
@@ -113,7 +113,7 @@ QWidget* WindowPanels::makeMessages() {
 QWidget* WindowPanels::makeCharts() {
     auto* panel = dressed(new ChartsPanel(m_index, m_state), m_live);
     connect(panel, &ChartsPanel::said, &m_live, &LiveStatus::noticed);
-    connect(&m_live, &LiveStatus::refreshAsked, panel, &ChartsPanel::refreshNow);
+    connect(&m_live, &LiveStatus::refreshRequested, panel, &ChartsPanel::refreshNow);
     return panel;
 }
 

@@ -28,7 +28,7 @@ struct LessonPage {
 struct LessonPosition {
     enum class Stage : std::uint8_t {
         Playing,    ///< time goes on, up to the next place at which the lesson waits
-        Asked,      ///< waits for a guess
+        Question,   ///< waits for a guess
         Task,       ///< waits until the task is done
         Explained,  ///< waits until the explanation is read
         Over,       ///< all pages are done; the run goes on freely

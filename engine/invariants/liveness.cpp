@@ -52,7 +52,7 @@ private:
         bool leads = false;
         Epoch epoch;
         trace::TxnRef applied;
-        std::map<ConnectionId, std::deque<VirtualTime>> asked;  ///< times of the requests without a reply
+        std::map<ConnectionId, std::deque<VirtualTime>> pending;  ///< times of the requests without a reply
     };
 
     /// Updates the state of the record's node. Returns false if the record cannot have made isSettled() true.
@@ -74,12 +74,12 @@ private:
             m_nodes[r.node] = {};
             return false;
         } else if (const auto* call = trace::as<trace::ClientCall>(r)) {
-            m_nodes[r.node].asked[call->connection].push_back(r.at);
+            m_nodes[r.node].pending[call->connection].push_back(r.at);
             return false;
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
-            onResponse(m_nodes[r.node].asked, response->connection);
+            onResponse(m_nodes[r.node].pending, response->connection);
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
-            onGone(r, m_nodes[r.node].asked, gone->connection);
+            onGone(r, m_nodes[r.node].pending, gone->connection);
         } else {
             return false;
         }
@@ -120,20 +120,20 @@ private:
                takes(4, 1) < m_limits.syncTimeout();
     }
 
-    static void onResponse(std::map<ConnectionId, std::deque<VirtualTime>>& asked, ConnectionId connection) {
-        const auto it = asked.find(connection);
-        if (it == asked.end()) return;
+    static void onResponse(std::map<ConnectionId, std::deque<VirtualTime>>& pending, ConnectionId connection) {
+        const auto it = pending.find(connection);
+        if (it == pending.end()) return;
         it->second.pop_front();
-        if (it->second.empty()) asked.erase(it);
+        if (it->second.empty()) pending.erase(it);
     }
 
     /// A client that disconnects after waiting longer than syncLimit for a reply counts as not answered.
-    void onGone(const trace::Record& r, std::map<ConnectionId, std::deque<VirtualTime>>& asked,
+    void onGone(const trace::Record& r, std::map<ConnectionId, std::deque<VirtualTime>>& pending,
                 ConnectionId connection) {
-        const auto it = asked.find(connection);
-        if (it == asked.end()) return;
+        const auto it = pending.find(connection);
+        if (it == pending.end()) return;
         if (it->second.front() + m_limits.syncTimeout() < r.at) m_gaveUp.insert(r.node);
-        asked.erase(it);
+        pending.erase(it);
     }
 
     bool isSettled() const {
@@ -141,7 +141,8 @@ private:
         if (!leader) return false;
         for (const NodeId n : m_core.nodes()) {
             const auto it = m_nodes.find(n);
-            if (it == m_nodes.end() || !it->second.asked.empty() || it->second.applied != leader->applied) return false;
+            if (it == m_nodes.end() || !it->second.pending.empty() || it->second.applied != leader->applied)
+                return false;
         }
         return true;
     }
@@ -206,9 +207,9 @@ private:
             if (!isPrefix(m_common, node.applied, tables))
                 return violated(r, say<Phrase::LacksCommitted>(core(), since, n, m_first));
             if (m_gaveUp.contains(n)) return violated(r, say<Phrase::LetsClientWait>(core(), since, n));
-            for (const auto& [connection, asked] : node.asked) {
-                if (asked.front() <= m_first)
-                    return violated(r, say<Phrase::RequestStillPending>(core(), since, n, asked.front()));
+            for (const auto& [connection, pending] : node.pending) {
+                if (pending.front() <= m_first)
+                    return violated(r, say<Phrase::RequestStillPending>(core(), since, n, pending.front()));
             }
         }
     }

@@ -27,7 +27,7 @@ public:
         m_tree->advance(r, tables);
         m_readOnly.fold(r);
         if (const auto* call = trace::as<trace::ClientCall>(r)) {
-            if (reads(call->opcode)) m_connections[call->connection].asked[call->xid] = tables.text(call->path);
+            if (reads(call->opcode)) m_connections[call->connection].read[call->xid] = tables.text(call->path);
             if (call->opcode == opcode::Sync) m_connections[call->connection].syncs[call->xid] = m_committed;
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
             if (!m_readOnly.contains(r.node)) verify(r, *response);
@@ -40,7 +40,7 @@ public:
 
 private:
     struct Connection {
-        std::map<std::int32_t, std::string> asked;  ///< paths of the reads without an answer, by xid
+        std::map<std::int32_t, std::string> read;  ///< paths of the reads without an answer, by xid
         std::map<std::int32_t, Zxid> syncs;  ///< by xid of a sync without an answer, m_committed when it was called
         Zxid last;
     };
@@ -54,10 +54,10 @@ private:
         const bool noZxid = response.zxid == Zxid{} || response.zxid == Zxid{UINT64_MAX};
         if (noZxid) return;
         Connection& c = m_connections[response.connection];
-        const auto asked = c.asked.find(response.xid);
-        if (asked != c.asked.end() && reads(response.opcode)) {
-            const std::string path = std::move(asked->second);
-            c.asked.erase(asked);
+        const auto read = c.read.find(response.xid);
+        if (read != c.read.end() && reads(response.opcode)) {
+            const std::string path = std::move(read->second);
+            c.read.erase(read);
             // A server may refuse an invalid path before it reads any znode.
             const bool refused = tree::pathProblem(path) && response.error != tree::ErrorCode::Ok;
             const bool readsZnode = response.error != tree::ErrorCode::NoAuth && !refused;

@@ -25,7 +25,7 @@ public:
         forEachFresh(r, [&](const CommittedTree::Step& step) { verify(r, *tables.txn(step.txn)); });
         const auto* call = trace::as<trace::ClientCall>(r);
         if (!call || !opcode::creates(call->opcode)) return;
-        const auto [it, isNew] = m_asked.try_emplace({call->session, call->xid}, tables.text(call->path));
+        const auto [it, isNew] = m_pending.try_emplace({call->session, call->xid}, tables.text(call->path));
         if (!isNew) it->second.clear();
     }
 
@@ -36,10 +36,10 @@ private:
     };
 
     void verify(const trace::Record& r, const tree::Txn& txn) {
-        const auto asked = m_asked.find({txn.session, txn.cxid});
-        if (asked == m_asked.end()) return;
-        const std::string prefix = std::move(asked->second);
-        m_asked.erase(asked);
+        const auto pending = m_pending.find({txn.session, txn.cxid});
+        if (pending == m_pending.end()) return;
+        const std::string prefix = std::move(pending->second);
+        m_pending.erase(pending);
         if (prefix.empty()) return;
         const auto* create = std::get_if<tree::CreateTxn>(&txn.body);
         if (!create || create->path == prefix || !create->path.starts_with(prefix)) return;
@@ -71,7 +71,7 @@ private:
 
     /// Paths of the creates that are not committed, by session and xid. Empty: the client used the xid again, so
     /// neither create is judged.
-    std::map<std::pair<SessionId, std::int32_t>, std::string> m_asked;
+    std::map<std::pair<SessionId, std::int32_t>, std::string> m_pending;
     std::map<std::string, Parent> m_parents;
 };
 

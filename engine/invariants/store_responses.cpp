@@ -68,14 +68,14 @@ public:
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_ghost.observe(r, tables);
         if (const auto* call = trace::as<trace::ClientCall>(r)) {
-            if (call->opcode == opcode::GetData) m_asked[call->connection][call->xid] = call->path;
+            if (call->opcode == opcode::GetData) m_pending[call->connection][call->xid] = call->path;
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
-            const auto asked = m_asked.find(response->connection);
-            if (asked == m_asked.end() || response->opcode != opcode::GetData) return;
-            if (const auto path = asked->second.extract(response->xid))
+            const auto pending = m_pending.find(response->connection);
+            if (pending == m_pending.end() || response->opcode != opcode::GetData) return;
+            if (const auto path = pending->second.extract(response->xid))
                 verify(r, *response, tables.text(path.mapped()), tables);
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
-            m_asked.erase(gone->connection);
+            m_pending.erase(gone->connection);
         }
     }
 
@@ -117,7 +117,7 @@ private:
     }
 
     StoreGhost m_ghost;
-    std::map<ConnectionId, std::map<std::int32_t, trace::TextRef>> m_asked;  ///< paths of the reads without an answer
+    std::map<ConnectionId, std::map<std::int32_t, trace::TextRef>> m_pending;  ///< paths of the reads without an answer
 };
 
 class Availability : public Checker {
@@ -191,7 +191,7 @@ public:
             if (changesZnode(response->opcode)) checkWrite(r, *response);
             if (isRead(response->opcode)) checkRead(r, *response);
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
-            m_asked.erase(gone->connection);
+            m_pending.erase(gone->connection);
             forget(r.node, gone->session);
         } else if (trace::as<trace::NodeKilled>(r)) {
             forget(r.node, {});
@@ -203,7 +203,7 @@ private:
         std::string path;
         StoreGhost::Version version;
     };
-    struct Asked {
+    struct PendingRead {
         std::string path;
         std::map<NodeId, StoreGhost::Version> newest;  ///< when the read began, of the servers that had one
     };
@@ -219,11 +219,11 @@ private:
     }
 
     void onRead(const trace::ClientCall& call, const trace::Tables& tables) {
-        Asked& asked = m_asked[call.connection][call.xid];
-        asked.path = tables.text(call.path);
+        PendingRead& pending = m_pending[call.connection][call.xid];
+        pending.path = tables.text(call.path);
         for (const NodeId server : m_servers)
-            if (const StoreGhost::Version* version = m_ghost.find(server, asked.path))
-                asked.newest.emplace(server, *version);
+            if (const StoreGhost::Version* version = m_ghost.find(server, pending.path))
+                pending.newest.emplace(server, *version);
     }
 
     /// A disk that is lost takes its part with it, which is no fault of the servers.
@@ -241,11 +241,11 @@ private:
     }
 
     void checkRead(const trace::Record& r, const trace::ClientReturn& response) {
-        const auto connection = m_asked.find(response.connection);
-        if (connection == m_asked.end()) return;
-        const auto asked = connection->second.extract(response.xid);
-        if (asked.empty()) return;
-        const auto& [path, newest] = asked.mapped();
+        const auto connection = m_pending.find(response.connection);
+        if (connection == m_pending.end()) return;
+        const auto pending = connection->second.extract(response.xid);
+        if (pending.empty()) return;
+        const auto& [path, newest] = pending.mapped();
         const StoreGhost::Version* shown = m_ghost.find(r.node, path);
         if (!shown) shown = m_ghost.forgotten(r.node, path);
         evaluated(!newest.empty());
@@ -264,7 +264,7 @@ private:
     StoreGhost m_ghost;
     NodeSet m_lost;                                                            ///< servers whose disks were lost
     std::map<std::tuple<NodeId, SessionId, std::int32_t>, Written> m_written;  ///< own writes that are not answered yet
-    std::map<ConnectionId, std::map<std::int32_t, Asked>> m_asked;             ///< reads without an answer, by xid
+    std::map<ConnectionId, std::map<std::int32_t, PendingRead>> m_pending;     ///< reads without an answer, by xid
 };
 
 class UnreadStays : public Checker {
@@ -289,11 +289,11 @@ public:
             if (std::ranges::none_of(m_ghost.versions(r.node, path), isReplacement))
                 violated(r, say<Phrase::DropsUnread>(r.node, kept->replaced, path));
         } else if (const auto* call = trace::as<trace::ClientCall>(r)) {
-            if (call->opcode == opcode::GetData) m_asked[{call->connection, call->xid}] = tables.text(call->path);
+            if (call->opcode == opcode::GetData) m_pending[{call->connection, call->xid}] = tables.text(call->path);
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
-            const auto asked = m_asked.extract({response->connection, response->xid});
-            if (asked && response->error == tree::ErrorCode::Ok)
-                m_read[{r.node, response->session, asked.mapped()}] = zxidsAt(r.node, asked.mapped());
+            const auto pending = m_pending.extract({response->connection, response->xid});
+            if (pending && response->error == tree::ErrorCode::Ok)
+                m_read[{r.node, response->session, pending.mapped()}] = zxidsAt(r.node, pending.mapped());
         }
     }
 
@@ -336,7 +336,7 @@ private:
 
     bool m_keepsSiblings;
     StoreGhost m_ghost;
-    std::map<std::pair<ConnectionId, std::int32_t>, std::string> m_asked;         ///< paths of reads, by xid
+    std::map<std::pair<ConnectionId, std::int32_t>, std::string> m_pending;       ///< paths of reads, by xid
     std::map<std::tuple<NodeId, SessionId, std::string>, std::set<Zxid>> m_read;  ///< what a client has read last
     std::map<Zxid, std::set<Zxid>> m_below;  ///< for each write, the versions that its client had read
 };

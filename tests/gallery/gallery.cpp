@@ -373,7 +373,7 @@ QList<Shot> shotsOfLessons() {
     return lesson(u"task"_s, partition, {2, Stage::Task}) + lesson(u"feedback"_s, partition, {2, Stage::Explained}) +
            lesson(u"store"_s, u"both_sides_write"_s, {1, Stage::Explained}) +
            lesson(u"lock"_s, u"lock_held_twice"_s, {1, Stage::Explained}) +
-           lesson(u"list"_s, partition, {1, Stage::Asked}, lessonList);
+           lesson(u"list"_s, partition, {1, Stage::Question}, lessonList);
 }
 
 /// The workspace Recipes: each recipe in the middle of its story.

@@ -32,7 +32,7 @@ int main(int argc, char** argv) {
     });
     client::Request request;
     request.path = arguments.value(2).toStdString();
-    client.ask(request, &client, [&](const client::Response& response) {
+    client.sendRequest(request, &client, [&](const client::Response& response) {
         const QString problem = problemOf(response);
         out << (problem.isEmpty() ? QString::fromStdString(response.data) : problem) << '\n';
         QCoreApplication::exit(problem.isEmpty() ? 0 : 1);

@@ -45,7 +45,7 @@ public:
     }
 
     std::atomic<int> closedSessions = 0;
-    std::atomic<int> childrenAsked = 0;       ///< number of requests for the stat or the data of a child
+    std::atomic<int> childRequests = 0;       ///< number of requests for the stat or the data of a child
     std::atomic<bool> holdsChildren = false;  ///< such requests get no answer, nor does any later one
     std::atomic<bool> isEndless = false;      ///< Every znode has the same children as /folder.
 
@@ -62,7 +62,7 @@ private:
                                      std::exchange(hasSession, true)
                                          ? reply(*socket, codec::decodeRequest(*payload).value())
                                          : codec::encodeConnectResponse({30'000, SessionId{1}, {}});
-                                 if (!holdsChildren || childrenAsked == 0) send(*socket, frame);
+                                 if (!holdsChildren || childRequests == 0) send(*socket, frame);
                              }
                              if (frames.broken()) respondToFourLetterWord(*socket);
                          });
@@ -90,7 +90,7 @@ private:
         const std::string path = exists ? exists->path : get ? get->path : std::string();
         if (path == "/" || path == "/folder" || isEndless)
             body.stat.numChildren = path == "/" ? 1 : static_cast<int>(m_names.size());
-        if (path.starts_with("/folder/")) ++childrenAsked;
+        if (path.starts_with("/folder/")) ++childRequests;
         if (const auto* list = std::get_if<codec::GetChildrenRequest>(&frame.request)) {
             if (list->path == "/") body.children = {"folder"};
             if (list->path == "/folder" || isEndless) {

@@ -13,17 +13,17 @@ CommandDispatcher::CommandDispatcher(BackendHandle& ensemble) : m_ensemble(ensem
 
 void CommandDispatcher::execute(const command::Command& command, trace::CommandSource source,
                                 ResponseCallback callback) {
-    m_asked.append(std::move(callback));
+    m_pending.append(std::move(callback));
     m_ensemble.execute(command, source);
 }
 
 void CommandDispatcher::reportStatus(ResponseCallback callback) {
-    m_asked.append(std::move(callback));
+    m_pending.append(std::move(callback));
     m_ensemble.call(&Backend::reportStatus);
 }
 
 void CommandDispatcher::dispatchResponse(bool ok, const Text& text) {
-    if (!m_asked.isEmpty()) m_asked.dequeue()(ok, text);
+    if (!m_pending.isEmpty()) m_pending.dequeue()(ok, text);
 }
 
 }  // namespace qs::app

@@ -23,7 +23,7 @@ private:
     void dispatchResponse(bool ok, const Text& text);
 
     BackendHandle& m_ensemble;
-    QQueue<ResponseCallback> m_asked;  ///< callers without an answer yet, in the order of their questions
+    QQueue<ResponseCallback> m_pending;  ///< callers without an answer yet, in the order of their questions
 };
 
 }  // namespace qs::app

@@ -146,7 +146,7 @@ void DaemonBackend::giveUp(const Text& why) {
 }
 
 void DaemonBackend::completeNextRequest(bool ok, const Text& text) {
-    const QString command = m_asked.isEmpty() ? QString() : m_asked.dequeue().shown;
+    const QString command = m_pending.isEmpty() ? QString() : m_pending.dequeue().shown;
     if (command.isEmpty()) {
         emit statusReported(QString::fromStdString(text.english));
     } else {
@@ -155,7 +155,7 @@ void DaemonBackend::completeNextRequest(bool ok, const Text& text) {
 }
 
 void DaemonBackend::failPendingRequests() {
-    while (!m_asked.isEmpty())
+    while (!m_pending.isEmpty())
         completeNextRequest(false, qs::say<Phrase::EnsembleDoesNotRun>());
 }
 
@@ -178,20 +178,21 @@ void DaemonBackend::end() {
 
 /// The keeper needs the password of a command; the answer, which every log shows, has its hash.
 void DaemonBackend::execute(const command::Command& command, trace::CommandSource) {
-    ask({QString::fromStdString(command::format(command)), QString::fromStdString(command::recordText(command))});
+    sendRequest(
+        {QString::fromStdString(command::format(command)), QString::fromStdString(command::recordText(command))});
 }
 
 void DaemonBackend::reportStatus() {
-    ask({});
+    sendRequest({});
 }
 
-/// Sends the question, or leaves it in m_asked until a keeper has said Hello: one that is about to end accepts a
+/// Sends the question, or leaves it in m_pending until a keeper has said Hello: one that is about to end accepts a
 /// connection, too, and would lose it.
-void DaemonBackend::ask(const Asked& asked) {
-    m_asked.enqueue(asked);
+void DaemonBackend::sendRequest(const PendingRequest& request) {
+    m_pending.enqueue(request);
     if (m_stage == Stage::Ended) return failPendingRequests();
     if (m_stage == Stage::Greeted || m_stage == Stage::Ending)
-        m_socket->write(daemon_protocol::encode(daemon_protocol::Ask{asked.command}));
+        m_socket->write(daemon_protocol::encode(daemon_protocol::Request{request.command}));
 }
 
 void DaemonBackend::read() {
@@ -225,8 +226,8 @@ bool DaemonBackend::take(const daemon_protocol::Message& message) {
                 }
                 if (m_stage == Stage::Connected) {
                     m_stage = Stage::Greeted;
-                    for (const Asked& each : std::as_const(m_asked))
-                        m_socket->write(daemon_protocol::encode(daemon_protocol::Ask{each.command}));
+                    for (const PendingRequest& each : std::as_const(m_pending))
+                        m_socket->write(daemon_protocol::encode(daemon_protocol::Request{each.command}));
                 }
                 emit speedChanged(1.0, {});
                 return true;

@@ -47,12 +47,12 @@ private:
     bool take(const daemon_protocol::Message& message);
     bool takeTrace(const daemon_protocol::Trace& message);
     void sendUpTrace();
-    struct Asked {
+    struct PendingRequest {
         QString command;  ///< empty: a request for the status
         QString shown;    ///< the same without a password
     };
 
-    void ask(const Asked& asked);
+    void sendRequest(const PendingRequest& request);
     void giveUp(const Text& why);
     QString daemonLogPath() const;
 
@@ -71,7 +71,7 @@ private:
     VirtualTime m_sentUpTo;
     trace::Tables m_tables;
     check::Suite m_suite;
-    QQueue<Asked> m_asked;  ///< those without an answer yet
+    QQueue<PendingRequest> m_pending;  ///< those without an answer yet
 };
 
 }  // namespace qs::app

@@ -68,16 +68,16 @@ struct Over {
 
 // --- To the keeper
 
-struct Ask {
+struct Request {
     QString command;  ///< the command as text; empty: a request for the status
-    bool operator==(const Ask&) const = default;
+    bool operator==(const Request&) const = default;
 };
 /// The request to end the ensemble with all its servers.
 struct End {
     bool operator==(const End&) const = default;
 };
 
-using Message = std::variant<Hello, Trace, Response, Endpoints, Leader, Rate, Usage, Line, Unseen, Over, Ask, End>;
+using Message = std::variant<Hello, Trace, Response, Endpoints, Leader, Rate, Usage, Line, Unseen, Over, Request, End>;
 
 QByteArray encode(Message message);
 

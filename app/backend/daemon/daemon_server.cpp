@@ -138,11 +138,11 @@ void DaemonServer::obey(QLocalSocket* socket, const daemon_protocol::Message& me
     const CommandDispatcher::ResponseCallback respond = [asker](bool ok, const Text& text) {
         if (asker) asker->write(daemon_protocol::encode(daemon_protocol::Response{ok, text}));
     };
-    if (std::holds_alternative<daemon_protocol::End>(message)) return emit endAsked();
-    const auto* ask = std::get_if<daemon_protocol::Ask>(&message);
-    if (!ask) return socket->abort();
-    if (ask->command.isEmpty()) return m_dispatcher.reportStatus(respond);
-    const auto command = command::parse(ask->command.toStdString());
+    if (std::holds_alternative<daemon_protocol::End>(message)) return emit shutdownRequested();
+    const auto* request = std::get_if<daemon_protocol::Request>(&message);
+    if (!request) return socket->abort();
+    if (request->command.isEmpty()) return m_dispatcher.reportStatus(respond);
+    const auto command = command::parse(request->command.toStdString());
     if (!command) {  // reportStatus() keeps this answer behind those to earlier questions
         const Text why = command.error().message();
         return m_dispatcher.reportStatus([respond, why](bool, const Text&) { respond(false, why); });

@@ -38,7 +38,7 @@ public:
 
 signals:
     /// A window has asked to end the ensemble with all its servers.
-    void endAsked();
+    void shutdownRequested();
 
 private:
     struct Window {

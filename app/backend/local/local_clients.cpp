@@ -48,7 +48,7 @@ void LocalClients::start(const command::ClientStart& command, std::vector<NodeId
     socket->start();
 }
 
-void LocalClients::ask(const command::ClientRequest& command) {
+void LocalClients::sendRequest(const command::ClientRequest& command) {
     m_clients.at(command.client).socket->submit(client::requestOf(command));
 }
 

@@ -32,7 +32,7 @@ public:
     const recipe::Crew& recipes() const { return m_crew; }
     /// The next five functions require a command that the executor has validated.
     void start(const command::ClientStart& command, std::vector<NodeId> servers);
-    void ask(const command::ClientRequest& command);
+    void sendRequest(const command::ClientRequest& command);
     void reset(const command::ResetClient& command);
     /// Returns the result of recipe::Crew::run().
     Text run(const command::RunRecipe& command, const std::function<bool(const std::string&)>& isTaken);

@@ -110,7 +110,7 @@ bool LocalFaultTarget::hasSession(SessionId session) {
 
 void LocalFaultTarget::submit(const command::ClientRequest& request) {
     m_trace.collector().ownRequest(request.client, m_trace.cause());
-    m_clients.ask(request);
+    m_clients.sendRequest(request);
 }
 
 void LocalFaultTarget::recordGivenUp(const client::NamedResponse& response) {

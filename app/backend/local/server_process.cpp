@@ -135,7 +135,7 @@ void ServerProcess::thaw() {
     m_frozen = false;
 }
 
-void ServerProcess::askToEnd() {
+void ServerProcess::terminate() {
     if (!alive() || m_frozen) return;
     m_killing = true;
     m_process.terminate();

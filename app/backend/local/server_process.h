@@ -43,7 +43,7 @@ public:
     void freeze();
     void thaw();
     /// Sends SIGTERM, unless the child is frozen.
-    void askToEnd();
+    void terminate();
     /// Waits until the child has ended or `deadline` has expired; does not wait for a frozen one.
     void waitForEnd(const QDeadlineTimer& deadline);
 
@@ -54,7 +54,7 @@ signals:
     /// The child has reported sections of its trace (engine/server/control/channel.h). All of them come before
     /// statusChanged reports its death.
     void told(const std::string& sections);
-    /// The child has ended, and not by kill() or askToEnd(). `why` says how.
+    /// The child has ended, and not by kill() or terminate(). `why` says how.
     void endedByItself(const qs::Text& why);
 
 private:

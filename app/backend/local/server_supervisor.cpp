@@ -40,7 +40,7 @@ void ServerSupervisor::shutDown() {
     m_logTimer.stop();
     m_usageTimer.stop();
     for (const auto& [server, s] : m_servers)
-        s.process->askToEnd();
+        s.process->terminate();
     const QDeadlineTimer deadline(GracePeriodMs);
     for (const auto& [server, s] : m_servers) {
         s.process->waitForEnd(deadline);

@@ -15,8 +15,9 @@ QString responseTooLarge(qint64 maxBytes) {
     return QCoreApplication::translate("ServerWord", "the response exceeds the limit of %1 KiB").arg(maxBytes >> 10);
 }
 
-void askWord(const ServerEndpoint& endpoint, const std::optional<Tls>& tls, const QByteArray& word, qint64 maxBytes,
-             QObject* context, const std::function<void(const QByteArray& response, const QString& problem)>& done) {
+void sendFourLetterWord(const ServerEndpoint& endpoint, const std::optional<Tls>& tls, const QByteArray& word,
+                        qint64 maxBytes, QObject* context,
+                        const std::function<void(const QByteArray& response, const QString& problem)>& done) {
     QTcpSocket* socket = makeSocket(tls, context);
     socket->setReadBufferSize(maxBytes + 1);
     auto* timeout = new QTimer(socket);

@@ -19,8 +19,9 @@ QString responseTooLarge(qint64 maxBytes);
 /// Calls `done` once, unless `context` is deleted before. `problem`: the reason that there is no answer, in the words
 /// of the system; empty: there is one. A server that does not allow the word answers with a sentence that says so.
 /// A response of more than `maxBytes` is discarded, and `problem` is responseTooLarge().
-void askWord(const ServerEndpoint& endpoint, const std::optional<Tls>& tls, const QByteArray& word, qint64 maxBytes,
-             QObject* context, const std::function<void(const QByteArray& response, const QString& problem)>& done);
+void sendFourLetterWord(const ServerEndpoint& endpoint, const std::optional<Tls>& tls, const QByteArray& word,
+                        qint64 maxBytes, QObject* context,
+                        const std::function<void(const QByteArray& response, const QString& problem)>& done);
 /// Whether the answer says that zoo.cfg does not allow the word.
 inline bool isForbidden(const QByteArray& response) {
     return response.contains("not in the whitelist");

@@ -19,7 +19,7 @@ std::optional<VirtualTime> lostAt(const OwnClient& client, const std::optional<R
     const auto later = std::ranges::upper_bound(client.lost, now, {}, &LostSession::at);
     if (later == client.lost.begin()) return {};
     const VirtualTime at = std::prev(later)->at;
-    const VirtualTime newest = !last ? VirtualTime() : last->at.isNever() ? last->askedAt : last->at;
+    const VirtualTime newest = !last ? VirtualTime() : last->at.isNever() ? last->requestedAt : last->at;
     return newest <= at ? std::optional(at) : std::nullopt;
 }
 

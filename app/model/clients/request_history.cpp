@@ -10,7 +10,7 @@ namespace qs::app {
 namespace {
 
 /// The request with only as much of its data and parts as a briefCommand() can show. It is copied for each frame.
-RequestOutcome brief(RequestOutcome asked) {
+RequestOutcome brief(RequestOutcome outcome) {
     constexpr std::size_t MaxBytes = 4 * MaxCommandLength;  // a character has at most four
     constexpr std::size_t MaxParts = MaxCommandLength / 4;  // the text of a part has more characters than that
     const auto cut = [](auto& all, std::size_t maxSize) {
@@ -18,11 +18,11 @@ RequestOutcome brief(RequestOutcome asked) {
         all.resize(maxSize);
         all.shrink_to_fit();
     };
-    cut(asked.request.data, MaxBytes);
-    cut(asked.request.parts, MaxParts);
-    for (command::ClientPart& part : asked.request.parts)
+    cut(outcome.request.data, MaxBytes);
+    cut(outcome.request.parts, MaxParts);
+    for (command::ClientPart& part : outcome.request.parts)
         cut(part.data, MaxBytes);
-    return asked;
+    return outcome;
 }
 
 }  // namespace
@@ -54,8 +54,8 @@ std::optional<RequestOutcome> RequestHistory::last(const std::string& client, Vi
     const auto known = m_entries.find(client);
     if (known == m_entries.end()) return std::nullopt;
     const std::deque<Entry>& entries = known->second;
-    const auto later =
-        std::find_if(entries.rbegin(), entries.rend(), [t](const Entry& entry) { return entry.request.askedAt <= t; });
+    const auto later = std::find_if(entries.rbegin(), entries.rend(),
+                                    [t](const Entry& entry) { return entry.request.requestedAt <= t; });
     if (later == entries.rend()) return std::nullopt;
     const RequestOutcome& request = later->request;
     if (request.at <= t) return request;
@@ -63,7 +63,7 @@ std::optional<RequestOutcome> RequestHistory::last(const std::string& client, Vi
     open.client = request.client;
     open.request = request.request;
     open.node = request.node;
-    open.askedAt = request.askedAt;
+    open.requestedAt = request.requestedAt;
     return open;
 }
 

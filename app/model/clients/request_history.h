@@ -21,7 +21,7 @@ struct RequestOutcome {
     std::optional<trace::GivenUp> withdrawn = {};
     std::optional<ReadResult> read = {};  ///< for a get without error
     NodeId node = {};                     ///< node that received the request, or did not serve the client
-    VirtualTime askedAt = {};
+    VirtualTime requestedAt = {};
     VirtualTime at = VirtualTime::never();  ///< time of the answer; never(): there is none yet
     Zxid zxid = {};                         ///< zxid of the answer; for a write, that of its transaction
 };

@@ -214,14 +214,14 @@ void RequestTracker::onCommand(const trace::Record& record, const std::string& t
     } else if (const auto* request = std::get_if<command::ClientRequest>(&*parsed)) {
         OwnClient& client = m_clients[request->client];
         client.leaves = client.leaves || request->verb == ClientVerb::Close;
-        Asked asked;
-        asked.number = ++client.asked;
-        asked.request.client = request->client;
-        asked.request.request = *request;
-        asked.request.askedAt = record.at;
-        m_history.begin(asked.number, asked.request);
-        std::deque<Asked>& waiting = m_waiting[request->client];
-        waiting.push_back(std::move(asked));
+        TrackedRequest tracked;
+        tracked.number = ++client.requestCount;
+        tracked.request.client = request->client;
+        tracked.request.request = *request;
+        tracked.request.requestedAt = record.at;
+        m_history.begin(tracked.number, tracked.request);
+        std::deque<TrackedRequest>& waiting = m_waiting[request->client];
+        waiting.push_back(std::move(tracked));
         if (waiting.size() > MaxWaiting) waiting.pop_front();
     }
 }
@@ -256,14 +256,14 @@ void RequestTracker::nameExternal(SessionId session, const std::string& name) {
 
 void RequestTracker::renameExternal(SessionId session, const std::string& name) {
     std::string& known = m_externalNames[session];
-    for (auto& [call, asked] : m_open)
-        if (asked.external && asked.request.client == known) asked.request.client = name;
+    for (auto& [call, tracked] : m_open)
+        if (tracked.external && tracked.request.client == known) tracked.request.client = name;
     m_history.rename(known, name);
     known = name;
 }
 
-bool RequestTracker::fits(const Asked& asked, const trace::ClientCall& call, const std::string& path) const {
-    const command::ClientRequest& request = asked.request.request;
+bool RequestTracker::fits(const TrackedRequest& tracked, const trace::ClientCall& call, const std::string& path) const {
+    const command::ClientRequest& request = tracked.request.request;
     if (verbOf(call.opcode) != request.verb) return false;
     const auto client = m_clients.find(request.client);
     const std::string& above = client == m_clients.end() ? std::string() : client->second.chroot;
@@ -277,7 +277,7 @@ std::vector<std::string> RequestTracker::possibleCallers(const trace::Record& re
     std::vector<std::string> out;
     for (const auto& [name, waiting] : m_waiting) {
         const OwnClient& client = m_clients.at(name);
-        const auto fit = [&](const Asked& asked) { return fits(asked, call, path); };
+        const auto fit = [&](const TrackedRequest& tracked) { return fits(tracked, call, path); };
         const bool elsewhere = client.home && client.home != record.node;
         if (!elsewhere && std::any_of(waiting.begin(), waiting.end(), fit)) out.push_back(name);
     }
@@ -316,8 +316,8 @@ void RequestTracker::onCall(const trace::Record& record, const trace::ClientCall
     if (m_index->connection(call.connection)->external) return onExternalCall(record, call, path);
     const auto caller = callerOf(record, call, path);
     if (!caller || !m_clients.contains(*caller)) return;  // a client that shares a lock asks without a command
-    std::deque<Asked>& waiting = m_waiting[*caller];
-    const auto fit = [&](const Asked& asked) { return fits(asked, call, path); };
+    std::deque<TrackedRequest>& waiting = m_waiting[*caller];
+    const auto fit = [&](const TrackedRequest& tracked) { return fits(tracked, call, path); };
     const auto found = std::find_if(waiting.begin(), waiting.end(), fit);
     if (found == waiting.end()) return;  // sent by the client on its own, like setWatches after a reconnect
     // A client's requests arrive in order, so the requests that were sent before `found` were lost on the way.
@@ -342,69 +342,69 @@ void RequestTracker::onExternalCall(const trace::Record& record, const trace::Cl
         if (count == RequestHistory::MaxExternalClients) return;
         name = m_externalNames.emplace(call.session, "client " + std::to_string(count + 1)).first;
     }
-    Asked asked;
-    asked.number = ++m_externalRequestCount;
-    asked.path = call.path;
-    asked.external = true;
-    asked.request.client = name->second;
-    asked.request.request.verb = *verb;
-    asked.request.request.path = path;
-    asked.request.node = record.node;
-    asked.request.askedAt = record.at;
-    m_history.begin(asked.number, asked.request);
-    m_open[{call.connection, call.xid}] = std::move(asked);
+    TrackedRequest tracked;
+    tracked.number = ++m_externalRequestCount;
+    tracked.path = call.path;
+    tracked.external = true;
+    tracked.request.client = name->second;
+    tracked.request.request.verb = *verb;
+    tracked.request.request.path = path;
+    tracked.request.node = record.node;
+    tracked.request.requestedAt = record.at;
+    m_history.begin(tracked.number, tracked.request);
+    m_open[{call.connection, call.xid}] = std::move(tracked);
 }
 
 void RequestTracker::onReturn(const trace::Record& record, const trace::ClientReturn& response) {
     const trace::Tables& tables = *m_tables;
     const auto open = m_open.find({response.connection, response.xid});
     if (open == m_open.end()) return;
-    Asked asked = std::move(open->second);
+    TrackedRequest tracked = std::move(open->second);
     m_open.erase(open);
-    const ClientVerb verb = asked.request.request.verb;
-    asked.request.error = response.error;
-    asked.request.zxid = response.zxid;
-    if (verb == ClientVerb::Multi && response.error == tree::ErrorCode::Ok && !asked.external) {
-        asked.request.error = errorOfMulti(response.session, response.xid, tables);
+    const ClientVerb verb = tracked.request.request.verb;
+    tracked.request.error = response.error;
+    tracked.request.zxid = response.zxid;
+    if (verb == ClientVerb::Multi && response.error == tree::ErrorCode::Ok && !tracked.external) {
+        tracked.request.error = errorOfMulti(response.session, response.xid, tables);
     }
-    const bool ok = asked.request.error == tree::ErrorCode::Ok;
-    if (verb == ClientVerb::Get && ok && !asked.external) {
-        const std::string& path = tables.text(asked.path);
+    const bool ok = tracked.request.error == tree::ErrorCode::Ok;
+    if (verb == ClientVerb::Get && ok && !tracked.external) {
+        const std::string& path = tables.text(tracked.path);
         const check::StoreGhost::Versions& versions = m_disks.versions(record.node, path);
-        asked.request.read = versions.empty() ? readResult(path, m_index->applied(record.node), m_committed, tables)
-                                              : readResult(versions, tables);
+        tracked.request.read = versions.empty() ? readResult(path, m_index->applied(record.node), m_committed, tables)
+                                                : readResult(versions, tables);
     }
-    if (verb == ClientVerb::Close && ok) m_clients[asked.request.client].to = record.at;
-    finish(std::move(asked), record.at);
+    if (verb == ClientVerb::Close && ok) m_clients[tracked.request.client].to = record.at;
+    finish(std::move(tracked), record.at);
 }
 
-void RequestTracker::lose(Asked& asked, VirtualTime at) {
-    asked.request.known = false;
-    finish(std::move(asked), at);
+void RequestTracker::lose(TrackedRequest& tracked, VirtualTime at) {
+    tracked.request.known = false;
+    finish(std::move(tracked), at);
 }
 
 /// A client says itself that it gave up a request. The trace of the server may have told of the lost connection before.
 void RequestTracker::onGivenUp(const trace::Record& record, const trace::RequestGivenUp& gaveUp) {
     const auto known = m_waiting.find(m_tables->text(gaveUp.client));
     if (known == m_waiting.end()) return;
-    std::deque<Asked>& waiting = known->second;
-    const auto asked = std::ranges::find(waiting, gaveUp.request, &Asked::number);
-    if (asked == waiting.end()) return;
-    asked->request.node = record.node;
+    std::deque<TrackedRequest>& waiting = known->second;
+    const auto tracked = std::ranges::find(waiting, gaveUp.request, &TrackedRequest::number);
+    if (tracked == waiting.end()) return;
+    tracked->request.node = record.node;
     if (gaveUp.outcome == trace::GivenUp::Unknown) {
-        asked->request.known = false;
+        tracked->request.known = false;
     } else {
-        asked->request.error = OperationTimeout;
-        asked->request.withdrawn = gaveUp.outcome;
+        tracked->request.error = OperationTimeout;
+        tracked->request.withdrawn = gaveUp.outcome;
     }
-    finish(std::move(*asked), record.at);
-    waiting.erase(asked);
+    finish(std::move(*tracked), record.at);
+    waiting.erase(tracked);
 }
 
-void RequestTracker::finish(Asked asked, VirtualTime at) {
-    asked.request.at = at;
-    m_history.update(asked.number, asked.request);
-    if (!asked.external) m_responses.push_back(std::move(asked.request));
+void RequestTracker::finish(TrackedRequest tracked, VirtualTime at) {
+    tracked.request.at = at;
+    m_history.update(tracked.number, tracked.request);
+    if (!tracked.external) m_responses.push_back(std::move(tracked.request));
 }
 
 }  // namespace qs::app

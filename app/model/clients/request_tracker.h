@@ -32,7 +32,7 @@ struct OwnClient {
     VirtualTime from;
     std::uint64_t command = 0;              ///< seq of the command that started it
     VirtualTime to = VirtualTime::never();  ///< never(): it has not closed its session
-    std::uint64_t asked = 0;                ///< number of its requests so far
+    std::uint64_t requestCount = 0;         ///< number of its requests so far
     bool leaves = false;                    ///< it was told to close its session, and takes no further request
     std::vector<LostSession> lost = {};     ///< its expired sessions, in order; it opens a new one after each
 };
@@ -81,7 +81,7 @@ public:
     const Renaming* renamingAt(std::uint64_t seq) const;
 
 private:
-    struct Asked {
+    struct TrackedRequest {
         std::uint64_t number = 0;
         RequestOutcome request;
         trace::TextRef path = {};  ///< path of the call, with the client's chroot
@@ -104,13 +104,13 @@ private:
     void onExternalCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path);
     void onReturn(const trace::Record& record, const trace::ClientReturn& response);
     void onGivenUp(const trace::Record& record, const trace::RequestGivenUp& gaveUp);
-    void lose(Asked& asked, VirtualTime at);
-    void finish(Asked asked, VirtualTime at);
+    void lose(TrackedRequest& tracked, VirtualTime at);
+    void finish(TrackedRequest tracked, VirtualTime at);
     std::optional<std::string> callerOf(const trace::Record& record, const trace::ClientCall& call,
                                         const std::string& path);
     std::vector<std::string> possibleCallers(const trace::Record& record, const trace::ClientCall& call,
                                              const std::string& path) const;
-    bool fits(const Asked& asked, const trace::ClientCall& call, const std::string& path) const;
+    bool fits(const TrackedRequest& tracked, const trace::ClientCall& call, const std::string& path) const;
 
     const ClientIndex* m_index = nullptr;
     const trace::Tables* m_tables = nullptr;
@@ -124,8 +124,9 @@ private:
     std::map<std::string, int> m_earlier;      ///< number of sessions that had the name before
     std::map<std::string, SessionId> m_named;  ///< sessions that have not ended, by the names that commands gave them
     std::map<std::string, OwnClient> m_clients;
-    std::map<std::string, std::deque<Asked>> m_waiting;  ///< requests that no server has received yet, by client's name
-    std::map<RequestKey, Asked> m_open;                  ///< requests received by a server and not answered
+    std::map<std::string, std::deque<TrackedRequest>>
+        m_waiting;                                ///< requests that no server has received yet, by client's name
+    std::map<RequestKey, TrackedRequest> m_open;  ///< requests received by a server and not answered
     RequestHistory m_history;
     std::uint64_t m_externalRequestCount = 0;  ///< number of requests of outside clients so far
     check::StoreGhost m_disks;                 ///< those of an AP store; empty for other protocols

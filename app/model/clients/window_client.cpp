@@ -106,7 +106,7 @@ std::string windowClient(const RequestTracker& requests) {
     }
 }
 
-void WindowClient::ask(ClientRequest request) {
+void WindowClient::send(ClientRequest request) {
     request.client = windowClient(m_requests);
     if (std::exchange(m_started, request.client) != request.client && !m_requests.hasStarted(request.client))
         m_sink.submit(command::ClientStart{request.client, {command::NodeSelector::all()}});

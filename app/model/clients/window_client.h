@@ -54,12 +54,12 @@ public:
     WindowClient(CommandSink& sink, const RequestTracker& requests) : m_sink(sink), m_requests(requests) {}
 
     /// Submits the request as the window's client. The first request of the run also starts the client.
-    void ask(command::ClientRequest request);
+    void send(command::ClientRequest request);
     /// Whether this object has submitted a request. Answers that come before are those to somebody else.
-    bool hasAsked() const { return !m_started.empty(); }
+    bool hasSentRequest() const { return !m_started.empty(); }
     /// Submits any other command unchanged.
     void submit(const command::Command& command) { m_sink.submit(command); }
-    /// The command that ask() would submit, as a briefCommand(): for tooltips and cards.
+    /// The command that send() would submit, as a briefCommand(): for tooltips and cards.
     static QString text(command::ClientRequest request);
 
 private:

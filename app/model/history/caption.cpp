@@ -297,8 +297,8 @@ private:
         for (std::uint64_t seq = m_r.seq - 1; seq > m_r.cause; --seq) {
             const trace::Record& earlier = m_context.records.at(seq);
             const auto* issued = trace::as<trace::CommandIssued>(earlier);
-            const bool isAsked = issued && tables.text(issued->text).starts_with("client " + start->name + ": ");
-            if (isAsked || (earlier.cause == m_r.cause && trace::as<trace::ClientConnected>(earlier))) return none();
+            const bool hasRequest = issued && tables.text(issued->text).starts_with("client " + start->name + ": ");
+            if (hasRequest || (earlier.cause == m_r.cause && trace::as<trace::ClientConnected>(earlier))) return none();
         }
         std::optional<Caption> out = plain(CaptionKind::ClientPlaced);
         out->text = userCommand->text;

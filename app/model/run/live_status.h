@@ -91,23 +91,23 @@ signals:
     void trapChanged();
     void hintChanged();
     /// The user wants messages to wait until they are delivered; or wants no more of that.
-    void byHandAsked(bool on);
+    void manualDeliveryRequested(bool on);
     /// The user wants the run to go on until there is something new to say, and to pause there.
-    void nextSentenceAsked();
+    void nextCaptionRequested();
     /// The user wants to play, or to play again.
-    void challengeAsked(const qs::app::Challenge& challenge);
+    void challengeRequested(const qs::app::Challenge& challenge);
     /// The user takes the last move of a challenge back.
-    void moveBackAsked();
+    void undoMoveRequested();
     /// The user takes the trap back.
-    void disarmAsked();
+    void disarmRequested();
     /// The user says a sentence to the audience, which becomes part of the run.
-    void sayAsked(const QString& sentence);
+    void narrationRequested(const QString& sentence);
     void told();
     void commandFinished(const QString& command, bool ok, const QString& text);
     /// A sentence for the user that is about no event of the run. A view may emit it, too.
     void noticed(const QString& sentence);
     /// Views that refresh a few times a second must do so at once.
-    void refreshAsked();
+    void refreshRequested();
 
 private:
     Speed m_speedSetting;

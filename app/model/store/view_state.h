@@ -55,7 +55,7 @@ signals:
     void cursorChanged();
     void filterChanged();
     /// A view wants the panel of this name to be open.
-    void panelAsked(const QString& panel);
+    void panelRequested(const QString& panel);
 
 private:
     template <class T>

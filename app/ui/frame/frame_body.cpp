@@ -27,7 +27,7 @@ FrameBody::FrameBody(QWidget* parent)
     });
     connect(m_grip, &Grip::dragged, this,
             [this](int pixels) { setPanelWidth(m_panelWidth - static_cast<int>(pixels / typeScale())); });
-    connect(m_grip, &Grip::resetAsked, this, [this] { setPanelWidth(UsualPanelWidth); });
+    connect(m_grip, &Grip::resetRequested, this, [this] { setPanelWidth(UsualPanelWidth); });
 }
 
 void FrameBody::setPanels(const QList<Panel>& panels) {

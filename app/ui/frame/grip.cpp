@@ -38,7 +38,7 @@ void Grip::mouseMoveEvent(QMouseEvent* event) {
 }
 
 void Grip::mouseDoubleClickEvent(QMouseEvent*) {
-    emit resetAsked();
+    emit resetRequested();
 }
 
 }  // namespace qs::app

@@ -17,7 +17,7 @@ public:
 signals:
     /// `pixels`: distance since the last signal, to the right or down.
     void dragged(int pixels);
-    void resetAsked();
+    void resetRequested();
 
 protected:
     void paintEvent(QPaintEvent* event) override;

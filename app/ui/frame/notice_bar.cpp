@@ -56,7 +56,7 @@ NoticeBar::NoticeBar(QWidget* parent) : QWidget(parent), m_close(new QToolButton
     m_close->setToolTip(tr("Dismiss notice (Esc)"));
     m_close->setAccessibleName(tr("Dismiss notice"));
     m_close->hide();
-    connect(m_close, &QToolButton::clicked, this, &NoticeBar::closeAsked);
+    connect(m_close, &QToolButton::clicked, this, &NoticeBar::closeRequested);
 }
 
 void NoticeBar::setNotice(const QString& sentence) {

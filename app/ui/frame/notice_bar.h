@@ -25,7 +25,7 @@ public:
     QSize minimumSizeHint() const override;
 
 signals:
-    void closeAsked();
+    void closeRequested();
 
 protected:
     void paintEvent(QPaintEvent* event) override;

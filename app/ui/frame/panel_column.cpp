@@ -33,7 +33,7 @@ PanelFrame* PanelColumn::made(const QString& name) {
     frame->hide();
     m_frames.append(frame);
     connect(frame, &PanelFrame::left, this, &PanelColumn::left);
-    connect(frame, &PanelFrame::closeAsked, this, [this, frame] {
+    connect(frame, &PanelFrame::closeRequested, this, [this, frame] {
         const bool wasWindow = frame->isWindow();
         frame->setOwnWindow(false, this);
         QStringList rest = openPanels();
@@ -41,7 +41,7 @@ PanelFrame* PanelColumn::made(const QString& name) {
         openOnly(rest);
         if (!wasWindow) emit left();
     });
-    connect(frame, &PanelFrame::windowAsked, this, [this, frame] {
+    connect(frame, &PanelFrame::floatRequested, this, [this, frame] {
         QStringList rest = openPanels();
         rest.removeAll(frame->name());
         openOnly(rest);

@@ -64,8 +64,8 @@ PanelFrame::PanelFrame(const QString& name, const QString& title, QWidget* conte
     column->addWidget(m_head);
     column->addWidget(m_scroll, 1);
     dress();
-    connect(m_window, &QAbstractButton::clicked, this, &PanelFrame::windowAsked);
-    connect(m_close, &QAbstractButton::clicked, this, &PanelFrame::closeAsked);
+    connect(m_window, &QAbstractButton::clicked, this, &PanelFrame::floatRequested);
+    connect(m_close, &QAbstractButton::clicked, this, &PanelFrame::closeRequested);
 }
 
 QWidget* PanelFrame::lend() {
@@ -115,7 +115,7 @@ void PanelFrame::keyPressEvent(QKeyEvent* event) {
 /// A panel in its own window is not deleted with that window: it can be opened in the rail again.
 void PanelFrame::closeEvent(QCloseEvent* event) {
     event->accept();
-    emit closeAsked();
+    emit closeRequested();
 }
 
 void PanelFrame::changeEvent(QEvent* event) {

@@ -27,8 +27,8 @@ public:
     void setOwnWindow(bool on, QWidget* home);
 
 signals:
-    void closeAsked();
-    void windowAsked();
+    void closeRequested();
+    void floatRequested();
     /// Esc was pressed, and nothing in the panel had a use for it. A panel in its own window closes that window
     /// instead.
     void left();

@@ -71,7 +71,7 @@ TabStrip::TabStrip(QWidget* parent)
     m_leave->setToolTip(tr("Exit presenter mode (Esc)"));
     m_leave->setFocusPolicy(Qt::TabFocus);
     m_leave->hide();
-    connect(m_leave, &QPushButton::clicked, this, &TabStrip::leaveAsked);
+    connect(m_leave, &QPushButton::clicked, this, &TabStrip::exitPresenterModeRequested);
     setFixedHeight(scaled(Height));
     connect(m_tabs, &QTabBar::currentChanged, this, &TabStrip::chosen);
 }

@@ -29,7 +29,7 @@ public:
 
 signals:
     void chosen(int index);
-    void leaveAsked();
+    void exitPresenterModeRequested();
 
 protected:
     void paintEvent(QPaintEvent* event) override;

@@ -50,8 +50,8 @@ WindowFrame::WindowFrame(SentenceBar* sentence, QWidget* lanes, QWidget* time, Q
     m_lanes->setParent(this);
     m_lanes->hide();
     connect(m_tabs, &TabStrip::chosen, this, [this](int tab) { open(tab); });
-    connect(m_tabs, &TabStrip::leaveAsked, this, &WindowFrame::leaveStageAsked);
-    connect(&m_tabs->notice(), &NoticeBar::closeAsked, this, &WindowFrame::noticeCloseAsked);
+    connect(m_tabs, &TabStrip::exitPresenterModeRequested, this, &WindowFrame::exitPresenterModeRequested);
+    connect(&m_tabs->notice(), &NoticeBar::closeRequested, this, &WindowFrame::noticeCloseRequested);
     m_edge->setBackgroundRole(QPalette::Base);  // like the row below it
     m_edge->setAutoFillBackground(true);
     m_edge->setToolTip(tr("Drag or double-click to open the sequence diagram"));
@@ -60,7 +60,7 @@ WindowFrame::WindowFrame(SentenceBar* sentence, QWidget* lanes, QWidget* time, Q
         setLanesHeight(wanted);
         m_dragged = wanted;
     });
-    connect(m_edge, &Grip::resetAsked, this, &WindowFrame::toggleLanes);
+    connect(m_edge, &Grip::resetRequested, this, &WindowFrame::toggleLanes);
     setBarHeights();
 }
 

@@ -60,8 +60,8 @@ public:
 signals:
     void lanesToggled(bool open);
     void opened(const qs::app::Workspace& workspace);
-    void leaveStageAsked();
-    void noticeCloseAsked();
+    void exitPresenterModeRequested();
+    void noticeCloseRequested();
 
 protected:
     bool event(QEvent* event) override;

@@ -48,7 +48,7 @@ FileDialog::FileDialog(QWidget* parent, const QString& title, const QString& fil
     selectFile(proposed);
 }
 
-QString FileDialog::ask() {
+QString FileDialog::getFileName() {
     return exec() == Accepted ? selectedFiles().constFirst() : QString();
 }
 

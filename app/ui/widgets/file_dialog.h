@@ -23,7 +23,7 @@ public:
     FileDialog(QWidget* parent, const QString& title, const QString& filter, const QString& proposed);
 
     /// Waits for the answer. Empty: the user has cancelled.
-    QString ask();
+    QString getFileName();
 };
 
 }  // namespace qs::app

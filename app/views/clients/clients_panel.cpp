@@ -41,7 +41,7 @@ ClientsPanel::ClientsPanel(const Context& context, const QString& host, QWidget*
     connect(&context.run.index, &TraceIndex::updated, this, refreshLater);
     connect(&context.run.index, &TraceIndex::cursorChanged, this, &ClientsPanel::refreshNow);
     connect(&context.live, &LiveStatus::connectionsChanged, this, &ClientsPanel::refreshNow);
-    connect(&context.live, &LiveStatus::refreshAsked, this, &ClientsPanel::refreshNow);
+    connect(&context.live, &LiveStatus::refreshRequested, this, &ClientsPanel::refreshNow);
     connect(m_sessions, &SessionView::znodeChosen, this, &ClientsPanel::znodeChosen);
     refreshNow();
     const bool hasSessions = !context.run.index.node(m_replica).tree.sessions().empty();

@@ -42,7 +42,7 @@ std::vector<command::Command> remediesOf(const QList<ActiveFault>& faults) {
 }
 
 void healEverything(const Context& context) {
-    if (!context.live.trap().isEmpty()) emit context.live.disarmAsked();
+    if (!context.live.trap().isEmpty()) emit context.live.disarmRequested();
     const auto remedies = remediesOf(activeFaults(context.run.index));
     if (!remedies.empty()) context.sink.submitAll(remedies);
 }
@@ -67,7 +67,7 @@ FaultPanel::FaultPanel(CommandSink& sink, QWidget* parent)
     disarm->setFocusPolicy(Qt::TabFocus);
     hbox(m_trap, NoMargins, {{m_triggerLabel, 1}, disarm});
     m_trap->hide();
-    connect(disarm, &QPushButton::clicked, this, &FaultPanel::disarmAsked);
+    connect(disarm, &QPushButton::clicked, this, &FaultPanel::disarmRequested);
 
     vbox(this, NoMargins, {m_none, m_trap, m_rows, hbox({m_healAll, m_restartAll, Spacer{}})})->setSpacing(8);
     connect(m_healAll, &QPushButton::clicked, this, [this] { m_sink.submit(command::HealAll{}); });

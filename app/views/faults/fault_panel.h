@@ -38,7 +38,7 @@ public:
     void setTrap(const QString& text);
 
 signals:
-    void disarmAsked();
+    void disarmRequested();
 
 private:
     void showWhetherNone();

@@ -21,7 +21,7 @@ FaultsPanel::FaultsPanel(const Context& context, QWidget* parent)
     connect(&m_index, &TraceIndex::cursorChanged, this, refresh);
     const auto refreshTrap = [this, &live = context.live] { m_active->setTrap(live.trap()); };
     connect(&context.live, &LiveStatus::trapChanged, m_active, refreshTrap);
-    connect(m_active, &FaultPanel::disarmAsked, &context.live, &LiveStatus::disarmAsked);
+    connect(m_active, &FaultPanel::disarmRequested, &context.live, &LiveStatus::disarmRequested);
     refreshTrap();
     refreshNow();
 }

@@ -20,9 +20,9 @@ InboxPanel::InboxPanel(const TraceIndex& index, const ViewState& view, LiveStatu
     });
     connect(&index, &TraceIndex::cursorChanged, this, &InboxPanel::refreshNow);
     connect(&view, &ViewState::filterChanged, this, &InboxPanel::refreshNow);
-    connect(&live, &LiveStatus::refreshAsked, this, &InboxPanel::refreshNow);
+    connect(&live, &LiveStatus::refreshRequested, this, &InboxPanel::refreshNow);
     connect(&live, &LiveStatus::timeChanged, this, &InboxPanel::refreshControls);
-    connect(m_byHand, &QCheckBox::clicked, &live, &LiveStatus::byHandAsked);
+    connect(m_byHand, &QCheckBox::clicked, &live, &LiveStatus::manualDeliveryRequested);
 }
 
 void InboxPanel::refreshNow() {

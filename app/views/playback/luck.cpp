@@ -11,7 +11,7 @@ using command::NodeSelector;
 
 Luck::Luck(Transport& transport, CommandSink& sink, const TraceIndex& index, LiveStatus& live, QObject* parent)
     : QObject(parent), m_transport(transport), m_sink(sink), m_index(index), m_live(live) {
-    connect(&live, &LiveStatus::disarmAsked, this, &Luck::disarm);
+    connect(&live, &LiveStatus::disarmRequested, this, &Luck::disarm);
     connect(&index, &TraceIndex::updated, this, &Luck::look);
     connect(&transport, &Transport::goalChosen, this, [this](const RunGoal& goal) { m_underWay = goal == m_goal; });
     connect(&transport, &Transport::goalMet, this, [this] {

@@ -63,7 +63,7 @@ Narrator::Narrator(const Context& context, QObject* parent)
     connect(&context.live, &LiveStatus::timeChanged, this, &Narrator::dropWithPause);
     connect(&context.live, &LiveStatus::timeChanged, this, &Narrator::refreshForward);
     connect(&context.live, &LiveStatus::failed, this, &Narrator::refreshNow);
-    connect(&context.live, &LiveStatus::refreshAsked, this, &Narrator::refreshNow);
+    connect(&context.live, &LiveStatus::refreshRequested, this, &Narrator::refreshNow);
     refreshNow();
 }
 
@@ -271,7 +271,7 @@ void Narrator::goBack() {
 void Narrator::goForward() {
     if (m_index.isLive()) {
         dropNotice();
-        return emit m_live.nextSentenceAsked();
+        return emit m_live.nextCaptionRequested();
     }
     if (const auto cursor = m_index.captions().after(m_index.shown().seq())) {
         go(*cursor);

@@ -45,7 +45,7 @@ TimeControls::TimeControls(const TraceIndex& index, const LiveStatus& live, cons
         if (m_isOld) refreshTimeSoon();
     });
     connect(&m_index, &TraceIndex::updated, this, &TimeControls::refreshTimeSoon);
-    connect(&m_live, &LiveStatus::refreshAsked, this, &TimeControls::refreshTime);
+    connect(&m_live, &LiveStatus::refreshRequested, this, &TimeControls::refreshTime);
     connect(&m_index, &TraceIndex::cursorChanged, this, &TimeControls::refreshTime);
     refreshSpeed();
 }

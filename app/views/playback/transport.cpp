@@ -81,17 +81,17 @@ Transport::Transport(const TraceIndex& index, ViewState& state, LiveStatus& live
     connect(m_stepEvent, &QAction::triggered, this, [this] {
         if (!controlsTime() || returnToPresent()) return;
         if (!pace().paused) return setPaused(true);
-        emit stepEventAsked();
+        emit stepEventRequested();
     });
     connect(m_stepMessage, &QAction::triggered, this, &Transport::step);
     connect(m_record, &QAction::triggered, this, [this](bool on) {
         m_live.setRecording(on);
-        emit recordingAsked(on);
+        emit recordingRequested(on);
     });
     connect(&m_live, &LiveStatus::timeChanged, this, &Transport::refresh);
     connect(&m_live, &LiveStatus::failed, this, &Transport::refresh);
-    connect(&m_live, &LiveStatus::byHandAsked, this, &Transport::setByHand);
-    connect(&m_live, &LiveStatus::nextSentenceAsked, this, &Transport::goToNextSentence);
+    connect(&m_live, &LiveStatus::manualDeliveryRequested, this, &Transport::setByHand);
+    connect(&m_live, &LiveStatus::nextCaptionRequested, this, &Transport::goToNextSentence);
     connect(&m_index, &TraceIndex::updated, this, &Transport::stopAtSentence);
     connect(&m_index, &TraceIndex::cursorChanged, this, &Transport::onCursorChanged);
     connect(&m_index, &TraceIndex::cursorChanged, this, &Transport::refreshPause);
@@ -122,7 +122,7 @@ void Transport::makeUntilMenu() {
         });
     }
     m_untilMenu->addSeparator();
-    m_untilMenu->addAction(tr("Cu&stom condition..."), Qt::Key_F7, this, &Transport::askForGoal);
+    m_untilMenu->addAction(tr("Cu&stom condition..."), Qt::Key_F7, this, &Transport::showRunUntilDialog);
 }
 
 QAction* Transport::addSpeedAction(QMenu& menu, const QString& title, const Speed& pace) {
@@ -272,12 +272,12 @@ void Transport::step() {
     if (!controlsTime() || returnToPresent()) return;
     if (!pace().paused) return setPaused(true);
     if (pace().byHand && m_index.setting().protocol == Protocol::Paxos) return stepByHand();
-    emit stepMessageAsked();
+    emit stepMessageRequested();
 }
 
 void Transport::stepByHand() {
     const auto next = nextStep(m_index.live(), m_state.selectedRecord(), m_live);
-    if (next) return emit stepByHandAsked(*next);
+    if (next) return emit manualStepRequested(*next);
     emit m_live.noticed(tr("No messages are in flight. Propose a value."));
 }
 
@@ -314,7 +314,7 @@ void Transport::dropGoal() {
     if (!pace().paused && controlsTime()) emit speedRequested(pace());
 }
 
-void Transport::askForGoal() {
+void Transport::showRunUntilDialog() {
     RunUntilDialog dialog(m_index.membership().all(), m_index.live().now(), &m_window);
     if (dialog.exec() == QDialog::Accepted && dialog.goal()) runUntil(*dialog.goal());
 }

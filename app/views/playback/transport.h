@@ -64,15 +64,15 @@ public slots:
 
 signals:
     void speedRequested(const qs::app::Speed& pace);
-    void stepEventAsked();
-    void stepMessageAsked();
+    void stepEventRequested();
+    void stepMessageRequested();
     /// The user takes one step by hand, such as to let one message arrive, and no other.
-    void stepByHandAsked(const qs::command::Command& step);
+    void manualStepRequested(const qs::command::Command& step);
     void goalChosen(const qs::app::RunGoal& goal);
     /// The run has reached its goal, and is paused. Emitted by showStopped() alone.
     void goalMet();
     /// `on`: record the user's commands from this moment on; off: end the recording and save it.
-    void recordingAsked(bool on);
+    void recordingRequested(bool on);
 
 private:
     void makeUntilMenu();
@@ -87,7 +87,7 @@ private:
     /// Pauses or continues. In the past, plays the recorded run on from there; at the present the run itself goes on.
     void toggle();
     bool returnToPresent();
-    void askForGoal();
+    void showRunUntilDialog();
     void stepByHand();
     void refreshPause();
     void refresh();

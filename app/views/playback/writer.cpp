@@ -98,7 +98,7 @@ void Writer::writeValueAfter(Wanted wanted) {
 void Writer::readAt(NodeId node) {
     command::ClientRequest request;
     request.path = UsualPath;
-    askAt(node, std::move(request));
+    submitAt(node, std::move(request));
 }
 
 void Writer::putClientAt(NodeId node) {
@@ -118,15 +118,15 @@ void Writer::write(const Wanted& wanted) {
         request.client = wanted.client;
         m_context.sink.submit(request);
     } else if (wanted.node) {
-        askAt(wanted.node, std::move(request));
+        submitAt(wanted.node, std::move(request));
     } else {
-        m_client.ask(std::move(request));
+        m_client.send(std::move(request));
     }
 }
 
 // --- Clients that stay at a node -----------------------------------------------------------------------------------
 
-void Writer::askAt(NodeId node, command::ClientRequest request) {
+void Writer::submitAt(NodeId node, command::ClientRequest request) {
     request.client = clientAt(node);
     if (!m_context.run.clients.requests.hasStarted(request.client))
         m_context.sink.submit(startAt(node, request.client));
@@ -165,7 +165,7 @@ void Writer::fillMenu(QMenu& menu, NodeId node) {
     QAction* next = add(Icon::Write, tr("Write here"), [this, node] { writeNextAt(node); });
     QAction* read = add(Icon::Watch, tr("Read here"), [this, node] { readAt(node); });
     QAction* put = add(Icon::Client, tr("Add a client here"), [this, node] { putClientAt(node); });
-    add(Icon::Write, tr("Write custom data here..."), [this, node] { ask(node); });
+    add(Icon::Write, tr("Write custom data here..."), [this, node] { showWriteDialog(node); });
     if (!why.isEmpty()) return;
     next->setToolTip(tr("Write the next value to %1").arg(path));
     read->setToolTip(tr("Read %1 from this node's local copy").arg(path));
@@ -217,7 +217,7 @@ void Writer::fillClientMenu(QMenu& menu, const ChosenClient& client) {
     offer(Icon::Close, tr("Close session"), closeRequest(client.name));
 }
 
-void Writer::ask(NodeId at) {
+void Writer::showWriteDialog(NodeId at) {
     auto* dialog = new QDialog(&m_window);
     dialog->setObjectName(u"write"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);

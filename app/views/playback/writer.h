@@ -41,7 +41,7 @@ public:
     /// Starts one more client that stays at this node.
     void putClientAt(NodeId node);
     /// Asks for path, data and node, and writes. `node`: the node offered first; none: the node of writeNext().
-    void ask(NodeId node = {});
+    void showWriteDialog(NodeId node = {});
     /// Adds to the menu what clients can do at the node.
     void fillMenu(QMenu& menu, NodeId node);
     /// Adds to the menu what the client can do, and what can be done to it.
@@ -61,7 +61,7 @@ private:
     /// Writes the next value to UsualPath. `wanted`: where, and through which client.
     void writeValueAfter(Wanted wanted);
     /// Submits the request of a client that stays at the node. Starts one if there is none.
-    void askAt(NodeId node, command::ClientRequest request);
+    void submitAt(NodeId node, command::ClientRequest request);
     std::string clientAt(NodeId node) const;
     std::string newClientAt(NodeId node) const;
     command::ClientStart startAt(NodeId node, const std::string& client) const;

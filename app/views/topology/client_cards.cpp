@@ -21,12 +21,12 @@ struct CardText {
 VirtualTime newsAt(const PlacedClient& client) {
     if (client.lostAt) return *client.lostAt;
     if (!client.last) return VirtualTime{};
-    return client.last->at.isNever() ? client.last->askedAt : client.last->at;
+    return client.last->at.isNever() ? client.last->requestedAt : client.last->at;
 }
 
 /// The command of the request without the client's name: "set /hello "c"".
-QString requestText(const RequestOutcome& asked, bool external) {
-    QString text = WindowClient::text(asked.request).section(QStringLiteral(": "), 1);
+QString requestText(const RequestOutcome& response, bool external) {
+    QString text = WindowClient::text(response.request).section(QStringLiteral(": "), 1);
     // The data that an outside client writes are not known.
     if (external && text.endsWith(QStringLiteral(" \"\""))) text.chop(3);
     return text;

@@ -90,7 +90,7 @@ void addLinks(Scene& s, const TraceIndex& index, const ViewState& state, const S
     for (const auto& [a, one] : index.nodes()) {
         for (const auto& [b, other] : index.nodes()) {
             if (b <= a || !mayTalk(a, b, index.setting().paxos)) continue;
-            const bool asked = touches(focus.hovered, a, b) || touches(item, a, b);
+            const bool isRequested = touches(focus.hovered, a, b) || touches(item, a, b);
             const bool between = !whole && index.linkCut(a, b);
             if (between && !(item.second && touches(item, a, b))) continue;
             LinkItem link{a, b, false, index.linkCut(a, b), index.linkCut(b, a), faultsOf({a, b}, index)};
@@ -102,7 +102,7 @@ void addLinks(Scene& s, const TraceIndex& index, const ViewState& state, const S
                 for (LinkFault& fault : link.faults)
                     fault.text.clear();
             link.flows = !link.isCut() && (talk(one, other) || busy[a.value].contains(b));
-            if (link.flows || !link.faults.empty() || asked || link.isCut()) s.links.push_back(link);
+            if (link.flows || !link.faults.empty() || isRequested || link.isCut()) s.links.push_back(link);
         }
     }
 }

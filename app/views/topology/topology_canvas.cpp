@@ -129,7 +129,8 @@ void TopologyCanvas::addViewActions() {
               [this] { QApplication::clipboard()->setImage(imageOf(*this)); });
     addExport(tr("Sa&ve image..."), u"savePicture"_s, u"Ctrl+Alt+S"_s, [this] {
         const QImage image = imageOf(*this);
-        const QString file = FileDialog(this, tr("Save image"), tr("Images (*.png)"), u"quorumscope.png"_s).ask();
+        const QString file =
+            FileDialog(this, tr("Save image"), tr("Images (*.png)"), u"quorumscope.png"_s).getFileName();
         if (file.isEmpty()) return;
         const QString problem = saveFile(file, [&image](QIODevice& out) { image.save(&out, "PNG"); });
         if (!problem.isEmpty()) QMessageBox::warning(this, tr("Could not save image"), problem);

@@ -89,7 +89,7 @@ void TopologyCommands::fillMenu(QMenu& menu, DirectedLink item) const {
     if (m_index.setting().protocol != Protocol::Paxos) {
         menu.addAction(lineIcon(Icon::Logs), tr("Show transaction log"), &menu, [this, id = node.id] {
             m_state.selectNode(id);
-            emit m_state.panelAsked(QStringLiteral("logs"));
+            emit m_state.panelRequested(QStringLiteral("logs"));
         });
     }
     fillMoreFaults(*menu.addMenu(tr("More faults")), node);

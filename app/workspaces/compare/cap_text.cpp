@@ -14,7 +14,7 @@ class CapText {
 
 /// Empty: every request was answered.
 QString availabilityGivenUp(const CutCost& cost, int servers) {
-    if (cost.asked.succeeded == cost.asked.due) return {};
+    if (cost.requests.succeeded == cost.requests.due) return {};
     if (cost.noWrite.empty()) return CapText::tr("availability briefly");
     if (cost.noWrite.size() == servers) return CapText::tr("availability on all nodes");
     return CapText::tr("availability on %1").arg(atNodes(cost.noWrite));

@@ -10,7 +10,7 @@ Workspace compareWorkspace(LiveStatus& live, std::shared_ptr<SharedComparison> c
                            std::function<void(const scenario::Scenario&)> explore) {
     const auto make = [&live, comparison = std::move(comparison), explore = std::move(explore)] {
         auto* page = new ComparePage(comparison->run(), live);
-        QObject::connect(page, &ComparePage::exploreAsked, page, explore);
+        QObject::connect(page, &ComparePage::exploreRequested, page, explore);
         return page;
     };
     return {QStringLiteral("compare"), ComparePage::tr("Compare"), 4, make, {}, false, false};

@@ -87,10 +87,10 @@ ComparePage::ComparePage(ComparedRun& run, LiveStatus& live, QWidget* parent)
     for (ComparePane* pane : m_panes)
         panes->addWidget(pane, 1);
     vbox(this, NoMargins, {{panes, 1}, m_conclusion, m_sentence, m_row, m_time})->setSpacing(0);
-    connect(m_row, &CompareRow::startAsked, this, &ComparePage::start);
-    connect(m_row, &CompareRow::presetAsked, this, qOverload<Preset>(&ComparePage::bring));
-    connect(m_row, &CompareRow::healAsked, this, &ComparePage::heal);
-    connect(m_row, &CompareRow::reportAsked, this, &ComparePage::saveReport);
+    connect(m_row, &CompareRow::startRequested, this, &ComparePage::start);
+    connect(m_row, &CompareRow::presetRequested, this, qOverload<Preset>(&ComparePage::bring));
+    connect(m_row, &CompareRow::healRequested, this, &ComparePage::heal);
+    connect(m_row, &CompareRow::reportRequested, this, &ComparePage::saveReport);
     connect(m_band, &CompareBand::seekRequested, this, [this](VirtualTime moment) { showPast({moment}); });
     for (std::size_t i = 0; i < m_panes.size(); ++i)
         connectPane(i);
@@ -104,13 +104,13 @@ ComparePage::ComparePage(ComparedRun& run, LiveStatus& live, QWidget* parent)
 void ComparePage::connectPane(std::size_t system) {
     const ComparePane* pane = m_panes[system];
     connect(&pane->systems(), &QMenu::aboutToShow, this, [this, system] { offerSystems(system); });
-    connect(pane, &ComparePane::faultAsked, this, [this](const QString& fault) { execute({fault}); });
-    connect(pane, &ComparePane::exploreAsked, this, [this, system] {
+    connect(pane, &ComparePane::faultRequested, this, [this](const QString& fault) { execute({fault}); });
+    connect(pane, &ComparePane::exploreRequested, this, [this, system] {
         if (refuseWhileBusy()) return;
-        emit exploreAsked(
+        emit exploreRequested(
             m_run.thread.alone(system, m_shown && m_shown->isPast() ? m_shown->now : VirtualTime::never()));
     });
-    connect(pane, &ComparePane::plotsAsked, this, [this](bool on) {
+    connect(pane, &ComparePane::plotsRequested, this, [this](bool on) {
         for (ComparePane* each : m_panes)
             each->showPlots(on);
     });
@@ -134,7 +134,7 @@ void ComparePage::offerSystems(std::size_t pane) {
         action->setToolTip(action->isEnabled() ? systemMeaning(each) : tr("Already shown in the other pane."));
     }
     menu.addSeparator();
-    menu.addAction(ComparePane::tr("Open in Explore"), m_panes[pane], &ComparePane::exploreAsked);
+    menu.addAction(ComparePane::tr("Open in Explore"), m_panes[pane], &ComparePane::exploreRequested);
 }
 
 void ComparePage::choose(std::size_t pane, const compare::SystemPlan& system) {
@@ -261,7 +261,7 @@ void ComparePage::showWhy() {
     for (const ComparedSystem& system : m_latest->systems) {
         if (!system.breach.empty()) addMenuTitle(*menu, anomalyText(system));
         for (const compare::Operation& op : system.breach) {
-            const VirtualTime seen = op.outcome == compare::Outcome::Ok ? op.ended : op.asked;
+            const VirtualTime seen = op.outcome == compare::Outcome::Ok ? op.ended : op.invokedAt;
             add(operationText(op), {seen, op.key});
         }
         if (!system.lost.empty()) addMenuTitle(*menu, tr("%1: most recent lost writes").arg(systemName(system.plan)));
@@ -288,7 +288,8 @@ bool ComparePage::refuseWhileBusy() {
 void ComparePage::saveReport() {
     if (refuseWhileBusy()) return;
     const QString filter = tr("Web page (*.html);;PDF (*.pdf)");
-    const QString file = FileDialog(this, tr("Save report"), filter, tr("comparison", "file name") + u".html"_s).ask();
+    const QString file =
+        FileDialog(this, tr("Save report"), filter, tr("comparison", "file name") + u".html"_s).getFileName();
     if (file.isEmpty()) return;
     const QString problem = writeReport(file, *m_run.thread.present());
     if (problem.isEmpty()) m_row->setSavedReport(file);

@@ -43,7 +43,7 @@ public:
 
 signals:
     /// The user wants to go on with this run of one system in Explore.
-    void exploreAsked(const qs::scenario::Scenario& run);
+    void exploreRequested(const qs::scenario::Scenario& run);
 
 protected:
     void showEvent(QShowEvent* event) override;

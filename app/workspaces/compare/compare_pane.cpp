@@ -46,9 +46,9 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
     auto* head = hbox({m_name, {m_description, 1}, m_plotsButton, m_explore});
     head->setSpacing(12);
     vbox(this, {PaneMargin, 0, PaneMargin, 0}, {head, {m_topologyView, 1}, {m_plots, 1}, m_metrics})->setSpacing(0);
-    connect(m_topologyView, &CompareTopologyView::faultAsked, this, &ComparePane::faultAsked);
-    connect(m_plotsButton, &QPushButton::clicked, this, &ComparePane::plotsAsked);
-    connect(m_explore, &QPushButton::clicked, this, &ComparePane::exploreAsked);
+    connect(m_topologyView, &CompareTopologyView::faultRequested, this, &ComparePane::faultRequested);
+    connect(m_plotsButton, &QPushButton::clicked, this, &ComparePane::plotsRequested);
+    connect(m_explore, &QPushButton::clicked, this, &ComparePane::exploreRequested);
     showPlots(false);
     dress(false, false);
 }

@@ -34,10 +34,10 @@ public:
     void dress(bool isLow, bool isBrief);
 
 signals:
-    void faultAsked(const QString& command);
-    void plotsAsked(bool on);
+    void faultRequested(const QString& command);
+    void plotsRequested(bool on);
     /// The user wants the system in Explore.
-    void exploreAsked();
+    void exploreRequested();
 
 private:
     QPushButton* makeButton(const QString& name, const QString& text, const QString& tip);

@@ -146,8 +146,9 @@ private:
         if (!cost.stopped.empty()) details << tr("excluded while crashed or frozen: %1").arg(atNodes(cost.stopped));
         details << tr("stale reads: %1").arg(cost.oldReads)
                 << (cost.atRisk > 0 ? tr("writes at risk: %1").arg(cost.atRisk) : tr("lost writes: %1").arg(cost.lost));
-        return cell(cost.asked.due == 0 ? tr("no requests to measure") : tr("%1% available").arg(cost.asked.percent()),
-                    details, cost.asked.succeeded < cost.asked.due);
+        return cell(
+            cost.requests.due == 0 ? tr("no requests to measure") : tr("%1% available").arg(cost.requests.percent()),
+            details, cost.requests.succeeded < cost.requests.due);
     }
 
     QString cuts() const {

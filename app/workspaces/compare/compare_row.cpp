@@ -31,13 +31,13 @@ CompareRow::CompareRow(const compare::Workload& load, QWidget* parent)
     auto* menu = named(new QMenu(this), u"compareFaults"_s);
     for (const auto& [preset, text] : presetMenu()) {
         if (preset == Preset::FlappingLink) menu->addSeparator();
-        menu->addAction(text, this, [this, chosen = preset] { emit presetAsked(chosen); });
+        menu->addAction(text, this, [this, chosen = preset] { emit presetRequested(chosen); });
     }
     m_cut->setMenu(menu);
-    connect(m_start, &LargeButton::clicked, this, &CompareRow::startAsked);
-    connect(m_cut, &LargeButton::clicked, this, [this] { emit presetAsked(Preset::LeaderWithThree); });
-    connect(m_heal, &LargeButton::clicked, this, &CompareRow::healAsked);
-    connect(m_report, &LargeButton::clicked, this, &CompareRow::reportAsked);
+    connect(m_start, &LargeButton::clicked, this, &CompareRow::startRequested);
+    connect(m_cut, &LargeButton::clicked, this, [this] { emit presetRequested(Preset::LeaderWithThree); });
+    connect(m_heal, &LargeButton::clicked, this, &CompareRow::healRequested);
+    connect(m_report, &LargeButton::clicked, this, &CompareRow::reportRequested);
     refresh(nullptr, false);
 }
 

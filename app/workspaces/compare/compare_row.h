@@ -23,10 +23,10 @@ public:
     void setSavedReport(const QString& file);
 
 signals:
-    void startAsked();
-    void presetAsked(qs::app::Preset preset);
-    void healAsked();
-    void reportAsked();
+    void startRequested();
+    void presetRequested(qs::app::Preset preset);
+    void healRequested();
+    void reportRequested();
 
 private:
     QString m_load;  ///< words on the requests

@@ -38,11 +38,11 @@ struct Gaps {
     NodeSet some;     ///< at least one request was not answered; those above, too
 };
 
-Gaps gapsIn(const compare::Availability& asked) {
+Gaps gapsIn(const compare::Availability& availability) {
     Gaps out;
-    for (const auto& [node, all] : asked.byServer) {
-        const auto found = asked.writes.find(node);
-        const compare::Share writes = found == asked.writes.end() ? compare::Share() : found->second;
+    for (const auto& [node, all] : availability.byServer) {
+        const auto found = availability.writes.find(node);
+        const compare::Share writes = found == availability.writes.end() ? compare::Share() : found->second;
         const compare::Share reads{all.due - writes.due, all.succeeded - writes.succeeded};
         const bool noWrite = writes.due > 0 && writes.succeeded == 0;
         const bool noRead = reads.due > 0 && reads.succeeded == 0;
@@ -55,20 +55,20 @@ Gaps gapsIn(const compare::Availability& asked) {
 }
 
 /// The servers that answered a far smaller part of their requests than the others did; empty: there are none.
-NodeSet leftBehind(const compare::Availability& asked) {
+NodeSet leftBehind(const compare::Availability& availability) {
     constexpr int Far = 15;  // percent, more than an election costs
     int best = 0;
-    for (const auto& [node, all] : asked.byServer)
+    for (const auto& [node, all] : availability.byServer)
         best = std::max(best, all.percent());
     NodeSet out;
-    for (const auto& [node, all] : asked.byServer)
+    for (const auto& [node, all] : availability.byServer)
         if (all.percent() + Far <= best) out.insert(node);
     return out;
 }
 
-compare::Share shareOf(const compare::Availability& asked, const NodeSet& nodes) {
+compare::Share shareOf(const compare::Availability& availability, const NodeSet& nodes) {
     compare::Share out;
-    for (const auto& [node, all] : asked.byServer) {
+    for (const auto& [node, all] : availability.byServer) {
         if (!nodes.contains(node)) continue;
         out.due += all.due;
         out.succeeded += all.succeeded;
@@ -216,33 +216,35 @@ MetricRow latencyLine(const SystemMetrics& metrics) {
 }
 
 /// The part of a sentence that says where the system answered these requests; empty: nobody knows yet.
-QString availabilityClause(const ComparedSystem& system, const compare::Availability& asked) {
+QString availabilityClause(const ComparedSystem& system, const compare::Availability& availability) {
     const QString name = systemCalled(system.plan);
-    if (asked.together.due == 0)
-        return asked.stopped.empty() ? QString() : CompareText::tr("%1 had no running nodes").arg(name);
-    const Gaps gaps = gapsIn(asked);
-    const auto isAll = [&asked](const NodeSet& nodes) { return nodes.size() == std::ssize(asked.byServer); };
+    if (availability.together.due == 0)
+        return availability.stopped.empty() ? QString() : CompareText::tr("%1 had no running nodes").arg(name);
+    const Gaps gaps = gapsIn(availability);
+    const auto isAll = [&availability](const NodeSet& nodes) {
+        return nodes.size() == std::ssize(availability.byServer);
+    };
     if (isAll(gaps.silent)) return CompareText::tr("%1 was unavailable").arg(name);
     if (isAll(gaps.noWrite)) return CompareText::tr("%1 accepted no writes").arg(name);
     if (gaps.noWrite != gaps.silent)
         return CompareText::tr("%1 accepted no writes on %2").arg(name, atNodes(gaps.noWrite));
     if (!gaps.silent.empty()) return CompareText::tr("%1 was unavailable on %2").arg(name, atNodes(gaps.silent));
     if (!gaps.noRead.empty()) return CompareText::tr("%1 served no reads on %2").arg(name, atNodes(gaps.noRead));
-    const NodeSet behind = leftBehind(asked);
+    const NodeSet behind = leftBehind(availability);
     if (!behind.empty() && behind != gaps.some) {
         NodeSet others;
-        for (const auto& [node, all] : asked.byServer)
+        for (const auto& [node, all] : availability.byServer)
             if (!behind.contains(node)) others.insert(node);
-        return (asked.stopped.empty()
+        return (availability.stopped.empty()
                     ? CompareText::tr("%1 served %2% of requests on %3 and %4% elsewhere")
                     : CompareText::tr("%1 served %2% of requests on %3 and %4% on the other running nodes"))
             .arg(name)
-            .arg(shareOf(asked, behind).percent())
+            .arg(shareOf(availability, behind).percent())
             .arg(atNodes(behind))
-            .arg(shareOf(asked, others).percent());
+            .arg(shareOf(availability, others).percent());
     }
     if (!gaps.some.empty()) return CompareText::tr("%1 failed some requests on %2").arg(name, atNodes(gaps.some));
-    if (!asked.stopped.empty()) return CompareText::tr("%1 was available on all running nodes").arg(name);
+    if (!availability.stopped.empty()) return CompareText::tr("%1 was available on all running nodes").arg(name);
     return CompareText::tr("%1 was fully available").arg(name);
 }
 
@@ -475,8 +477,8 @@ QString operationText(const compare::Operation& op) {
     const QString what =
         op.isWrite ? CompareText::tr("node %1 writes key %2 = %3") : CompareText::tr("node %1 reads key %2 = %3");
     const QString text = what.arg(op.node.value).arg(op.key).arg(value);
-    if (op.outcome != compare::Outcome::Ok) return CompareText::tr("from %1 s: %2").arg(second(op.asked), text);
-    return CompareText::tr("%1 to %2 s: %3").arg(second(op.asked), second(op.ended), text);
+    if (op.outcome != compare::Outcome::Ok) return CompareText::tr("from %1 s: %2").arg(second(op.invokedAt), text);
+    return CompareText::tr("%1 to %2 s: %3").arg(second(op.invokedAt), second(op.ended), text);
 }
 
 Sentence sentenceOf(const ComparisonState& state, bool hasBegun, const QString& event) {

@@ -168,7 +168,8 @@ void CompareTopologyView::paintEvent(QPaintEvent*) {
 
 void CompareTopologyView::offer(QMenu& menu, const FaultAct& act) {
     const QString command = commandText(act.command);
-    QAction* action = menu.addAction(lineIcon(act.icon), act.text, this, [this, command] { emit faultAsked(command); });
+    QAction* action =
+        menu.addAction(lineIcon(act.icon), act.text, this, [this, command] { emit faultRequested(command); });
     action->setToolTip(command);
     action->setEnabled(act.isPossible);
 }

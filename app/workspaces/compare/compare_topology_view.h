@@ -22,7 +22,7 @@ public:
 
 signals:
     /// The user has chosen a fault, or its end, in the menu of a node or a link. `command`: its text.
-    void faultAsked(const QString& command);
+    void faultRequested(const QString& command);
 
 protected:
     bool event(QEvent* event) override;

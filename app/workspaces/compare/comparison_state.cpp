@@ -19,12 +19,12 @@ constexpr std::size_t AReadAndAWrite = 2;  ///< number of requests to a server t
 constexpr VirtualTime MinSpanLength = VirtualTime::ofMs(500);
 
 bool isDone(const compare::Operation& op, VirtualTime deadline) {
-    return op.outcome == compare::Outcome::Ok && op.ended - op.asked <= deadline;
+    return op.outcome == compare::Outcome::Ok && op.ended - op.invokedAt <= deadline;
 }
 
 /// Whether the request failed because its server was crashed or frozen. availabilityOf() excludes the same requests.
 bool isExcluded(const compare::Operation& op, VirtualTime deadline) {
-    return !isDone(op, deadline) && op.stopped - op.asked < deadline;
+    return !isDone(op, deadline) && op.stopped - op.invokedAt < deadline;
 }
 
 bool hasRunningNode(const Scene& scene, const NodeSet& side) {
@@ -34,7 +34,7 @@ bool hasRunningNode(const Scene& scene, const NodeSet& side) {
 
 /// Whether nobody can know at that moment if the operation will be done in time.
 bool isPending(const compare::Operation& op, VirtualTime deadline, VirtualTime now) {
-    return op.ended > now && now - op.asked < deadline;
+    return op.ended > now && now - op.invokedAt < deadline;
 }
 
 /// The time since which there are these sides, or have been others.
@@ -50,8 +50,8 @@ VirtualTime sidesSince(const std::vector<compare::Cut>& cuts, VirtualTime now) {
 /// `since`: reads from before are left out.
 std::optional<QStringList> seenAt(const NodeSet& servers, std::uint32_t key, const compare::History& history,
                                   VirtualTime deadline, VirtualTime since, VirtualTime now) {
-    for (auto op = history.rbegin(); op != history.rend() && op->asked >= since; ++op) {
-        if (op->isWrite || op->key != key || !servers.contains(op->node) || op->asked > now) continue;
+    for (auto op = history.rbegin(); op != history.rend() && op->invokedAt >= since; ++op) {
+        if (op->isWrite || op->key != key || !servers.contains(op->node) || op->invokedAt > now) continue;
         if (op->outcome == compare::Outcome::Ok && op->ended <= now) {
             QStringList out{spelt(op->value)};
             for (const std::string& value : op->beside)
@@ -86,7 +86,7 @@ Scene stillSceneOf(const TraceIndex& index) {
 void noteSlow(SystemMetrics& out, const compare::History& history, VirtualTime since) {
     std::map<NodeId, compare::History> writes;
     for (const compare::Operation& op : history)
-        if (op.isWrite && op.asked >= since) writes[op.node].push_back(op);
+        if (op.isWrite && op.invokedAt >= since) writes[op.node].push_back(op);
     for (const auto& [node, own] : writes) {
         const VirtualTime median = compare::latencyOf(own, true).median;
         if (median <= out.writes.median + out.writes.median) continue;
@@ -111,19 +111,19 @@ std::vector<std::string> lastSiblings(const compare::History& history, const com
 CutCost costOf(const compare::Cut& cut, const compare::History& history, const std::vector<VirtualTime>& ages,
                VirtualTime deadline, VirtualTime now) {
     const VirtualTime end = std::min(cut.until, now);
-    const compare::Availability asked = compare::availabilityOf(history, deadline, cut.since, end);
+    const compare::Availability requested = compare::availabilityOf(history, deadline, cut.since, end);
     CutCost out;
-    out.asked = asked.together;
-    out.stopped = asked.stopped;
-    out.isTelling = asked.together.due > 0 && std::ranges::all_of(asked.byServer, [](const auto& server) {
+    out.requests = requested.together;
+    out.stopped = requested.stopped;
+    out.isTelling = requested.together.due > 0 && std::ranges::all_of(requested.byServer, [](const auto& server) {
                         return server.second.due >= AReadAndAWrite;
                     });
-    for (const auto& [node, writes] : asked.writes)
+    for (const auto& [node, writes] : requested.writes)
         if (writes.succeeded == 0) out.noWrite.insert(node);
     std::map<std::uint32_t, NodeSet> writers;  // by register
-    for (std::size_t i = 0; i < history.size() && history[i].asked < end; ++i) {
+    for (std::size_t i = 0; i < history.size() && history[i].invokedAt < end; ++i) {
         const compare::Operation& op = history[i];
-        if (op.asked < cut.since || op.ended > end || op.outcome != compare::Outcome::Ok) continue;
+        if (op.invokedAt < cut.since || op.ended > end || op.outcome != compare::Outcome::Ok) continue;
         if (ages[i] > VirtualTime{}) ++out.oldReads;
         if (op.isWrite) writers[op.key].insert(op.node);
     }
@@ -190,29 +190,29 @@ std::vector<AvailabilitySpan> availabilitySpans(const compare::History& history,
                                                 VirtualTime deadline, VirtualTime now) {
     const auto waitedForHealing = [&cuts](const compare::Operation& op) {
         return std::ranges::any_of(
-            cuts, [&op](const compare::Cut& cut) { return op.asked < cut.until && cut.until <= op.ended; });
+            cuts, [&op](const compare::Cut& cut) { return op.invokedAt < cut.until && cut.until <= op.ended; });
     };
     std::vector<AvailabilitySpan> out;
     for (auto op = history.begin(); op != history.end();) {
         AvailabilitySpan span;
-        span.from = VirtualTime{op->asked.us / MinSpanLength.us * MinSpanLength.us};
+        span.from = VirtualTime{op->invokedAt.us / MinSpanLength.us * MinSpanLength.us};
         span.until = span.from + MinSpanLength;
         if (span.until > now) return out;
         // At a low request rate, a slice has no request for some servers. They keep their previous state.
         const AvailabilitySpan previous = out.empty() ? AvailabilitySpan() : out.back();
         NodeSet excluded;
         NodeSet due;
-        NodeSet askedToWrite;
+        NodeSet receivedWrite;
         NodeSet wrote;
         NodeSet responded;
-        for (; op != history.end() && op->asked < span.until; ++op) {
+        for (; op != history.end() && op->invokedAt < span.until; ++op) {
             if (isPending(*op, deadline, now)) return out;
             if (isExcluded(*op, deadline)) {
                 excluded.insert(op->node);
                 continue;
             }
             due.insert(op->node);
-            if (op->isWrite) askedToWrite.insert(op->node);
+            if (op->isWrite) receivedWrite.insert(op->node);
             if (!isDone(*op, deadline) || waitedForHealing(*op)) continue;
             responded.insert(op->node);
             if (op->isWrite) wrote.insert(op->node);
@@ -227,7 +227,7 @@ std::vector<AvailabilitySpan> availabilitySpans(const compare::History& history,
         }
         span.stopped = previous.stopped.unite(excluded).without(due);
         span.silent = previous.silent.unite(due).without(responded).without(span.stopped);
-        span.readsOnly = askedToWrite.intersect(responded).without(wrote);
+        span.readsOnly = receivedWrite.intersect(responded).without(wrote);
         const bool goesOn = !out.empty() && out.back().until == span.from && out.back().silent == span.silent &&
                             out.back().readsOnly == span.readsOnly && out.back().stopped == span.stopped;
         if (goesOn) {

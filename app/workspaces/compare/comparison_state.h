@@ -35,7 +35,7 @@ struct ComparedFault {
 
 /// The price of one cut in one system.
 struct CutCost {
-    compare::Share asked;      ///< the requests that were both sent and due during the cut
+    compare::Share requests;   ///< the requests that were both sent and due during the cut
     NodeSet stopped;           ///< servers whose requests `asked` excludes because they were crashed or frozen
     bool isTelling = false;    ///< each server that had requests among them had a read and a write
     NodeSet noWrite;           ///< servers that confirmed none of the writes among them

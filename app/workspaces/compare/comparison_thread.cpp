@@ -108,13 +108,13 @@ ComparisonStatePtr ComparisonThread::present() const {
 
 ComparisonThread::Orders ComparisonThread::takeOrders() {
     std::unique_lock lock(m_mutex);
-    const auto isAsked = [this] {
+    const auto hasWork = [this] {
         return m_orders.ends || m_orders.beginsAnew || !m_orders.commands.empty() || m_orders.looks;
     };
     if (m_orders.runs && !m_stands) {
-        m_ordered.wait_for(lock, Tick, isAsked);
+        m_ordered.wait_for(lock, Tick, hasWork);
     } else {
-        m_ordered.wait(lock, [&] { return isAsked() || (m_orders.runs && !m_stands); });
+        m_ordered.wait(lock, [&] { return hasWork() || (m_orders.runs && !m_stands); });
     }
     Orders out = m_orders;
     m_orders.beginsAnew = false;

@@ -119,10 +119,11 @@ QString CallReader::writtenAs(const tree::Txn& txn, const std::string& path) con
                       txn.body);
 }
 
-QString CallReader::successText(const Call& call, const trace::ClientCall& asked, const trace::ClientReturn& response) {
+QString CallReader::successText(const Call& call, const trace::ClientCall& clientCall,
+                                const trace::ClientReturn& response) {
     using enum command::ClientVerb;
-    const std::string& path = m_run.index.tables().text(asked.path);
-    const auto verb = verbOf(asked.opcode);
+    const std::string& path = m_run.index.tables().text(clientCall.path);
+    const auto verb = verbOf(clientCall.opcode);
     if (verb == Create || verb == Set || verb == Delete || verb == Multi) {
         const tree::Txn* txn = txnOf(response.zxid, call.seen, m_run.index.tables());
         return txn ? writtenAs(*txn, path) : CallTexts::tr("done");
@@ -134,12 +135,12 @@ QString CallReader::successText(const Call& call, const trace::ClientCall& asked
                         : CallTexts::tr("version %1").arg(znode->version);
 }
 
-void CallReader::readRequest(const Call& call, const trace::ClientCall& asked, CallText& out) {
+void CallReader::readRequest(const Call& call, const trace::ClientCall& clientCall, CallText& out) {
     const RecordStore& records = m_run.index.records();
     const VirtualTime now = m_run.index.now();
     const VirtualTime sent = out.at - VirtualTime::ofMs(call.thereMs);
-    out.verb = verbOfCall(asked.opcode);
-    out.object = spelt(m_run.index.tables().text(asked.path));
+    out.verb = verbOfCall(clientCall.opcode);
+    out.object = spelt(m_run.index.tables().text(clientCall.path));
     const bool isOver = call.end != 0 && call.end <= m_run.index.shown().seq();
     const VirtualTime had = isOver ? records.at(call.end).at + VirtualTime::ofMs(call.backMs) : VirtualTime::never();
     if (had > now) {
@@ -155,14 +156,14 @@ void CallReader::readRequest(const Call& call, const trace::ClientCall& asked, C
         return;
     }
     tree::ErrorCode error = response->error;
-    if (error == tree::ErrorCode::Ok && verbOf(asked.opcode) == command::ClientVerb::Multi) {
+    if (error == tree::ErrorCode::Ok && verbOf(clientCall.opcode) == command::ClientVerb::Multi) {
         const tree::Txn* txn = txnOf(response->zxid, call.seen, m_run.index.tables());
         const auto* multi = txn ? std::get_if<tree::MultiTxn>(&txn->body) : nullptr;
         if (multi && multi->failed()) error = errorOf(*multi);
     }
     const bool isGood = error == tree::ErrorCode::Ok;
     out.sign = isGood ? ResponseStatus::Good : ResponseStatus::Bad;
-    out.result = isGood ? successText(call, asked, *response) : callErrorText(error);
+    out.result = isGood ? successText(call, clientCall, *response) : callErrorText(error);
 }
 
 /// The trace holds no pings, so it does not tell when the leader heard of the session last.
@@ -224,9 +225,9 @@ CallText CallReader::read(const Call& call) {
     out.client = listedName(sessionOf(call), m_run.clients.requests);
     out.sign = ResponseStatus::Good;
     const QString node = record.node ? CallTexts::tr("node %1").arg(record.node.value) : QString();
-    if (const auto* asked = trace::as<trace::ClientCall>(record)) {
+    if (const auto* clientCall = trace::as<trace::ClientCall>(record)) {
         out.sign = ResponseStatus::Waits;
-        readRequest(call, *asked, out);
+        readRequest(call, *clientCall, out);
     } else if (const auto* fired = trace::as<trace::WatchFired>(record)) {
         out.verb = QStringLiteral("event");
         out.object = spelt(tables.text(fired->path));

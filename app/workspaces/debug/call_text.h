@@ -32,11 +32,11 @@ public:
 private:
     /// The session that the entry is about; none: not known.
     SessionId sessionOf(const Call& call) const;
-    void readRequest(const Call& call, const trace::ClientCall& asked, CallText& out);
+    void readRequest(const Call& call, const trace::ClientCall& clientCall, CallText& out);
     void readExpiry(const Call& call, const trace::SessionExpired& expired, CallText& out);
     void readEnd(const Call& call, const trace::ClientDisconnected& gone, CallText& out) const;
     void readFault(const trace::ClientLinkChanged& fault, CallText& out) const;
-    QString successText(const Call& call, const trace::ClientCall& asked, const trace::ClientReturn& response);
+    QString successText(const Call& call, const trace::ClientCall& clientCall, const trace::ClientReturn& response);
     QString writtenAs(const tree::Txn& txn, const std::string& path) const;
     const tree::Tree& treeAfter(trace::TxnRef txn);
 

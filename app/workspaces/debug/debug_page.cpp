@@ -87,7 +87,7 @@ DebugPage::DebugPage(const Context& context, DebugHooks hooks, QWidget* parent)
     connect(&m_soon, &QTimer::timeout, this, &DebugPage::refresh);
     connect(&context.run.index, &TraceIndex::updated, this, &DebugPage::refreshLater);
     connect(&context.run.index, &TraceIndex::cursorChanged, this, &DebugPage::refresh);
-    for (const auto signal : {&LiveStatus::connectionsChanged, &LiveStatus::refreshAsked, &LiveStatus::trapChanged})
+    for (const auto signal : {&LiveStatus::connectionsChanged, &LiveStatus::refreshRequested, &LiveStatus::trapChanged})
         connect(&context.live, signal, this, &DebugPage::refresh);
     connect(&context.run.state, &ViewState::changed, m_faults, &ClientFaults::refresh);
 }

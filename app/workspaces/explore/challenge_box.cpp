@@ -63,10 +63,10 @@ ChallengeBox::ChallengeBox(const Context& context, const Challenge& challenge, i
     connect(&context.run.index, &TraceIndex::updated, this, [this] {
         if (!m_soon.isActive()) m_soon.start(ChallengeRefreshMs);
     });
-    connect(&context.live, &LiveStatus::refreshAsked, this, &ChallengeBox::refresh);
+    connect(&context.live, &LiveStatus::refreshRequested, this, &ChallengeBox::refresh);
     connect(&context.run.index, &TraceIndex::cursorChanged, this, &ChallengeBox::refresh);
     connect(&context.run.state, &ViewState::changed, this, &ChallengeBox::followSelection);
-    connect(m_back, &QPushButton::clicked, &context.live, &LiveStatus::moveBackAsked);
+    connect(m_back, &QPushButton::clicked, &context.live, &LiveStatus::undoMoveRequested);
     connect(m_again, &QPushButton::clicked, this, [this] { begin({}, false); });
     connect(m_help, &QPushButton::clicked, this, &ChallengeBox::hint);
     connect(m_play, &QPushButton::clicked, this, [this] { begin({}, true); });
@@ -201,7 +201,7 @@ void ChallengeBox::begin(std::optional<ProtocolVariant> rules, bool isShown) {
     next.number = isShown || m_challenge.isShown ? m_challenge.number : m_challenge.number + 1;
     next.before = verdict() == Verdict::Lost ? m_evaluator.defeat() : Challenge::Defeat{};
     next.isShown = isShown;
-    emit m_context.live.challengeAsked(next);
+    emit m_context.live.challengeRequested(next);
 }
 
 // --- The shortest way ----------------------------------------------------------------------------------------------
@@ -222,8 +222,8 @@ void ChallengeBox::forgetWay() {
 /// Begins to search if the way is needed and not known.
 void ChallengeBox::searchWay() {
     const bool isWon = m_evaluator.verdict() == Verdict::Won;
-    const bool isAsked = m_wantsHint && m_challenge.variant != ProtocolVariant::None;
-    const bool isNeeded = isWon || isAsked || m_evaluator.verdict() == Verdict::Doubtful || m_moves.isActive();
+    const bool isRequested = m_wantsHint && m_challenge.variant != ProtocolVariant::None;
+    const bool isNeeded = isWon || isRequested || m_evaluator.verdict() == Verdict::Doubtful || m_moves.isActive();
     if (!isNeeded || m_way || m_look.isActive()) return;
     m_search.begin(isWon ? explorer::PaxosCoach(m_context.run.index.setting().paxos) : m_evaluator.coach());
     m_since.start();
@@ -255,7 +255,7 @@ void ChallengeBox::tellHint() {
 }
 
 void ChallengeBox::hint() {
-    emit m_context.live.refreshAsked();  // what has happened since ends an earlier hint, not this one
+    emit m_context.live.refreshRequested();  // what has happened since ends an earlier hint, not this one
     m_wantsHint = true;
     ++m_hints;
     if (m_challenge.kind == Challenge::Kind::StallIt) {

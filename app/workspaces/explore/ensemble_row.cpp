@@ -35,7 +35,7 @@ void EnsembleRow::finish() {
     connect(&m_context.run.index, &TraceIndex::updated, this, [this] {
         if (!m_soon.isActive()) m_soon.start(EnsembleRefreshMs);
     });
-    connect(&m_context.live, &LiveStatus::refreshAsked, this, &EnsembleRow::refresh);
+    connect(&m_context.live, &LiveStatus::refreshRequested, this, &EnsembleRow::refresh);
     connect(&m_context.run.index, &TraceIndex::cursorChanged, this, &EnsembleRow::refresh);
     connect(&m_context.live, &LiveStatus::trapChanged, this, &EnsembleRow::refresh);
     connect(&m_context.live, &LiveStatus::timeChanged, this, [this, wasByHand = false]() mutable {

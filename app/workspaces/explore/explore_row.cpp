@@ -37,7 +37,7 @@ QMenu* ExploreRow::makeWriteMenu() {
     for (const auto& [id, node] : m_context.run.index.nodes())
         menu->addAction(tr("Via node &%1").arg(id.value), this, [this, node = id] { m_writer.writeNextAt(node); });
     menu->addSeparator();
-    menu->addAction(tr("&Choose path and value..."), this, [this] { m_writer.ask(); });
+    menu->addAction(tr("&Choose path and value..."), this, [this] { m_writer.showWriteDialog(); });
     return menu;
 }
 

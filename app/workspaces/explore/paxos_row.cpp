@@ -58,7 +58,7 @@ QMenu* PaxosRow::makeChallenges() {
             Challenge wanted;
             wanted.kind = kind;
             wanted.acceptors = m_context.run.index.setting().paxos.acceptors.size() < 5 ? 3 : 5;
-            emit m_context.live.challengeAsked(wanted);
+            emit m_context.live.challengeRequested(wanted);
         });
         action->setToolTip(ChallengeText::goal(kind));
     };

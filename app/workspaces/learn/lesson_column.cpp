@@ -100,7 +100,7 @@ void LessonColumn::makeHead(QVBoxLayout& column) {
     m_name->setIcon(lineIcon(Icon::Back));
     m_name->setFont(typeFont(Type::Table));
     m_name->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
-    connect(m_name, &QToolButton::clicked, this, &LessonColumn::listAsked);
+    connect(m_name, &QToolButton::clicked, this, &LessonColumn::listRequested);
     m_step = new Label(this);
     m_step->setFont(typeFont(Type::Table));
     m_step->setForegroundRole(QPalette::PlaceholderText);
@@ -162,18 +162,18 @@ void LessonColumn::makeFoot(QVBoxLayout& column) {
     row->setSpacing(12);
     column.addSpacing(12);
     column.addLayout(row);
-    connect(m_back, &QPushButton::clicked, this, [this] { emit backAsked(pageBehind()); });
-    connect(m_doIt, &QPushButton::clicked, &m_lesson, &LessonState::taskAsked);
+    connect(m_back, &QPushButton::clicked, this, [this] { emit backRequested(pageBehind()); });
+    connect(m_doIt, &QPushButton::clicked, &m_lesson, &LessonState::taskRequested);
     connect(m_next, &QPushButton::clicked, this, &LessonColumn::goOn);
 }
 
 void LessonColumn::goOn() {
-    if (m_lesson.position().stage == Stage::Over) return emit listAsked();
+    if (m_lesson.position().stage == Stage::Over) return emit listRequested();
     m_lesson.next();
 }
 
 int LessonColumn::pageBehind() const {
-    const bool untouched = m_lesson.position().stage == Stage::Asked && m_lesson.guess() < 0;
+    const bool untouched = m_lesson.position().stage == Stage::Question && m_lesson.guess() < 0;
     return static_cast<int>(m_lesson.position().page) - (untouched ? 1 : 0);
 }
 
@@ -253,7 +253,7 @@ void LessonColumn::fillPage() {
 
 void LessonColumn::refreshChoices() {
     const Stage stage = m_lesson.position().stage;
-    const bool open = stage == Stage::Asked || stage == Stage::Task;
+    const bool open = stage == Stage::Question || stage == Stage::Task;
     const bool judged = stage == Stage::Explained;
     for (int i = 0; i < m_choices.size(); ++i) {
         ChoiceButton& button = *m_choices.at(i);
@@ -272,16 +272,16 @@ void LessonColumn::refreshText() {
     const Stage stage = m_lesson.position().stage;
     const bool hasTask = page && !page->task.text.empty() && stage != Stage::Over && stage != Stage::Failed;
     m_task->setVisible(hasTask);
-    m_task->setState(stage == Stage::Asked  ? TaskCard::State::Later
-                     : stage == Stage::Task ? TaskCard::State::Now
-                                            : TaskCard::State::Done);
+    m_task->setState(stage == Stage::Question ? TaskCard::State::Later
+                     : stage == Stage::Task   ? TaskCard::State::Now
+                                              : TaskCard::State::Done);
     QString verdict;
     QString text;
     if (m_time == Time::Past && (stage == Stage::Task || stage == Stage::Playing)) {
         verdict = tr("You are viewing history. Click Go to live below to continue.");
     } else if (m_time == Time::Paused && stage == Stage::Playing) {
         verdict = tr("The simulation is paused. Click Resume below to see the answer.");
-    } else if (stage == Stage::Asked) {
+    } else if (stage == Stage::Question) {
         text = m_lesson.mayGoOn() ? tr("Click Next to see what happens.") : tr("Paused until you answer.");
     } else if (stage == Stage::Playing) {
         text = tr("Watch the simulation to see the answer.");
@@ -317,9 +317,9 @@ void LessonColumn::refreshButtons() {
                     : last && stage == Stage::Explained ? tr("Finish")
                                                         : tr("Next"));
     m_next->setEnabled(stage == Stage::Over || m_lesson.mayGoOn());
-    m_next->setToolTip(stage == Stage::Asked && m_lesson.guess() < 0 ? tr("Select an answer first.")
-                       : stage == Stage::Task                        ? tr("Complete the task first.")
-                                                                     : QString());
+    m_next->setToolTip(stage == Stage::Question && m_lesson.guess() < 0 ? tr("Select an answer first.")
+                       : stage == Stage::Task                           ? tr("Complete the task first.")
+                                                                        : QString());
     m_back->setEnabled(pageBehind() > 0);
     m_back->setToolTip(pageBehind() > 0 ? tr("Replay the lesson up to step %1").arg(pageBehind()) : QString());
     m_doIt->setVisible(stage == Stage::Task);

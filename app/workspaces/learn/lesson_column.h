@@ -33,8 +33,8 @@ public:
 
 signals:
     /// The lesson is to be played again up to the begin of this page.
-    void backAsked(int page);
-    void listAsked();
+    void backRequested(int page);
+    void listRequested();
 
 protected:
     void paintEvent(QPaintEvent* event) override;

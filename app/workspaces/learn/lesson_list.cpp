@@ -56,7 +56,7 @@ LessonList::LessonList(const QList<Entry>& lessons, QWidget* parent)
     connect(m_list, &EntryList::opened, this, [this](const QModelIndex& entry) {
         emit chosen(entry.data(FileRole).toString(), entry.data(PageRole).toInt());
     });
-    connect(static_cast<PageButton*>(m_return), &QPushButton::clicked, this, &LessonList::returnAsked);
+    connect(static_cast<PageButton*>(m_return), &QPushButton::clicked, this, &LessonList::returnRequested);
 
     auto* head = hbox({{title, 1}, m_return});
     auto* inner = new QWidget(this);

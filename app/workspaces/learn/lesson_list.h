@@ -29,7 +29,7 @@ public:
 signals:
     /// `page`: the first page that is not done yet, or 1.
     void chosen(const QString& file, int page);
-    void returnAsked();
+    void returnRequested();
 
 private:
     QWidget* m_return;

@@ -44,8 +44,9 @@ void LessonView::showColumn() {
     }
     m_column = new LessonColumn(m_lesson);
     m_player->layout()->addWidget(m_column);
-    connect(m_column, &LessonColumn::backAsked, this, [this](int page) { m_hooks.open(m_lesson.lesson().file, page); });
-    connect(m_column, &LessonColumn::listAsked, this, &LessonView::showList);
+    connect(m_column, &LessonColumn::backRequested, this,
+            [this](int page) { m_hooks.open(m_lesson.lesson().file, page); });
+    connect(m_column, &LessonColumn::listRequested, this, &LessonView::showList);
     showTime();
 }
 
@@ -93,7 +94,7 @@ void LessonView::showList() {
     m_list = list;
     list->offerReturn();
     connect(list, &LessonList::chosen, this, [this](const QString& file, int page) { m_hooks.open(file, page); });
-    connect(list, &LessonList::returnAsked, this, [this] { setCurrentWidget(m_player); });
+    connect(list, &LessonList::returnRequested, this, [this] { setCurrentWidget(m_player); });
     addWidget(list);
     setCurrentWidget(list);
     list->setFocus();

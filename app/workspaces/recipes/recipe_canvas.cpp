@@ -26,9 +26,9 @@ RecipeCanvas::RecipeCanvas(QWidget* parent)
     m_fence->hide();
     connect(m_fence, &QCheckBox::clicked, this, &RecipeCanvas::fenceChosen);
     m_goOn->hide();
-    connect(m_goOn, &QPushButton::clicked, this, &RecipeCanvas::goOnAsked);
+    connect(m_goOn, &QPushButton::clicked, this, &RecipeCanvas::resumeRequested);
     m_begin->hide();
-    connect(m_begin, &QPushButton::clicked, this, &RecipeCanvas::beginAsked);
+    connect(m_begin, &QPushButton::clicked, this, &RecipeCanvas::startRequested);
 }
 
 void RecipeCanvas::showScene(Maker make, const QString& whyNoSwitch) {

@@ -31,8 +31,8 @@ public:
     QString accessibleText() const;
 
 signals:
-    void goOnAsked();
-    void beginAsked();
+    void resumeRequested();
+    void startRequested();
     /// The user wants a file with or without a fence.
     void fenceChosen(bool on);
 

@@ -76,8 +76,8 @@ RecipePage::RecipePage(const Context& context, std::shared_ptr<ShownRecipe> show
         lock.hasFence = on;
         m_context.sink.submit(lock);
     });
-    connect(m_canvas, &RecipeCanvas::goOnAsked, this, m_hooks.goOn);
-    connect(m_canvas, &RecipeCanvas::beginAsked, this, [this] {
+    connect(m_canvas, &RecipeCanvas::resumeRequested, this, m_hooks.goOn);
+    connect(m_canvas, &RecipeCanvas::startRequested, this, [this] {
         m_context.sink.submit(usualRun(m_shown->recipe));
         m_hooks.hurry(m_shown->recipe);
     });
@@ -87,7 +87,7 @@ RecipePage::RecipePage(const Context& context, std::shared_ptr<ShownRecipe> show
     const TraceIndex& index = context.run.index;
     connect(&index, &TraceIndex::updated, this, &RecipePage::refreshLater);
     connect(&index, &TraceIndex::cursorChanged, this, &RecipePage::refresh);
-    connect(&context.live, &LiveStatus::refreshAsked, this, &RecipePage::refresh);
+    connect(&context.live, &LiveStatus::refreshRequested, this, &RecipePage::refresh);
     connect(&context.live, &LiveStatus::timeChanged, this, [this] {
         const bool stands = m_context.live.speedSetting().paused;
         if (std::exchange(m_stands, stands) != stands) refresh();
@@ -110,7 +110,7 @@ QWidget* RecipePage::makeHead() {
     m_pathBox->hide();
     connect(m_pathBox, &QComboBox::activated, this, [this](int) {
         m_chosen[m_shown->recipe] = m_pathBox->currentText().toStdString();
-        emit m_context.live.refreshAsked();
+        emit m_context.live.refreshRequested();
     });
     auto* open = named(new QToolButton(head), u"openInExplore"_s);
     open->setText(tr("Open in Explore"));
@@ -150,7 +150,7 @@ void RecipePage::fitHead() {
 void RecipePage::showLock(const std::string& path) {
     m_chosen[Recipe::Lock] = path;
     m_choices.at(Recipe::Lock).button->click();
-    emit m_context.live.refreshAsked();
+    emit m_context.live.refreshRequested();
 }
 
 void RecipePage::choose(Recipe recipe) {
@@ -160,7 +160,7 @@ void RecipePage::choose(Recipe recipe) {
     choosePanel();
     refresh();
     beginOnce();
-    emit m_context.live.refreshAsked();
+    emit m_context.live.refreshRequested();
 }
 
 bool RecipePage::isQueue() const {
@@ -332,9 +332,9 @@ bool RecipePage::canBegin() const {
 
 bool RecipePage::isBusyRun() const {
     const TraceIndex& index = m_context.run.index;
-    const auto isAskedFor = [&index](Recipe recipe) { return index.shown().recipes().group(recipe) != nullptr; };
+    const auto isStarted = [&index](Recipe recipe) { return index.shown().recipes().group(recipe) != nullptr; };
     constexpr std::array All{Recipe::Lock, Recipe::Election, Recipe::Registry, Recipe::Config, Recipe::Names};
-    return index.captions().isUsersTurn(index.shown().seq()) && std::ranges::none_of(All, isAskedFor);
+    return index.captions().isUsersTurn(index.shown().seq()) && std::ranges::none_of(All, isStarted);
 }
 
 void RecipePage::resizeEvent(QResizeEvent* event) {

@@ -36,7 +36,7 @@ RecipeRow::RecipeRow(const Context& context, std::shared_ptr<const ShownRecipe> 
         if (!m_soon.isActive()) m_soon.start(RowRefreshMs);
     });
     connect(&context.run.index, &TraceIndex::cursorChanged, this, &RecipeRow::refresh);
-    connect(&context.live, &LiveStatus::refreshAsked, this, &RecipeRow::refresh);
+    connect(&context.live, &LiveStatus::refreshRequested, this, &RecipeRow::refresh);
     refresh();
 }
 

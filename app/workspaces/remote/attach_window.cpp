@@ -102,7 +102,7 @@ void AttachWindow::makeActions() {
         tr("Authenticate the session with a user name and password to access znodes protected by an ACL."));
     connect(m_allow, &QAction::toggled, this, &AttachWindow::setAllowed);
     connect(m_allow, &QAction::triggered, this, &ignoreSecondClick);
-    connect(m_who, &QAction::triggered, this, &AttachWindow::askWho);
+    connect(m_who, &QAction::triggered, this, &AttachWindow::showSignInDialog);
 }
 
 /// The upper side of the frame, with the name of the ensemble.
@@ -149,11 +149,11 @@ QTabWidget* AttachWindow::makePages() {
     connect(m_servers, &ServerTable::reported, charts,
             qOverload<int, const std::optional<ServerReport>&>(&ServerCharts::add));
     connect(m_znodes, &RemoteZnodes::said, this, &AttachWindow::say);
-    connect(m_znodes, &RemoteZnodes::sessionAsked, this, [this, pages](SessionId session) {
+    connect(m_znodes, &RemoteZnodes::sessionRequested, this, [this, pages](SessionId session) {
         pages->setCurrentWidget(m_sessions);
         m_sessions->choose(session);
     });
-    connect(m_sessions, &SessionPage::znodeAsked, this, [this, pages](const QString& path) {
+    connect(m_sessions, &SessionPage::znodeRequested, this, [this, pages](const QString& path) {
         pages->setCurrentWidget(m_znodes);
         m_znodes->goToServerPath(path);
     });
@@ -172,10 +172,10 @@ void AttachWindow::showState() {
 }
 
 /// The password goes to the server with the next request, and is kept nowhere else but in the session.
-void AttachWindow::askWho() {
+void AttachWindow::showSignInDialog() {
     auto* dialog = new SignInDialog(usersOf(m_client.identities()), this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &SignInDialog::signOutAsked, this, [this] { m_client.signOut(); });
+    connect(dialog, &SignInDialog::signOutRequested, this, [this] { m_client.signOut(); });
     connect(dialog, &QDialog::accepted, this, [this, dialog] {
         m_client.signIn(dialog->user(), dialog->password(), this, [this](const QString& problem) {
             say(problem);
@@ -234,7 +234,7 @@ ConnectDialog* makeDialog(QWidget* parent) {
 
 }  // namespace
 
-void askWhereToLook(QWidget* parent) {
+void showConnectDialog(QWidget* parent) {
     makeDialog(parent)->open();
 }
 

@@ -38,7 +38,7 @@ private:
 
     void setAllowed(bool allowed);
     void showState();
-    void askWho();
+    void showSignInDialog();
     void say(const QString& sentence);
 
     const Connection m_connection;
@@ -59,7 +59,7 @@ private:
 /// one of the files is of no use, as its key has a passphrase, a dialog asks. Requires: the address is valid.
 void lookInto(const QString& address);
 /// Asks for an ensemble, and opens a window into it.
-void askWhereToLook(QWidget* parent);
+void showConnectDialog(QWidget* parent);
 /// Closes every AttachWindow. False: the user has kept one open, because of unsaved text.
 bool closeAttachWindows();
 

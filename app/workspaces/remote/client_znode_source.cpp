@@ -54,7 +54,7 @@ void ClientZnodeSource::fetch(const std::string& path) {
     request.watch = true;
     QElapsedTimer latency;
     if (m_client.connected()) latency.start();  // Time spent waiting for a connection is not load on the server.
-    m_client.ask(request, this, [this, path, latency](client::Response& response) {
+    m_client.sendRequest(request, this, [this, path, latency](client::Response& response) {
         if (!m_folders.contains(path)) return;  // The znode was deleted in the meantime.
         Folder& folder = m_folders[path];
         const bool isTimed = latency.isValid() && !response.withdrawn && !response.connectionLoss;

@@ -66,8 +66,8 @@ void RemoteClient::onLost(NodeId server, QAbstractSocket::SocketError error, con
     emit stateChanged();
 }
 
-void RemoteClient::ask(const client::Request& request, QObject* context, Done done) {
-    m_waiting[++m_asked] = {context, std::move(done)};
+void RemoteClient::sendRequest(const client::Request& request, QObject* context, Done done) {
+    m_waiting[++m_lastRequestId] = {context, std::move(done)};
     m_line->submit(request);
 }
 
@@ -78,7 +78,7 @@ void RemoteClient::signIn(const QString& user, const QString& password, QObject*
     client::Request request;
     request.verb = client::Verb::Auth;
     request.data = (user + u':' + password).toStdString();
-    ask(request, context, [this, who = request.data, done = std::move(done)](const client::Response& response) {
+    sendRequest(request, context, [this, who = request.data, done = std::move(done)](const client::Response& response) {
         // The client proves what it has once sent at each new connection.
         const QString problem = response.connectionLoss ? QString() : problemOf(response);
         if (problem.isEmpty()) addIdentity(m_identities, who);
@@ -89,7 +89,7 @@ void RemoteClient::signIn(const QString& user, const QString& password, QObject*
 
 void RemoteClient::signOut() {
     m_server = {};
-    m_asked = 0;
+    m_lastRequestId = 0;
     open();
     client::Response unknown;
     unknown.error = client::ConnectionLoss;

@@ -34,7 +34,7 @@ public:
 
     /// Calls `done` with the answer, unless `context` is deleted before. A request that cannot be sent for ten seconds
     /// is withdrawn. Paths are those below the chroot.
-    void ask(const client::Request& request, QObject* context, Done done);
+    void sendRequest(const client::Request& request, QObject* context, Done done);
 
     /// Adds a user to the session. `done` gets the reason of a refusal; empty: there is none. The servers take any
     /// password here; a wrong one merely fits no ACL.
@@ -79,7 +79,7 @@ private:
     bool m_isConnected = false;
     QStringList m_identities;
     std::map<std::uint64_t, Waiting> m_waiting;  ///< requests without an answer, by number
-    std::uint64_t m_asked = 0;                   ///< number of the last request
+    std::uint64_t m_lastRequestId = 0;           ///< number of the last request
     NodeId m_server;                             ///< the server that answers; none: nobody does
     bool m_isReadOnly = false;                   ///< that server has no quorum, and only reads
     QString m_problem;                           ///< why the last attempt to connect failed; empty: none has

@@ -79,7 +79,7 @@ RemoteZnodes::RemoteZnodes(RemoteClient& client, const std::string& chroot, QWid
     connect(m_unsaved, &UnsavedLine::chosen, this, [this](const std::string& path) {
         if (!m_dialogs.reopen(path)) goTo(path);
     });
-    connect(&m_dialogs, &PendingDialogs::asked, this, &RemoteZnodes::change);
+    connect(&m_dialogs, &PendingDialogs::submitted, this, &RemoteZnodes::change);
     connect(&m_dialogs, &PendingDialogs::changed, this, &RemoteZnodes::showUnsaved);
     connect(m_editor, &ZnodeEditor::stateChanged, this, &RemoteZnodes::showUnsaved);
     connect(&m_client, &RemoteClient::stateChanged, m_editor, [this] { m_editor->setWait(whyNotSent()); });
@@ -124,8 +124,8 @@ QWidget* RemoteZnodes::makeTools() {
         row->addWidget(button);
     }
     connect(m_search, &QAction::triggered, m_browser, &ZnodeBrowser::openSearch);
-    connect(m_create, &QAction::triggered, this, &RemoteZnodes::askToCreate);
-    connect(m_delete, &QAction::triggered, this, &RemoteZnodes::askToDelete);
+    connect(m_create, &QAction::triggered, this, &RemoteZnodes::showCreateDialog);
+    connect(m_delete, &QAction::triggered, this, &RemoteZnodes::prepareDeletion);
     connect(m_typed, &QLineEdit::returnPressed, this, [this] { goTo(m_typed->text().trimmed().toStdString()); });
     return bar;
 }
@@ -175,7 +175,7 @@ QTabWidget* RemoteZnodes::makeDetails() {
             [this](const std::string& path, const std::string& bytes, const std::string& acl) {
                 write(createRequest(path, bytes, CreateMode::Persistent, 0, acl));
             });
-    connect(m_stat, &StatView::sessionClicked, this, &RemoteZnodes::sessionAsked);
+    connect(m_stat, &StatView::sessionClicked, this, &RemoteZnodes::sessionRequested);
     connect(m_stat, &StatView::zxidClicked, this,
             [this] { emit said(tr("Cannot jump to this zxid because the ensemble's history is not recorded.")); });
     return details;
@@ -190,7 +190,7 @@ QWidget* RemoteZnodes::makeAccess() {
     scrolled->setWidget(m_acl);
     auto* button = new QToolButton(whole);
     button->setDefaultAction(m_changeAcl);
-    connect(m_changeAcl, &QAction::triggered, this, &RemoteZnodes::askForAcl);
+    connect(m_changeAcl, &QAction::triggered, this, &RemoteZnodes::showAclDialog);
     vbox(whole, {{scrolled, 1}, button});
     return whole;
 }
@@ -234,12 +234,12 @@ void RemoteZnodes::readShown() {
     request.verb = client::Verb::Get;
     request.path = m_path;
     request.watch = true;
-    m_client.ask(request, this, [this, path = m_path](const client::Response& response) {
+    m_client.sendRequest(request, this, [this, path = m_path](const client::Response& response) {
         if (path == m_path) takeData(response);
     });
     request.verb = client::Verb::GetAcl;
     request.watch = false;
-    m_client.ask(request, this, [this, path = m_path](const client::Response& response) {
+    m_client.sendRequest(request, this, [this, path = m_path](const client::Response& response) {
         if (path == m_path) takeAcl(response);
     });
 }
@@ -382,7 +382,7 @@ void RemoteZnodes::save(const std::string& path, const std::string& bytes, std::
     client::Request look;
     look.verb = client::Verb::Exists;
     look.path = path;
-    m_client.ask(look, this, [this, path, bytes, version, created](const client::Response& response) {
+    m_client.sendRequest(look, this, [this, path, bytes, version, created](const client::Response& response) {
         QString problem = problemOf(response);
         if (problem.isEmpty() && response.stat.czxid != created)
             problem = tr("the znode has since been deleted and recreated");
@@ -394,7 +394,7 @@ void RemoteZnodes::save(const std::string& path, const std::string& bytes, std::
 /// Writes the text of the editor, which learns what becomes of it.
 void RemoteZnodes::write(const command::ClientRequest& request) {
     if (!m_isAllowed) return finishSave(request.path, request.data, tr("changes are no longer allowed"), true);
-    m_client.ask(client::requestOf(request), this, [this, request](const client::Response& response) {
+    m_client.sendRequest(client::requestOf(request), this, [this, request](const client::Response& response) {
         finishSave(request.path, request.data, problemOf(response, request), !response.connectionLoss);
     });
 }
@@ -408,14 +408,14 @@ void RemoteZnodes::finishSave(const std::string& path, const std::string& bytes,
         (isKnown ? tr("%1 was not saved: %2.") : tr("%1 may not have been saved: %2.")).arg(spelt(path), problem));
 }
 
-void RemoteZnodes::askToCreate() {
+void RemoteZnodes::showCreateDialog() {
     auto* dialog = new CreateZnodeDialog(m_path.empty() ? "/" : m_path, this);
     m_dialogs.keep(dialog);
     dialog->open();
 }
 
 /// Counts first what would go.
-void RemoteZnodes::askToDelete() {
+void RemoteZnodes::prepareDeletion() {
     struct Subtree {
         tree::Tree::Builder znodes;  ///< Includes the ancestors. Contains no data or ACLs.
         std::size_t count = 0;
@@ -460,7 +460,7 @@ void RemoteZnodes::showDeletion() {
 
 /// Sends one request of m_run.
 void RemoteZnodes::step(const command::ClientRequest& request) {
-    m_client.ask(client::requestOf(request), this, [this, request](const client::Response& response) {
+    m_client.sendRequest(client::requestOf(request), this, [this, request](const client::Response& response) {
         RequestOutcome out;
         out.client = WindowClient::ClientName;
         out.request = request;
@@ -470,7 +470,7 @@ void RemoteZnodes::step(const command::ClientRequest& request) {
     });
 }
 
-void RemoteZnodes::askForAcl() {
+void RemoteZnodes::showAclDialog() {
     auto* dialog = new AclDialog(m_path, *m_withAcl, m_client.identities(), this);
     connect(dialog, &AclDialog::identityGiven, this, [this](const std::string& who) {
         const QString both = QString::fromStdString(who);
@@ -478,7 +478,7 @@ void RemoteZnodes::askForAcl() {
             if (!problem.isEmpty()) emit said(problem);
         });
     });
-    connect(dialog, &AclDialog::signOutAsked, this, [this] { m_client.signOut(); });
+    connect(dialog, &AclDialog::signOutRequested, this, [this] { m_client.signOut(); });
     m_dialogs.keep(dialog);
     dialog->open();
 }
@@ -492,7 +492,7 @@ void RemoteZnodes::change(const RequestDialog& dialog) {
     client::Request look;
     look.verb = client::Verb::GetAcl;
     look.path = request.path;
-    m_client.ask(look, this, [this, request, access](const client::Response& response) {
+    m_client.sendRequest(look, this, [this, request, access](const client::Response& response) {
         if (!access) return;  // the user has discarded it meanwhile
         const std::optional<tree::Znode> present = znodeWithAcl(response);
         const QString problem = present ? access->whyNotFor(&*present) : problemOf(response);
@@ -502,7 +502,7 @@ void RemoteZnodes::change(const RequestDialog& dialog) {
 
 void RemoteZnodes::send(const command::ClientRequest& request, const std::optional<tree::Znode>& present) {
     if (!m_isAllowed) return refuse(request, tr("changes are no longer allowed"), true, present);
-    m_client.ask(client::requestOf(request), this, [this, request, present](const client::Response& response) {
+    m_client.sendRequest(client::requestOf(request), this, [this, request, present](const client::Response& response) {
         if (request.path == m_path) readShown();
         const QString problem = problemOf(response, request);
         if (!problem.isEmpty()) return refuse(request, problem, !response.connectionLoss, present);

@@ -47,7 +47,7 @@ public:
 signals:
     /// The outcome of the last deed as a sentence; empty: there is nothing to say.
     void said(const QString& sentence);
-    void sessionAsked(qs::SessionId session);
+    void sessionRequested(qs::SessionId session);
 
 private:
     void makeKeys();
@@ -73,10 +73,10 @@ private:
     void chooseWithoutRow(const std::string& path);
     void showUnsaved();
     QString whyNotSent() const;
-    void askToCreate();
-    void askToDelete();
+    void showCreateDialog();
+    void prepareDeletion();
     void showDeletion();
-    void askForAcl();
+    void showAclDialog();
     /// Sends the request of a dialog, and says what became of it. The present ACL is read before a new one is sent.
     void change(const RequestDialog& dialog);
     /// `present`: the znode with that ACL; none: the request is for a new znode.

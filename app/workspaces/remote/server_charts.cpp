@@ -109,7 +109,7 @@ void ServerCharts::connectPlot(TimeChart& chart) {
         m_window.pan(fraction, instant(m_now));
         draw();
     });
-    connect(&plot, &PlotView::resetAsked, this, [this] {
+    connect(&plot, &PlotView::resetRequested, this, [this] {
         m_window.reset();
         draw();
     });

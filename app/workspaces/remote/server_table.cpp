@@ -22,24 +22,24 @@ ServerTable::ServerTable(const std::vector<client::ServerAddress>& servers, cons
       m_tls(tls) {
     for (const client::ServerAddress& server : servers)
         m_rows.push_back({server});
-    connect(&m_timer, &QTimer::timeout, this, &ServerTable::askAll);
+    connect(&m_timer, &QTimer::timeout, this, &ServerTable::pollAll);
     m_timer.start(EveryMs);
-    askAll();
+    pollAll();
 }
 
-void ServerTable::askAll() {
+void ServerTable::pollAll() {
     for (std::size_t row = 0; row < m_rows.size(); ++row)
-        if (!m_rows[row].isAsked) ask(row);
+        if (!m_rows[row].isPolling) poll(row);
 }
 
-void ServerTable::ask(std::size_t row) {
+void ServerTable::poll(std::size_t row) {
     Row& its = m_rows[row];
-    its.isAsked = true;
-    askWord({QString::fromStdString(its.address.host), its.address.port}, m_tls, "srvr", MaxStatusBytes, this,
-            [this, row](const QByteArray& response, const QString& problem) {
-                m_rows[row].isAsked = false;
-                take(row, response, problem);
-            });
+    its.isPolling = true;
+    sendFourLetterWord({QString::fromStdString(its.address.host), its.address.port}, m_tls, "srvr", MaxStatusBytes,
+                       this, [this, row](const QByteArray& response, const QString& problem) {
+                           m_rows[row].isPolling = false;
+                           take(row, response, problem);
+                       });
 }
 
 void ServerTable::take(std::size_t row, const QByteArray& response, const QString& why) {

@@ -30,13 +30,13 @@ private:
     struct Row {
         client::ServerAddress address;
         std::optional<ServerReport> report = {};
-        QString problem = {};  ///< why there is no report, in a few words; empty: nobody has answered yet
-        QString details = {};  ///< the same in a sentence
-        bool isAsked = false;  ///< a question is under way
+        QString problem = {};    ///< why there is no report, in a few words; empty: nobody has answered yet
+        QString details = {};    ///< the same in a sentence
+        bool isPolling = false;  ///< a question is under way
     };
 
-    void askAll();
-    void ask(std::size_t row);
+    void pollAll();
+    void poll(std::size_t row);
     void take(std::size_t row, const QByteArray& response, const QString& why);
     QString cellText(const ServerReport& report, int column) const;
 

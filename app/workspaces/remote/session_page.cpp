@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int AskEveryMs = 10'000;
+constexpr int SessionPollMs = 10'000;
 
 }  // namespace
 
@@ -59,7 +59,7 @@ SessionPage::SessionPage(const RemoteClient& client, const std::vector<client::S
     parts->setStretchFactor(0, 3);
     parts->setStretchFactor(1, 1);
     vbox(this, {0, 8, 0, 0}, {m_filter, {parts, 1}, m_silent});
-    connect(&m_timer, &QTimer::timeout, this, &SessionPage::ask);
+    connect(&m_timer, &QTimer::timeout, this, &SessionPage::poll);
     connect(m_filter, &QLineEdit::textChanged, m_found, &QSortFilterProxyModel::setFilterFixedString);
     connect(m_table, &SessionTable::told, this, &SessionPage::take);
     connect(m_view->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex& now) {
@@ -68,7 +68,7 @@ SessionPage::SessionPage(const RemoteClient& client, const std::vector<client::S
         showOwned();
     });
     connect(m_owned, &QListWidget::itemActivated, this,
-            [this](const QListWidgetItem* item) { emit znodeAsked(item->text()); });
+            [this](const QListWidgetItem* item) { emit znodeRequested(item->text()); });
 }
 
 void SessionPage::choose(SessionId session) {
@@ -77,9 +77,9 @@ void SessionPage::choose(SessionId session) {
     take();
 }
 
-void SessionPage::ask() {
+void SessionPage::poll() {
     m_table->setOwn(m_client.session());
-    m_table->ask();
+    m_table->poll();
 }
 
 /// Shows what the servers have told, with the same session chosen as before.
@@ -109,8 +109,8 @@ void SessionPage::showOwned() {
 
 void SessionPage::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
-    ask();
-    m_timer.start(AskEveryMs);
+    poll();
+    m_timer.start(SessionPollMs);
 }
 
 void SessionPage::hideEvent(QHideEvent* event) {

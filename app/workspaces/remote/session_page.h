@@ -28,14 +28,14 @@ public:
 
 signals:
     /// `path`: as the servers have it.
-    void znodeAsked(const QString& path);
+    void znodeRequested(const QString& path);
 
 protected:
     void showEvent(QShowEvent* event) override;
     void hideEvent(QHideEvent* event) override;
 
 private:
-    void ask();
+    void poll();
     void take();
     void showOwned();
 

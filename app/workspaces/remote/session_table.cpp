@@ -36,13 +36,13 @@ ServerEndpoint SessionTable::endpointOf(std::size_t server) const {
     return {QString::fromStdString(address.host), address.port};
 }
 
-void SessionTable::ask() {
+void SessionTable::poll() {
     if (m_open > 0) return;
     m_hasOwners = false;
     m_limitError.clear();
     m_open = static_cast<int>(m_servers.size());
     for (std::size_t server = 0; server < m_servers.size(); ++server)
-        askWords(server);
+        queryFourLetterWords(server);
 }
 
 /// The table of servers already shows all other problems.
@@ -51,40 +51,40 @@ void SessionTable::noteProblem(std::size_t server, const QString& problem) {
     m_limitError = tr("%1: %2. This list is incomplete.").arg(nameOf(m_servers[server].address), problem);
 }
 
-void SessionTable::askWords(std::size_t server) {
-    askWord(endpointOf(server), m_tls, "cons", MaxListingBytes, this,
-            [this, server](const QByteArray& response, const QString& problem) {
-                noteProblem(server, problem);
-                m_servers[server].clients = parseConnections(response);
-                m_servers[server].isSilent = isForbidden(response);
-                if (m_servers[server].isSilent) return askAdmin(server);
-                if (response.isEmpty() || m_hasOwners) return end();
-                m_hasOwners = true;
-                askWord(endpointOf(server), m_tls, "dump", MaxListingBytes, this,
-                        [this, server](const QByteArray& dump, const QString& dumpProblem) {
-                            noteProblem(server, dumpProblem);
-                            if (dump.isEmpty() || isForbidden(dump)) {
-                                m_hasOwners = false;
-                            } else {
-                                m_owners = parseOwners(dump);
-                            }
-                            end();
-                        });
-            });
+void SessionTable::queryFourLetterWords(std::size_t server) {
+    sendFourLetterWord(endpointOf(server), m_tls, "cons", MaxListingBytes, this,
+                       [this, server](const QByteArray& response, const QString& problem) {
+                           noteProblem(server, problem);
+                           m_servers[server].clients = parseConnections(response);
+                           m_servers[server].isSilent = isForbidden(response);
+                           if (m_servers[server].isSilent) return queryAdminServer(server);
+                           if (response.isEmpty() || m_hasOwners) return end();
+                           m_hasOwners = true;
+                           sendFourLetterWord(endpointOf(server), m_tls, "dump", MaxListingBytes, this,
+                                              [this, server](const QByteArray& dump, const QString& dumpProblem) {
+                                                  noteProblem(server, dumpProblem);
+                                                  if (dump.isEmpty() || isForbidden(dump)) {
+                                                      m_hasOwners = false;
+                                                  } else {
+                                                      m_owners = parseOwners(dump);
+                                                  }
+                                                  end();
+                                              });
+                       });
 }
 
 /// Servers that share a host are not asked: the usual port could belong to another one of them.
-void SessionTable::askAdmin(std::size_t server) {
+void SessionTable::queryAdminServer(std::size_t server) {
     const std::string& host = m_servers[server].address.host;
-    const auto sharesHost = [&host](const Asked& other) { return other.address.host == host; };
+    const auto sharesHost = [&host](const ServerEntry& other) { return other.address.host == host; };
     if (std::ranges::count_if(m_servers, sharesHost) > 1) return end();
-    askAdmin(server, u"connections"_s, [this, server](const QByteArray& response) {
+    queryAdminServer(server, u"connections"_s, [this, server](const QByteArray& response) {
         const auto clients = parseAdminConnections(response);
         if (!clients) return end();
         m_servers[server].isSilent = false;
         m_servers[server].clients = *clients;
         if (std::exchange(m_hasOwners, true)) return end();
-        askAdmin(server, u"dump"_s, [this](const QByteArray& dump) {
+        queryAdminServer(server, u"dump"_s, [this](const QByteArray& dump) {
             const auto owners = parseAdminOwners(dump);
             m_hasOwners = owners.has_value();
             if (owners) m_owners = *owners;
@@ -93,8 +93,8 @@ void SessionTable::askAdmin(std::size_t server) {
     });
 }
 
-void SessionTable::askAdmin(std::size_t server, const QString& command,
-                            const std::function<void(const QByteArray&)>& then) {
+void SessionTable::queryAdminServer(std::size_t server, const QString& command,
+                                    const std::function<void(const QByteArray&)>& then) {
     QUrl url;
     url.setScheme(u"http"_s);
     url.setHost(endpointOf(server).host);
@@ -124,7 +124,7 @@ void SessionTable::end() {
     beginResetModel();
     m_rows.clear();
     Owners others = m_owners;
-    for (const Asked& server : m_servers) {
+    for (const ServerEntry& server : m_servers) {
         for (const ConnectedClient& client : server.clients) {
             m_rows.push_back({client, nameOf(server.address)});
             others.erase(client.session);
@@ -141,7 +141,7 @@ void SessionTable::end() {
 
 QStringList SessionTable::silentServers() const {
     QStringList out;
-    for (const Asked& server : m_servers)
+    for (const ServerEntry& server : m_servers)
         if (server.isSilent) out << nameOf(server.address);
     return out;
 }

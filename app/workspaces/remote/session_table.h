@@ -23,7 +23,7 @@ public:
                  QObject* parent = nullptr);
 
     /// Asks all servers, unless answers are still missing.
-    void ask();
+    void poll();
     /// The session of this window, which is marked.
     void setOwn(SessionId session) { m_own = session; }
     /// The servers that do not allow to be asked, as "host:port".
@@ -45,7 +45,7 @@ signals:
     void told();
 
 private:
-    struct Asked {
+    struct ServerEntry {
         client::ServerAddress address;
         bool isSilent = false;  ///< does not allow to be asked
         QList<ConnectedClient> clients = {};
@@ -57,13 +57,14 @@ private:
 
     ServerEndpoint endpointOf(std::size_t server) const;
     void noteProblem(std::size_t server, const QString& problem);
-    void askWords(std::size_t server);
-    void askAdmin(std::size_t server);
-    void askAdmin(std::size_t server, const QString& command, const std::function<void(const QByteArray&)>& then);
+    void queryFourLetterWords(std::size_t server);
+    void queryAdminServer(std::size_t server);
+    void queryAdminServer(std::size_t server, const QString& command,
+                          const std::function<void(const QByteArray&)>& then);
     void end();
     QString cellText(const Row& row, int column) const;
 
-    std::vector<Asked> m_servers;
+    std::vector<ServerEntry> m_servers;
     const std::optional<Tls> m_tls;
     QNetworkAccessManager m_network;
     int m_open = 0;            ///< number of questions under way

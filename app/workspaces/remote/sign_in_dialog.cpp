@@ -41,7 +41,7 @@ SignInDialog::SignInDialog(const QStringList& users, QWidget* parent)
         out->setAutoDefault(false);
         out->setToolTip(tr("Start a new session. Ephemeral znodes created by this window are deleted."));
         connect(out, &QPushButton::clicked, this, [this] {
-            emit signOutAsked();
+            emit signOutRequested();
             reject();
         });
     }

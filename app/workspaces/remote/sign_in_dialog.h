@@ -17,7 +17,7 @@ public:
     QString password() const;
 
 signals:
-    void signOutAsked();
+    void signOutRequested();
 
 private:
     QLineEdit* m_user;

@@ -41,23 +41,23 @@ SubtreeWalk::~SubtreeWalk() {
 
 void SubtreeWalk::goOn() {
     const int limit = m_options.withData ? MaxInFlight / 2 : MaxInFlight;
-    while (!m_isStopped && !m_todo.empty() && m_asked < limit) {
+    while (!m_isStopped && !m_todo.empty() && m_inFlight < limit) {
         Folder& folder = m_todo.front();
         const std::string name = std::move(folder.names[folder.next++]);  // frees a long list bit by bit
         readZnode(folder.start + name);
         if (folder.next == folder.names.size()) m_todo.pop_front();
     }
-    if (m_asked == 0 && !std::exchange(m_isStopped, true)) emit finished({});
+    if (m_inFlight == 0 && !std::exchange(m_isStopped, true)) emit finished({});
 }
 
 /// Calls `done` unless the znode is gone or the walk is over.
-void SubtreeWalk::ask(client::Verb verb, const std::string& path, RemoteClient::Done done) {
+void SubtreeWalk::issueRequest(client::Verb verb, const std::string& path, RemoteClient::Done done) {
     client::Request request;
     request.verb = verb;
     request.path = path;
-    ++m_asked;
-    m_client.ask(request, this, [this, path, done = std::move(done)](client::Response& response) {
-        --m_asked;
+    ++m_inFlight;
+    m_client.sendRequest(request, this, [this, path, done = std::move(done)](client::Response& response) {
+        --m_inFlight;
         if (m_isStopped) return;
         const QString problem = problemOf(response);
         const bool isSkipped = m_options.skipsProtected && response.error == tree::ErrorCode::NoAuth;
@@ -73,16 +73,17 @@ void SubtreeWalk::ask(client::Verb verb, const std::string& path, RemoteClient::
 }
 
 void SubtreeWalk::readZnode(const std::string& path) {
-    ask(m_options.withData ? client::Verb::Get : client::Verb::Exists, path, [this, path](client::Response& response) {
-        tree::Znode znode = znodeOf(response.stat);
-        znode.data = tree::Data(response.data);
-        emit visited(path, znode);
-        if (!m_isStopped && response.stat.numChildren > 0) readNames(path);
-    });
+    issueRequest(m_options.withData ? client::Verb::Get : client::Verb::Exists, path,
+                 [this, path](client::Response& response) {
+                     tree::Znode znode = znodeOf(response.stat);
+                     znode.data = tree::Data(response.data);
+                     emit visited(path, znode);
+                     if (!m_isStopped && response.stat.numChildren > 0) readNames(path);
+                 });
 }
 
 void SubtreeWalk::readNames(const std::string& path) {
-    ask(client::Verb::List, path, [this, path](client::Response& response) {
+    issueRequest(client::Verb::List, path, [this, path](client::Response& response) {
         constexpr std::size_t OverheadPerPath = 64;
         for (const std::string& name : response.children)
             m_pathBytes += path.size() + name.size() + OverheadPerPath;

@@ -41,14 +41,14 @@ private:
     };
 
     void goOn();
-    void ask(client::Verb verb, const std::string& path, RemoteClient::Done done);
+    void issueRequest(client::Verb verb, const std::string& path, RemoteClient::Done done);
     void readZnode(const std::string& path);
     void readNames(const std::string& path);
 
     RemoteClient& m_client;
     const Options m_options;
     std::deque<Folder> m_todo;
-    int m_asked = 0;              ///< number of requests under way
+    int m_inFlight = 0;           ///< number of requests under way
     std::size_t m_pathBytes = 0;  ///< The estimated memory for all paths found so far.
 };
 

@@ -67,7 +67,7 @@ QWidget* NewEnsembleDialog::makeWarning() {
     auto* label = new Label(tr("The current run will be lost."), warning);
     auto* save = named(new QPushButton(tr("Sa&ve run..."), warning), u"newSaveRun"_s);
     save->setAutoDefault(false);
-    connect(save, &QPushButton::clicked, this, &NewEnsembleDialog::saveAsked);
+    connect(save, &QPushButton::clicked, this, &NewEnsembleDialog::saveRequested);
     hbox(warning, NoMargins, {{label, 1}, save});
     return warning;
 }

@@ -28,7 +28,7 @@ public:
     NewEnsemble chosen() const;
 
 signals:
-    void saveAsked();
+    void saveRequested();
 
 private:
     QPlainTextEdit* addText(QFormLayout& form, const QString& label, const QString& name);

@@ -140,16 +140,16 @@ Card* StartPage::makePlay() {
     for (const int voters : {3, 5}) {
         buttons << new EnsembleButton(tr("%1 nodes").arg(voters), voters);
         buttons.last()->setObjectName(u"startEnsemble%1"_s.arg(voters));
-        connect(buttons.last(), &QPushButton::clicked, this, [this, voters] { emit ensembleAsked(voters); });
+        connect(buttons.last(), &QPushButton::clicked, this, [this, voters] { emit ensembleRequested(voters); });
     }
     buttons << new EnsembleButton(tr("Paxos"), EnsembleButton::ThreeRoles);
     buttons.last()->setObjectName(u"startPaxos"_s);
     buttons.last()->setToolTip(tr("Proposers, acceptors and learners choose one value"));
-    connect(buttons.last(), &QPushButton::clicked, this, &StartPage::paxosAsked);
+    connect(buttons.last(), &QPushButton::clicked, this, &StartPage::paxosRequested);
     buttons << new EnsembleButton(tr("Custom..."), 0);
     buttons.last()->setObjectName(u"startOtherEnsemble"_s);
     buttons.last()->setAccessibleName(tr("Custom ensemble..."));
-    connect(buttons.last(), &QPushButton::clicked, this, &StartPage::otherEnsembleAsked);
+    connect(buttons.last(), &QPushButton::clicked, this, &StartPage::customEnsembleRequested);
     for (PageButton* button : buttons) {
         button->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding);
         button->setMaximumHeight(scaled(MaxTileHeight));
@@ -167,7 +167,7 @@ Card* StartPage::makeCompare() {
     auto* card = new Card(Icon::Compare, tr("Compare"), tr("CAP side by side."));
     m_cards << card;
     auto* button = named(new PageButton(tr("ZAB vs. AP store")), u"startCompare"_s);
-    connect(button, &QPushButton::clicked, this, &StartPage::comparisonAsked);
+    connect(button, &QPushButton::clicked, this, &StartPage::comparisonRequested);
     card->addBeside(button);
     return card;
 }
@@ -176,13 +176,13 @@ Card* StartPage::makeServers() {
     auto* card = new Card(Icon::Servers, tr("Run servers"), tr("Run a local cluster to test your own program."));
     m_cards << card;
     auto* three = named(new PageButton(tr("Start 3 servers")), u"startServers"_s);
-    connect(three, &QPushButton::clicked, this, &StartPage::serversAsked);
+    connect(three, &QPushButton::clicked, this, &StartPage::localClusterRequested);
     auto* other = named(new PageButton(tr("Custom...")), u"startOtherServers"_s);
     other->setAccessibleName(tr("Custom local cluster..."));
-    connect(other, &QPushButton::clicked, this, &StartPage::otherServersAsked);
+    connect(other, &QPushButton::clicked, this, &StartPage::customClusterRequested);
     auto* running = named(new PageButton(tr("Connect...")), u"startConnect"_s);
     running->setToolTip(tr("Connect to a running ZooKeeper ensemble"));
-    connect(running, &QPushButton::clicked, this, &StartPage::connectAsked);
+    connect(running, &QPushButton::clicked, this, &StartPage::connectRequested);
     QHBoxLayout* row = rowOf({three, other, running});
     row->addStretch();
     card->body().addSpacing(scaled(16));
@@ -194,7 +194,7 @@ Card* StartPage::makeServers() {
 QWidget* StartPage::makeFiles(const QList<StartFile>& files) {
     auto* open = named(new PageButton(tr("Open...")), u"startOpen"_s);
     open->setLineIcon(Icon::Folder);
-    connect(open, &QPushButton::clicked, this, &StartPage::openAsked);
+    connect(open, &QPushButton::clicked, this, &StartPage::openRequested);
     auto* whole = new QWidget;
     QHBoxLayout* row = rowOf({open}, 0);
     whole->setLayout(row);

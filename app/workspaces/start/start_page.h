@@ -34,18 +34,18 @@ signals:
     void questionChosen(const QString& file);
     void fileChosen(const QString& path);
     /// An ensemble of the Lab with so many voters and the usual settings.
-    void ensembleAsked(int voters);
+    void ensembleRequested(int voters);
     /// An ensemble of Paxos with its three roles apart.
-    void paxosAsked();
-    void otherEnsembleAsked();
+    void paxosRequested();
+    void customEnsembleRequested();
     /// Three server processes with the usual settings.
-    void serversAsked();
-    void otherServersAsked();
+    void localClusterRequested();
+    void customClusterRequested();
     /// Two systems beside each other, under the same cut.
-    void comparisonAsked();
+    void comparisonRequested();
     /// A look into servers that run already.
-    void connectAsked();
-    void openAsked();
+    void connectRequested();
+    void openRequested();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

@@ -213,7 +213,7 @@ void Crew::carryOut(const std::string& client, const Actions& actions, Effects& 
     const Recipe recipe = m_clients.at(client).recipe;
     for (const Action& action : actions) {
         std::visit(overload{
-                       [&](const Ask& e) {
+                       [&](const SendRequest& e) {
                            out.emplace_back(Submit{client, e.request});
                        },
                        [&](const WriteFile& e) { writeFile(client, e.token, out); },

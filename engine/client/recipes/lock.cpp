@@ -28,12 +28,12 @@ Lock::Lock(std::string client, std::string path, Work work, bool wakesAll)
 void Lock::begin(Actions& out) {
     m_own.clear();
     m_stage = Stage::Entering;
-    ask({.verb = Verb::Create,
-         .path = pathOf(client() + std::string(Mark)),
-         .data = client(),
-         .ephemeral = true,
-         .sequential = true},
-        out);
+    sendRequest({.verb = Verb::Create,
+                 .path = pathOf(client() + std::string(Mark)),
+                 .data = client(),
+                 .ephemeral = true,
+                 .sequential = true},
+                out);
 }
 
 /// After a lost answer the znode may exist or not. The list of the children tells, as it holds the client's name.
@@ -53,7 +53,7 @@ void Lock::onEvent(const client::WatchEvent& event, Actions& out) {
 
 void Lock::go(Stage stage, Verb verb, std::string path, Actions& out, bool watch) {
     m_stage = stage;
-    ask(verb, std::move(path), out, watch);
+    sendRequest(verb, std::move(path), out, watch);
 }
 
 void Lock::leaveQueue(Actions& out) {

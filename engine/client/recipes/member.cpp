@@ -44,7 +44,7 @@ void Member::onReply(const client::Response& response, Actions& out) {
     switch (duty) {
         case Duty::None:
             return;
-        case Duty::Asked:
+        case Duty::Request:
             return lost ? sync(out) : onResponse(response, out);
         case Duty::Syncing:
             return lost ? sync(out) : resume(out);
@@ -67,7 +67,7 @@ void Member::leave(Actions& out) {
 // --- Requests ------------------------------------------------------------------------------------------------------
 
 std::uint64_t Member::tell(client::Request request, Actions& out) {
-    out.emplace_back(Ask{std::move(request)});
+    out.emplace_back(SendRequest{std::move(request)});
     return ++m_submitted;
 }
 
@@ -76,12 +76,12 @@ void Member::submit(Duty duty, client::Request request, Actions& out) {
     m_awaited = tell(std::move(request), out);
 }
 
-void Member::ask(client::Request request, Actions& out) {
-    submit(Duty::Asked, std::move(request), out);
+void Member::sendRequest(client::Request request, Actions& out) {
+    submit(Duty::Request, std::move(request), out);
 }
 
-void Member::ask(Verb verb, std::string path, Actions& out, bool watch) {
-    ask({.verb = verb, .path = std::move(path), .watch = watch}, out);
+void Member::sendRequest(Verb verb, std::string path, Actions& out, bool watch) {
+    sendRequest({.verb = verb, .path = std::move(path), .watch = watch}, out);
 }
 
 void Member::sync(Actions& out) {

@@ -17,7 +17,7 @@ namespace qs::recipe {
 // --- Effects -------------------------------------------------------------------------------------------------------
 
 /// Submits a request to the client. Its answer is an input of the member.
-struct Ask {
+struct SendRequest {
     client::Request request;
 };
 /// Writes to the file that the lock protects. Lock::onWritten() takes the outcome.
@@ -36,7 +36,7 @@ struct Believe {
 struct Learn {
     std::string what;
 };
-using Action = std::variant<Ask, WriteFile, Rest, Believe, Learn>;
+using Action = std::variant<SendRequest, WriteFile, Rest, Believe, Learn>;
 using Actions = std::vector<Action>;
 
 class Member {
@@ -59,9 +59,9 @@ protected:
 
     /// Begins on a new session, or after makePath().
     virtual void begin(Actions& out) = 0;
-    /// Goes on after the loss of the answer to ask(), once the server knows all that was done.
+    /// Goes on after the loss of the answer to sendRequest(), once the server knows all that was done.
     virtual void resume(Actions& out) = 0;
-    /// Takes in the answer to ask(), which is neither lost nor a prohibition.
+    /// Takes in the answer to sendRequest(), which is neither lost nor a prohibition.
     virtual void onResponse(const client::Response& response, Actions& out) = 0;
     /// Takes in the answer to the request with that number of tell(), whatever it is.
     virtual void onTold(const client::Response& /*answer*/, Actions& /*out*/) {}
@@ -71,8 +71,8 @@ protected:
     virtual void onEnd(Actions& /*out*/) {}
 
     /// Submits a request and waits for its answer.
-    void ask(client::Request request, Actions& out);
-    void ask(client::Verb verb, std::string path, Actions& out, bool watch = false);
+    void sendRequest(client::Request request, Actions& out);
+    void sendRequest(client::Verb verb, std::string path, Actions& out, bool watch = false);
     /// Submits a request without waiting for its answer. Returns its number.
     std::uint64_t tell(client::Request request, Actions& out);
     /// Creates the path of the recipe, with its parents, and begins anew.
@@ -89,7 +89,7 @@ protected:
     bool isIdle() const { return m_session && m_duty == Duty::None; }
 
 private:
-    enum class Duty : std::uint8_t { None, Asked, MakingPath, Syncing };
+    enum class Duty : std::uint8_t { None, Request, MakingPath, Syncing };
 
     void onReply(const client::Response& response, Actions& out);
     void make(std::string path, Actions& out);

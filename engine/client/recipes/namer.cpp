@@ -20,7 +20,8 @@ void Namer::begin(Actions& out) {
 void Namer::take(Actions& out) {
     m_isTaking = m_names.size() < m_wanted;
     if (!m_isTaking) return;
-    ask({.verb = client::Verb::Create, .path = pathOf(client() + "-"), .data = client(), .sequential = true}, out);
+    sendRequest({.verb = client::Verb::Create, .path = pathOf(client() + "-"), .data = client(), .sequential = true},
+                out);
 }
 
 void Namer::keep(std::string name, Actions& out) {

@@ -18,7 +18,7 @@ public:
 
 private:
     void begin(Actions& out) override;
-    void resume(Actions& out) override { ask(client::Verb::List, path(), out); }
+    void resume(Actions& out) override { sendRequest(client::Verb::List, path(), out); }
     void onResponse(const client::Response& response, Actions& out) override;
     void take(Actions& out);
     void keep(std::string name, Actions& out);

@@ -4,12 +4,12 @@ namespace qs::recipe {
 
 void Provider::begin(Actions& out) {
     m_stage = Stage::Entering;
-    ask({.verb = client::Verb::Create, .path = entry(), .data = client(), .ephemeral = true}, out);
+    sendRequest({.verb = client::Verb::Create, .path = entry(), .data = client(), .ephemeral = true}, out);
 }
 
 void Provider::look(Actions& out) {
     m_stage = Stage::Looking;
-    ask(client::Verb::Get, entry(), out, true);
+    sendRequest(client::Verb::Get, entry(), out, true);
 }
 
 void Provider::onResponse(const client::Response& response, Actions& out) {
@@ -23,7 +23,7 @@ void Provider::onResponse(const client::Response& response, Actions& out) {
             if (gone) return begin(out);
             if (response.stat.ephemeralOwner == session()) return;
             m_stage = Stage::Clearing;
-            return ask(client::Verb::Delete, entry(), out);
+            return sendRequest(client::Verb::Delete, entry(), out);
     }
 }
 

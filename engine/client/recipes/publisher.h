@@ -24,7 +24,7 @@ private:
     void onTold(const client::Response& response, Actions& out) override;
     void onEnd(Actions& /*out*/) override { m_knowsVersion = false; }
     void set(Actions& out);
-    void look(Actions& out) { ask(client::Verb::Get, path(), out); }
+    void look(Actions& out) { sendRequest(client::Verb::Get, path(), out); }
 
     std::string m_value;              ///< newest value to publish; empty: none
     std::set<std::string> m_earlier;  ///< values before it, since the last one that was written for sure

@@ -17,7 +17,7 @@ std::string joined(std::vector<std::string> names) {
 }  // namespace
 
 void Reader::read(Actions& out) {
-    ask(m_what == What::Data ? client::Verb::Get : client::Verb::List, path(), out, true);
+    sendRequest(m_what == What::Data ? client::Verb::Get : client::Verb::List, path(), out, true);
 }
 
 void Reader::onResponse(const client::Response& response, Actions& out) {

@@ -26,21 +26,21 @@ std::string resultOf(const NamedResponse& response) {
 
 }  // namespace
 
-Request requestOf(const command::ClientRequest& asked) {
+Request requestOf(const command::ClientRequest& source) {
     Request out;
-    out.verb = asked.verb;
-    out.path = asked.path;
-    out.data = asked.data;
-    out.hashed = asked.hashed;
-    out.version = asked.version;
-    out.ephemeral = asked.ephemeral;
-    out.sequential = asked.sequential;
-    out.watch = asked.watch;
-    out.container = asked.container;
-    out.ttlMs = asked.ttlMs;
-    out.recursive = asked.recursive;
-    if (!asked.acl.empty()) out.acl = tree::parseAcl(asked.acl).value_or(std::vector<tree::Acl>());
-    for (const command::ClientPart& p : asked.parts) {
+    out.verb = source.verb;
+    out.path = source.path;
+    out.data = source.data;
+    out.hashed = source.hashed;
+    out.version = source.version;
+    out.ephemeral = source.ephemeral;
+    out.sequential = source.sequential;
+    out.watch = source.watch;
+    out.container = source.container;
+    out.ttlMs = source.ttlMs;
+    out.recursive = source.recursive;
+    if (!source.acl.empty()) out.acl = tree::parseAcl(source.acl).value_or(std::vector<tree::Acl>());
+    for (const command::ClientPart& p : source.parts) {
         out.parts.push_back({.verb = p.verb,
                              .path = p.path,
                              .data = p.data,

@@ -20,7 +20,7 @@ struct Response;
 struct ClientConfig;
 struct Request;
 
-Request requestOf(const command::ClientRequest& asked);
+Request requestOf(const command::ClientRequest& source);
 
 /// Settings of a client that a command starts. `servers`: the client tries them in turn.
 ClientConfig configOf(const command::ClientStart& start, std::vector<NodeId> servers, std::int32_t timeoutMs);

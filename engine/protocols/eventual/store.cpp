@@ -567,7 +567,7 @@ bool Store::isBackedByOthers(ConnectionId id, Waiting& request, Effects& out) {
     if (request.question == 0) {
         request.question = ++m_lastQuestion;
         m_questions[request.question] = {id, std::string(codec::pathOf(what)), {}};
-        ask(request.question, out);
+        sendQuorumRead(request.question, out);
         return false;
     }
     const Question& question = m_questions.at(request.question);
@@ -580,7 +580,7 @@ bool Store::isBackedByOthers(ConnectionId id, Waiting& request, Effects& out) {
     return true;
 }
 
-void Store::ask(std::uint64_t number, Effects& out) {
+void Store::sendQuorumRead(std::uint64_t number, Effects& out) {
     const Question& question = m_questions.at(number);
     for (const auto& [server, peer] : m_peers)
         if (!question.responded.contains(server))
@@ -624,7 +624,7 @@ bool Store::repeatQuestions(Effects& out) {
     for (const ConnectionId id : late)
         close(id, say<Phrase::StoreReachesTooFew>(), out);
     for (const auto& [number, question] : m_questions)
-        ask(number, out);
+        sendQuorumRead(number, out);
     return waits;
 }
 

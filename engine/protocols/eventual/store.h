@@ -137,7 +137,7 @@ private:
     void pump(ConnectionId id, Effects& out);
     void sendResponse(ConnectionId id, Waiting request, Effects& out);
     bool isBackedByOthers(ConnectionId id, Waiting& request, Effects& out);
-    void ask(std::uint64_t number, Effects& out);
+    void sendQuorumRead(std::uint64_t number, Effects& out);
     void onReadResponse(NodeId from, std::uint64_t question, Effects& out);
     void onWriteAck(NodeId from, const std::string& path, const Stamp& version, Effects& out);
     bool repeatQuestions(Effects& out);

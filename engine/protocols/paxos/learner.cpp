@@ -46,8 +46,8 @@ void Learner::onAskTimer(Core& core, Effects& out) {
     if (m_learned) return m_teller.onTimer(core, out);
     // The acceptors of a chosen proposal may have gone on to later ballots, or be down. A new ballot tells then.
     const std::vector<NodeId> proposers = core.rules().proposers.nodes();
-    if (m_asked > 0 && !proposers.empty()) core.send(proposers[m_asked % proposers.size()], 0, Ask{true}, out);
-    ++m_asked;
+    if (m_askCount > 0 && !proposers.empty()) core.send(proposers[m_askCount % proposers.size()], 0, Ask{true}, out);
+    ++m_askCount;
     core.send(core.rules().acceptors, 0, Ask{}, out);
     out.push_back(SetTimer{TimerKind::Ask, core.config().retry});
 }

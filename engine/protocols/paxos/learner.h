@@ -33,7 +33,7 @@ private:
 
     std::map<Ballot, Tally> m_tallies;  ///< empty once the value is known
     NodeSet m_without;                  ///< acceptors that have answered ASK and had accepted nothing
-    std::uint32_t m_asked = 0;          ///< number of times that the acceptors were asked
+    std::uint32_t m_askCount = 0;       ///< number of times that the acceptors were asked
     std::optional<Proposal> m_learned;
     /// Tells all acceptors that have not accepted m_learned, nor a later proposal, which has the same value; and all
     /// learners.

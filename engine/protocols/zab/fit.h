@@ -16,16 +16,16 @@ public:
     void compare(std::uint64_t leaders, std::uint64_t own) {
         if (leaders == 0) return;
         m_differences = leaders == own ? 0 : m_differences + 1;
-        if (leaders == own) m_hasAsked = false;
+        if (leaders == own) m_hasRequested = false;
     }
     /// Whether this replica holds other data than the leaders of its last transactions.
     bool holdsOtherData() const { return m_differences >= ManyDifferences; }
     /// Whether the learner should leave its leader and ask for a snapshot. It does so once. If that does not help, it
     /// stays, because the ensemble may need it.
-    bool shouldAsk() const { return holdsOtherData() && !m_hasAsked; }
+    bool shouldRequestSnapshot() const { return holdsOtherData() && !m_hasRequested; }
 
     /// The next synchronisation should replace the whole history.
-    void askForSnapshot() { m_asks = m_hasAsked = true; }
+    void requestSnapshot() { m_asks = m_hasRequested = true; }
     void endAsking() { m_asks = false; }
     bool asksForSnapshot() const { return m_asks; }
 
@@ -45,8 +45,8 @@ private:
     /// computes wrong digests for some requests.
     static constexpr int ManyDifferences = 10;
 
-    int m_differences = 0;    ///< transactions since the digests last agreed
-    bool m_hasAsked = false;  ///< a snapshot was asked for since the digests last agreed
+    int m_differences = 0;        ///< transactions since the digests last agreed
+    bool m_hasRequested = false;  ///< a snapshot was asked for since the digests last agreed
     bool m_asks = false;
     bool m_isCommitted = true;
 };

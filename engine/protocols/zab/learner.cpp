@@ -169,8 +169,8 @@ bool Learner::heedId(Core& core, const EnsembleId& id, Effects& out) {
 
 /// Stops following if this server holds other data than the leader, to come back for the leader's snapshot.
 void Learner::heedFit(Core& core) {
-    if (!core.fit.shouldAsk()) return;
-    core.fit.askForSnapshot();
+    if (!core.fit.shouldRequestSnapshot()) return;
+    core.fit.requestSnapshot();
     m_failure = say<Phrase::OtherDataThanLeader>();
 }
 
@@ -197,7 +197,7 @@ void Learner::onTrunc(Core& core, const Trunc& m, Effects& out) {
         // If recovery left part of the log out of memory, the replica first reads the whole log again.
         if (core.canReadAgain(m.zxid)) out.push_back(StartAgain{StartAgain::With::WholeHistory});
         if (m.zxid < core.history().base().zxid()) {
-            if (!core.fit.isCommitted()) core.fit.askForSnapshot();
+            if (!core.fit.isCommitted()) core.fit.requestSnapshot();
             return unexpected(say<Phrase::TruncBelowSnapshot>(), trace::Refusal::Impossible);
         }
         core.truncate(m.zxid, out);

@@ -265,7 +265,7 @@ std::uint64_t Collector::causeOfNote(std::uint64_t note) {
 std::uint64_t Collector::commandBehind(NodeId server, ConnectionId connection) {
     OwnClient* own = ownAt(server, connection);
     if (!own) return 0;
-    return own->asked.empty() ? heardBy(*own) : newestOf(own->asked);
+    return own->requestCauses.empty() ? heardBy(*own) : newestOf(own->requestCauses);
 }
 
 std::uint64_t Collector::seqOf(const Run& run, std::uint64_t own) {

@@ -50,7 +50,7 @@ public:
     std::optional<std::pair<NodeId, std::uint16_t>> clientAt(ConnectionId client) const;
     /// Announces that the client `name` of the collecting program is about to make a request. `cause`: result of the
     /// note() for the command that tells it to. Requests that wait together are all put down to the last of them.
-    void ownRequest(const std::string& name, std::uint64_t cause) { m_own[name].asked.push_back(cause); }
+    void ownRequest(const std::string& name, std::uint64_t cause) { m_own[name].requestCauses.push_back(cause); }
     /// Announces that the ensemble is told to end a session. `cause`: result of the note() for the command.
     void endingSession(SessionId session, std::uint64_t cause) { m_ending[session] = cause; }
     /// Announces that a process has ended. `at`: as for note(); the process may have written records until shortly
@@ -183,10 +183,10 @@ private:
     std::map<std::pair<NodeId, ConnectionId>, ConnectionId> m_clients;
     std::uint32_t m_lastClient = 0;
     struct OwnClient {
-        std::pair<NodeId, std::uint16_t> from;  ///< server and port, see ownClient()
-        std::deque<std::uint64_t> asked;        ///< see ownRequest(); those before the last request were removed
-        std::deque<std::uint64_t> told;         ///< see ownStep(); those before the last step were removed
-        std::uint64_t heard = 0;                ///< seq of the last answer or watch event for it; 0: none yet
+        std::pair<NodeId, std::uint16_t> from;    ///< server and port, see ownClient()
+        std::deque<std::uint64_t> requestCauses;  ///< see ownRequest(); those before the last request were removed
+        std::deque<std::uint64_t> told;           ///< see ownStep(); those before the last step were removed
+        std::uint64_t heard = 0;                  ///< seq of the last answer or watch event for it; 0: none yet
     };
     std::map<std::string, OwnClient> m_own;
     std::map<std::uint64_t, std::string> m_speakers;  ///< the client that a waiting note() without a cause is about

@@ -321,12 +321,12 @@ void Server::carryOut(node::Effect& effect) {
             },
             [&](node::ClientSend& e) { m_clients.send(std::move(e)); },
             [&](node::ClientClose& e) { m_clients.close(e.connection); },
-            [&](const node::AskSurroundings& e) { tellSurroundings(e); },
+            [&](const node::EnvironmentRequest& e) { tellSurroundings(e); },
         },
         effect);
 }
 
-void Server::tellSurroundings(const node::AskSurroundings& asked) {
+void Server::tellSurroundings(const node::EnvironmentRequest& request) {
     node::Surroundings around = surroundings(m_config, m_election ? &m_members.own() : nullptr);
     const DiskThread::Times times = m_disk->times();
     around.logSyncs = times.logSyncs;
@@ -334,9 +334,9 @@ void Server::tellSurroundings(const node::AskSurroundings& asked) {
     around.connectionsRefused = m_clients.counts().refused;
     around.connectionsDropped = m_clients.counts().dropped;
     around.sessionlessExpired = m_clients.counts().sessionless;
-    std::string response = m_replica.describe(asked.word, around);
-    if (!response.empty()) m_clients.send({asked.connection, std::move(response)});
-    if (asked.word != "srst") return;
+    std::string response = m_replica.describe(request.word, around);
+    if (!response.empty()) m_clients.send({request.connection, std::move(response)});
+    if (request.word != "srst") return;
     m_disk->forgetTimes();
     m_clients.forgetCounts();
 }

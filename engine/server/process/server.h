@@ -76,7 +76,7 @@ private:
     void feed(const node::Input& input);
     void record(const zab::Input& input);
     void carryOut(node::Effect& effect);
-    void tellSurroundings(const node::AskSurroundings& asked);
+    void tellSurroundings(const node::EnvironmentRequest& request);
     void transmit(const zab::Send& send);
     void submit(zab::Persist&& persist);
     void onDurable(std::uint64_t id);

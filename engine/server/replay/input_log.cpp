@@ -428,7 +428,7 @@ void put(Writer& w, const node::Effect& effect, const wire::Speaker& speaker) {
                        w.raw(e.bytes);
                    },
                    [&](const node::ClientClose& e) { client(e.connection); },
-                   [&](const node::AskSurroundings& e) {
+                   [&](const node::EnvironmentRequest& e) {
                        client(e.connection);
                        w.raw(e.word);
                    },

@@ -61,7 +61,7 @@ std::string toText(const node::Effects& effects) {
         [&](const zab::EnsembleChanged&) { add("changes the ensemble configuration"); },
         [&](const node::ClientSend& e) { add(fmt::format("sends {} bytes to a client", e.bytes.size())); },
         [&](const node::ClientClose&) { add("closes a client connection"); },
-        [&](const node::AskSurroundings& e) { add("requests process information for " + e.word); },
+        [&](const node::EnvironmentRequest& e) { add("requests process information for " + e.word); },
     };
     for (const node::Effect& effect : effects)
         std::visit(describe, effect);

@@ -345,7 +345,7 @@ void AdminCommands::handle(ClientConnection& c, StepContext& ctx) {
     ++ctx.statistics.sent;
     if (!response.empty()) ctx.out.push_back(ClientSend{c.id, std::move(response)});
     if (allowed && available && isOneOf(word, {"conf", "dirs", "envi", "mntr", "srst"}))
-        ctx.out.push_back(AskSurroundings{c.id, word});
+        ctx.out.push_back(EnvironmentRequest{c.id, word});
     ctx.connections.close(c.id, say<Phrase::FourLetterWord>(word), ctx);
 }
 

@@ -64,7 +64,8 @@ public:
     ConnectionId connectionOf(SessionId session) const { return m_sessions.connectionOf(session); }
     /// Returns the session timeout of the connection, or SessionlessTimeout if it has no session.
     VirtualTime idleTimeout(ConnectionId connection) const;
-    /// Returns the response to the four-letter word of an AskSurroundings. For mntr, returns only the process metrics.
+    /// Returns the response to the four-letter word of an EnvironmentRequest. For mntr, returns only the process
+    /// metrics.
     std::string describe(std::string_view word, const Surroundings& around) const {
         return AdminCommands::describe(word, around, m_config, peer().core());
     }

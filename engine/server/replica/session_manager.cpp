@@ -85,7 +85,7 @@ void SessionManager::openLocal(ClientConnection& c, const codec::ConnectRequest&
     if (resumed) {
         const bool known = m_tracker.touch(request.session, c.timeoutMs, ctx.now);
         if (!known || request.password != codec::sessionPassword(request.session, ctx.config.sessionSecret))
-            return ctx.connections.close(c.id, say<Phrase::NoLeaderToAskAboutSession>(), ctx);
+            return ctx.connections.close(c.id, say<Phrase::NoLeaderToValidateSession>(), ctx);
         if (const ConnectionId previous = connectionOf(request.session))
             ctx.connections.close(previous, say<Phrase::SessionCameBack>(), ctx);
     }

@@ -29,12 +29,13 @@ using machine::ClientClose;
 using machine::ClientSend;
 /// Reports a four-letter word that needs information about the process. The driver calls Replica::describe() and sends
 /// the result after the bytes already queued for the connection. For srst, the driver also resets its own counters.
-struct AskSurroundings {
+struct EnvironmentRequest {
     ConnectionId connection;
     std::string word;
 };
-using Effect = std::variant<zab::Send, zab::Persist, zab::SetTimer, zab::CancelTimer, zab::Dial, zab::CloseConnection,
-                            zab::Emit, zab::StartAgain, zab::EnsembleChanged, ClientSend, ClientClose, AskSurroundings>;
+using Effect =
+    std::variant<zab::Send, zab::Persist, zab::SetTimer, zab::CancelTimer, zab::Dial, zab::CloseConnection, zab::Emit,
+                 zab::StartAgain, zab::EnsembleChanged, ClientSend, ClientClose, EnvironmentRequest>;
 using Effects = std::vector<Effect>;
 
 /// Lets one overload of a visitor handle several alternatives without being a catch-all.

@@ -49,7 +49,7 @@ nlohmann::json jsonOf(const compare::Operation& op) {
             {"does", op.isWrite ? "write" : "read"},
             {"register", compare::pathOf(op.key)},
             {"value", op.value},
-            {"askedUs", op.asked.us},
+            {"askedUs", op.invokedAt.us},
             {"endedUs", op.outcome == compare::Outcome::Ok ? nlohmann::json(op.ended.us) : nlohmann::json()}};
 }
 
@@ -188,13 +188,13 @@ std::string historyLines(const compare::System& system) {
         }
         const std::string client = (op.isWrite ? "writer" : "reader") + toString(op.node);
         const auto free = std::ranges::find_if(
-            processes, [&](const Process& p) { return p.client == client && p.isFree < op.asked; });
+            processes, [&](const Process& p) { return p.client == client && p.isFree < op.invokedAt; });
         const auto process = static_cast<std::size_t>(free - processes.begin());
         if (free == processes.end()) processes.push_back({client, {}});
         const bool isKnown = op.outcome != compare::Outcome::Open && op.outcome != compare::Outcome::Unknown;
         processes[process].isFree = isKnown ? op.ended : VirtualTime::never();
         const std::string written = op.isWrite ? op.value : "";
-        add(op.asked, process, "invoke", op, written);
+        add(op.invokedAt, process, "invoke", op, written);
         if (op.outcome == compare::Outcome::Open) continue;
         const bool isOk = op.outcome == compare::Outcome::Ok;
         add(op.ended, process, isOk ? "ok" : isKnown ? "fail" : "info", op, isOk ? op.value : written);

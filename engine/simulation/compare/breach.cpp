@@ -19,7 +19,7 @@ VirtualTime endOf(const Operation& op) {
 History upTo(VirtualTime time, const History& history) {
     History out;
     for (const Operation& op : history) {
-        if (op.asked > time) break;
+        if (op.invokedAt > time) break;
         out.push_back(op);
         if (op.ended > time) out.back().outcome = Outcome::Open;
     }
@@ -43,9 +43,9 @@ History witnesses(const History& history, const std::string& value, VirtualTime 
     const Operation* latest = nullptr;
     for (const Operation& op : history) {
         if (op.value != value || (!op.isWrite && op.outcome != Outcome::Ok)) continue;
-        if (op.asked > first && endOf(op) < last) return {op};
+        if (op.invokedAt > first && endOf(op) < last) return {op};
         if (!earliest || endOf(op) < endOf(*earliest)) earliest = &op;
-        if (!latest || op.asked > latest->asked) latest = &op;
+        if (!latest || op.invokedAt > latest->invokedAt) latest = &op;
     }
     if (!earliest) return {};
     return earliest == latest ? History{*earliest} : History{*earliest, *latest};
@@ -65,14 +65,14 @@ History breachOfOne(const History& history) {
             firstEnd = endOf(op);
             first = &op;
         }
-        if (op.asked > lastBegin) {
-            lastBegin = op.asked;
+        if (op.invokedAt > lastBegin) {
+            lastBegin = op.invokedAt;
             last = &op;
         }
     }
     History out;
     const auto insert = [&out](const Operation& op) {
-        out.insert(std::ranges::upper_bound(out, op.asked, {}, &Operation::asked), op);
+        out.insert(std::ranges::upper_bound(out, op.invokedAt, {}, &Operation::invokedAt), op);
     };
     if (first) insert(*first);
     if (last && last != first) insert(*last);
@@ -87,7 +87,7 @@ History firstOldRead(const History& history) {
     const auto age = std::ranges::find_if(ages, [](VirtualTime each) { return each > VirtualTime{}; });
     if (age == ages.end()) return {};
     const Operation& read = history[static_cast<std::size_t>(age - ages.begin())];
-    const VirtualTime replacedAt = read.asked - *age;
+    const VirtualTime replacedAt = read.invokedAt - *age;
     const Operation* shown = nullptr;
     const Operation* missed = nullptr;
     for (const Operation& op : history) {
@@ -111,7 +111,7 @@ History breachOf(const History& history) {
     for (const auto& [key, operations] : registers) {
         if (!contradictionIn(operations)) continue;
         History found = breachOfOne(operations);
-        if (out.empty() || found.back().asked < out.back().asked) out = std::move(found);
+        if (out.empty() || found.back().invokedAt < out.back().invokedAt) out = std::move(found);
     }
     return out;
 }

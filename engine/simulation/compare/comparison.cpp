@@ -68,14 +68,14 @@ bool System::give(const command::Command& command, const std::string& text) {
     m_commands.emplace_back(m_simulator.now(), text);
     const auto* request = std::get_if<command::ClientRequest>(&command);
     const auto* start = std::get_if<command::ClientStart>(&command);
-    if (request) ++m_asked[request->client];
+    if (request) ++m_requestCounts[request->client];
     if (start) m_clients.emplace(start->name, *start);
     if (!request && !start) m_changedAt = m_simulator.now();
     return true;
 }
 
 /// Lets the client of that request ask for something else about the same znode.
-bool System::ask(command::ClientVerb verb, const command::ClientRequest& like) {
+bool System::submitRequest(command::ClientVerb verb, const command::ClientRequest& like) {
     command::ClientRequest out;
     out.client = like.client;
     out.verb = verb;
@@ -121,14 +121,14 @@ void System::execute(const TimedCommand& entry) {
         request->client = readerNow(entry.begins->node, request->client);
         text = command::format(command);
     }
-    if (isRead && m_plan.syncsReads) ask(command::ClientVerb::Sync, *request);
-    if (!(readsFirst ? ask(command::ClientVerb::Get, *request) : give(command, text))) return;
+    if (isRead && m_plan.syncsReads) submitRequest(command::ClientVerb::Sync, *request);
+    if (!(readsFirst ? submitRequest(command::ClientVerb::Get, *request) : give(command, text))) return;
     noteSides();
     if (readsFirst) m_prepared[m_history.size()] = entry.command;
     if (begins) {
-        m_open[{request->client, m_asked[request->client]}] = m_history.size();
+        m_open[{request->client, m_requestCounts[request->client]}] = m_history.size();
         m_history.push_back(*entry.begins);
-        m_history.back().asked = m_simulator.now();
+        m_history.back().invokedAt = m_simulator.now();
     }
     noteStops();
     collect();
@@ -209,7 +209,7 @@ void System::giveDue() {
         const std::string text = m_prepared.extract(operation).mapped();
         const command::Command command = command::parse(text).value();
         const std::string client = std::get<command::ClientRequest>(command).client;
-        if (give(command, text)) m_open[{client, m_asked[client]}] = operation;
+        if (give(command, text)) m_open[{client, m_requestCounts[client]}] = operation;
     }
 }
 

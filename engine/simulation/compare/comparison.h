@@ -52,7 +52,7 @@ public:
 
 private:
     bool give(const command::Command& command, const std::string& text);
-    bool ask(command::ClientVerb verb, const command::ClientRequest& like);
+    bool submitRequest(command::ClientVerb verb, const command::ClientRequest& like);
     std::string readerNow(NodeId node, const std::string& reader);
     void giveDue();
     void processResponses();
@@ -68,7 +68,7 @@ private:
     std::optional<trace::Violation> m_firstViolation;
     Lineage m_lineage;
     History m_history;
-    std::map<std::string, std::uint64_t> m_asked;  ///< number of requests, by client
+    std::map<std::string, std::uint64_t> m_requestCounts;  ///< number of requests, by client
     std::map<std::string, command::ClientStart> m_clients;
     check::ReadOnlyServers m_readOnly;
     std::map<NodeId, std::string> m_second;  ///< clients in the place of readers, at servers that are or were read-only

@@ -51,11 +51,11 @@ std::vector<Served> servedBy(const History& history, const std::vector<Distances
     auto now = distances.begin();
     for (std::size_t i = 0; i < history.size(); ++i) {
         const Operation& op = history[i];
-        while (now + 1 != distances.end() && (now + 1)->since <= op.asked)
+        while (now + 1 != distances.end() && (now + 1)->since <= op.invokedAt)
             ++now;
         const bool isWhole = now + 1 == distances.end() || op.ended < (now + 1)->since;
-        const bool isCut =
-            std::ranges::any_of(cuts, [&](const Cut& cut) { return cut.since <= op.ended && op.asked <= cut.until; });
+        const bool isCut = std::ranges::any_of(
+            cuts, [&](const Cut& cut) { return cut.since <= op.ended && op.invokedAt <= cut.until; });
         if (op.outcome != Outcome::Ok || !isWhole || isCut) continue;
         Group& group = groups[{op.node, now->toQuorum.at(op.node)}];
         if (op.isWrite) group.writes.push_back(op);

@@ -26,7 +26,7 @@ struct Operation {
     std::string value;      ///< value that is written, or was read; empty: there is none
     /// Further values that a read has shown beside the first, the newest first: siblings.
     std::vector<std::string> beside = {};
-    VirtualTime asked;
+    VirtualTime invokedAt;
     VirtualTime ended = VirtualTime::never();  ///< time of the answer, or at which the client gave up
     Outcome outcome = Outcome::Open;
     /// Time since which the server is crashed or frozen, if that came before the answer; not before `asked`.

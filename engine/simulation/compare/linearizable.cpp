@@ -36,9 +36,9 @@ std::map<std::string, Cluster> clustersOf(const History& history) {
         if (!mayBeDone || (!op.isWrite && op.outcome != Outcome::Ok)) continue;
         Cluster& cluster = out[op.value];
         const bool isOver = op.outcome == Outcome::Ok;
-        cluster.add(op.asked, isOver ? op.ended : VirtualTime::never());
+        cluster.add(op.invokedAt, isOver ? op.ended : VirtualTime::never());
         if (op.isWrite) {
-            cluster.writeBegan = op.asked;
+            cluster.writeBegan = op.invokedAt;
             cluster.isDone = isOver;
         } else {
             cluster.isRead = true;

@@ -69,7 +69,7 @@ std::map<const Operation*, Lineage::Stored> overwrittenByEarlier(const History& 
             const Operation* op = acknowledged[stored->write];
             if (!op) continue;
             if (!earliest || op->ended < acknowledged[earliest->write]->ended) earliest = &*stored;
-            if (acknowledged[earliest->write]->ended >= op->asked) continue;
+            if (acknowledged[earliest->write]->ended >= op->invokedAt) continue;
             Lineage::Stored& first = out.try_emplace(op, *earliest).first->second;
             if (earliest->at < first.at) first = *earliest;
         }
@@ -82,9 +82,9 @@ std::map<const Operation*, Lineage::Stored> overwrittenByEarlier(const History& 
 Availability availabilityOf(const History& history, VirtualTime deadline, VirtualTime from, VirtualTime now) {
     Availability out;
     for (const Operation& op : history) {
-        if (op.asked < from || now - op.asked < deadline) continue;
-        const bool inTime = op.outcome == Outcome::Ok && op.ended - op.asked <= deadline;
-        if (!inTime && op.stopped - op.asked < deadline) {
+        if (op.invokedAt < from || now - op.invokedAt < deadline) continue;
+        const bool inTime = op.outcome == Outcome::Ok && op.ended - op.invokedAt <= deadline;
+        if (!inTime && op.stopped - op.invokedAt < deadline) {
             ++out.together.excluded;
             out.stopped.insert(op.node);
             continue;
@@ -103,8 +103,8 @@ Availability availabilityOf(const History& history, VirtualTime deadline, Virtua
 Latency latencyOf(const History& history, bool ofWrites, VirtualTime from) {
     std::vector<VirtualTime> times;
     for (const Operation& op : history)
-        if (op.outcome == Outcome::Ok && op.isWrite == ofWrites && op.asked >= from)
-            times.push_back(op.ended - op.asked);
+        if (op.outcome == Outcome::Ok && op.isWrite == ofWrites && op.invokedAt >= from)
+            times.push_back(op.ended - op.invokedAt);
     if (times.empty()) return {};
     std::ranges::sort(times);
     return {times.size(), times[times.size() / 2], times[(times.size() * 99 - 1) / 100]};
@@ -117,7 +117,7 @@ std::vector<VirtualTime> agesOfReads(const History& history) {
     std::map<std::pair<std::uint32_t, std::string>, VirtualTime> known;  // since the first answer that tells of a value
     for (const Operation& op : history) {
         if (op.outcome != Outcome::Ok) continue;
-        if (op.isWrite) writes[op.key].emplace_back(op.asked, op.ended);
+        if (op.isWrite) writes[op.key].emplace_back(op.invokedAt, op.ended);
         const auto note = [&](const std::string& value) {
             const VirtualTime end = value.empty() || value == FirstValue ? BeforeAll : op.ended;
             VirtualTime& since = known.try_emplace({op.key, value}, end).first->second;
@@ -138,7 +138,7 @@ std::vector<VirtualTime> agesOfReads(const History& history) {
             newest = std::max(newest, known.at({op.key, sibling}));
         const Ends& ends = writes[op.key];
         const auto later = std::ranges::upper_bound(ends, newest, {}, &Ends::value_type::first);
-        if (later != ends.end() && later->second < op.asked) out[i] = op.asked - later->second;
+        if (later != ends.end() && later->second < op.invokedAt) out[i] = op.invokedAt - later->second;
     }
     return out;
 }
@@ -193,7 +193,7 @@ Writes atRisk(const History& history, const Lineage& lineage, const std::vector<
             const Operation* won = acknowledged[winner->id];
             if (!won) continue;
             for (const Operation* op : acknowledged)
-                if (op && op->key == key && side.contains(op->node) && op->asked > won->ended)
+                if (op && op->key == key && side.contains(op->node) && op->invokedAt > won->ended)
                     out.emplace(key, op->value);
         }
     }

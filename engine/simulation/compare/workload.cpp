@@ -78,12 +78,12 @@ std::vector<TimedCommand> ordersOf(const Workload& load, int servers, std::uint6
             asks.node = NodeId{static_cast<std::uint16_t>(n)};
             asks.isWrite = isWrite;
             asks.key = static_cast<std::uint32_t>(rng.below(static_cast<std::uint64_t>(load.keys)));
-            asks.asked = load.from + VirtualTime{i * pause + (n - 1) * pause / servers};
+            asks.invokedAt = load.from + VirtualTime{i * pause + (n - 1) * pause / servers};
             if (isWrite) asks.value = std::to_string(++writes);
             const std::string text = isWrite
                                          ? fmt::format("client writer{}: set {} {}", n, pathOf(asks.key), asks.value)
                                          : fmt::format("client reader{}: get {}", n, pathOf(asks.key));
-            if (asks.asked < last) out.push_back({asks.asked, text, asks});
+            if (asks.invokedAt < last) out.push_back({asks.invokedAt, text, asks});
         }
     }
     return out;

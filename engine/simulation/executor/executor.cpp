@@ -205,7 +205,7 @@ Response Executor::run(const command::ClientRequest& c) {
     if (!reason.empty()) return reject(std::move(reason));
     accept();
     m_target.submit(c);
-    return say<Phrase::ClientAsked>();
+    return say<Phrase::RequestSubmitted>();
 }
 
 Response Executor::run(const command::RunRecipe& c) {

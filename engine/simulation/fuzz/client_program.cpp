@@ -228,83 +228,83 @@ std::string ClientProgram::last() {
     return "create " + m_drawn.path + " end";
 }
 
-void ClientProgram::asked(VirtualTime now) {
+void ClientProgram::onSubmitted(VirtualTime now) {
     m_drawn.op.invoked = now;
     m_readRegister = m_drawn.kind == Kind::Register;
     if (m_drawn.kind == Kind::Counter) m_counter = m_drawn.value;
     if (m_drawn.kind == Kind::Set || m_drawn.kind == Kind::Delete) m_held.at(m_drawn.path).busy = true;
-    m_asked[++m_submitted] = m_drawn;
+    m_pending[++m_submitted] = m_drawn;
 }
 
 // --- Answers -------------------------------------------------------------------------------------------------------
 
 std::string ClientProgram::onResponse(const client::NamedResponse& response, std::set<std::string>& granted) {
-    const auto it = m_asked.find(response.request);
-    if (it == m_asked.end()) return "client " + m_name + " received a duplicate or unsolicited response";
-    const Asked asked = it->second;
-    m_asked.erase(it);
-    m_last = asked;
-    const auto held = m_held.find(asked.path);
+    const auto it = m_pending.find(response.request);
+    if (it == m_pending.end()) return "client " + m_name + " received a duplicate or unsolicited response";
+    const Request sent = it->second;
+    m_pending.erase(it);
+    m_last = sent;
+    const auto held = m_held.find(sent.path);
     if (held != m_held.end()) held->second.busy = false;
     if (response.connectionLoss) {
         if (held != m_held.end()) held->second.unknown = true;
         return "";
     }
-    if (asked.kind >= Kind::Boxed) {
-        const bool reads = asked.kind == Kind::Read || asked.kind == Kind::ReadRegister;
+    if (sent.kind >= Kind::Boxed) {
+        const bool reads = sent.kind == Kind::Read || sent.kind == Kind::ReadRegister;
         if (!reads && response.error == tree::ErrorCode::Ok) ++m_writesOk;
         const bool ordered = response.zxid != Zxid{} && response.error != tree::ErrorCode::NotReadOnly;
-        if (asked.kind == Kind::Register && ordered) m_ordered = response.request;
-        if (asked.kind == Kind::ReadRegister) m_version = response.error == tree::ErrorCode::Ok ? response.version : -1;
+        if (sent.kind == Kind::Register && ordered) m_ordered = response.request;
+        if (sent.kind == Kind::ReadRegister) m_version = response.error == tree::ErrorCode::Ok ? response.version : -1;
         // After a lost answer m_boxed may be wrong, so it is cleared even if Emptied fails.
-        if (asked.kind == Kind::Boxed && response.error == tree::ErrorCode::Ok) m_boxed.push_back(response.path);
-        if (asked.kind == Kind::Emptied) m_boxed.clear();
+        if (sent.kind == Kind::Boxed && response.error == tree::ErrorCode::Ok) m_boxed.push_back(response.path);
+        if (sent.kind == Kind::Emptied) m_boxed.clear();
         return "";
     }
-    if (asked.kind == Kind::Refused && response.error == tree::ErrorCode::BadVersion) {
-        m_held[asked.path] = {false, "", 0, false, false};
+    if (sent.kind == Kind::Refused && response.error == tree::ErrorCode::BadVersion) {
+        m_held[sent.path] = {false, "", 0, false, false};
         return "";
     }
     if (response.error != tree::ErrorCode::Ok) {
         if (refusedForSession(response.error)) return "";
         // The create of the counter may have failed; then a later set finds no znode, which is no loss.
-        if (asked.kind == Kind::Counter && !m_counterExists && response.error == tree::ErrorCode::NoNode) return "";
+        if (sent.kind == Kind::Counter && !m_counterExists && response.error == tree::ErrorCode::NoNode) return "";
         return fmt::format("client {}, request {} on {}: the result {} contradicts an earlier acknowledged write",
-                           m_name, response.request, asked.path, response.error);
+                           m_name, response.request, sent.path, response.error);
     }
     ++m_writesOk;
-    return settle(asked, response, granted);
+    return settle(sent, response, granted);
 }
 
-std::string ClientProgram::settle(const Asked& asked, const client::NamedResponse& response,
+std::string ClientProgram::settle(const Request& sent, const client::NamedResponse& response,
                                   std::set<std::string>& granted) {
-    switch (asked.kind) {
+    switch (sent.kind) {
         case Kind::Last:
             m_lastOk = true;
             [[fallthrough]];
         case Kind::Create:
-            m_held[asked.path] = {true, asked.data, 0, false, false};
+            m_held[sent.path] = {true, sent.data, 0, false, false};
             break;
         case Kind::Sequential:
             if (!granted.insert(response.path).second) return response.path + " was returned by two sequential creates";
-            m_held[response.path] = {true, asked.data, 0, false, false};
+            m_held[response.path] = {true, sent.data, 0, false, false};
             break;
         case Kind::Set:
-            m_held.at(asked.path).data = asked.data;
-            ++m_held.at(asked.path).version;
+            m_held.at(sent.path).data = sent.data;
+            ++m_held.at(sent.path).version;
             break;
         case Kind::Delete:
-            m_held.at(asked.path).exists = false;
+            m_held.at(sent.path).exists = false;
             break;
         case Kind::Counter:
             m_counterExists = true;
-            m_counterOk = std::max(m_counterOk, asked.value);
+            m_counterOk = std::max(m_counterOk, sent.value);
             break;
         case Kind::Multi:
-            m_held[asked.path] = {true, asked.data, 1, false, false};
+            m_held[sent.path] = {true, sent.data, 1, false, false};
             break;
         case Kind::Refused:
-            return asked.path + " was created by a multi that should have failed";
+            return sent.path + " was created by a multi that should have failed";
         default:  // onResponse() handles the other kinds.
             break;
     }

@@ -26,13 +26,13 @@ public:
         : m_name(std::move(name)), m_others(std::move(others)) {}
 
     const std::string& name() const { return m_name; }
-    int pending() const { return static_cast<int>(m_asked.size()); }
+    int pending() const { return static_cast<int>(m_pending.size()); }
     /// Draws the next request, as command text after "client NAME: ". The first request creates the counter.
     std::string draw(Rng& rng);
     /// Returns a sync as the next request.
     std::string sync() { return other(Kind::Read, "sync /"); }
     /// Notes that the last request drawn was submitted, so that an answer will follow.
-    void asked(VirtualTime now);
+    void onSubmitted(VirtualTime now);
     /// Whether the last request must be followed at once by a read, which the next draw() returns.
     bool goesOn() const { return m_readRegister; }
     /// Draws the last write of a run, for a healed ensemble. This write may fail once, if the client's session has
@@ -76,7 +76,7 @@ private:
         Write,
         Read,
     };
-    struct Asked {
+    struct Request {
         Kind kind = Kind::Create;
         std::string path;
         std::string data;
@@ -104,7 +104,7 @@ private:
     std::string mortal(Rng& rng);
     std::string other(Kind kind, std::string request);
     std::optional<std::string> pick(Rng& rng) const;
-    std::string settle(const Asked& asked, const client::NamedResponse& response, std::set<std::string>& granted);
+    std::string settle(const Request& sent, const client::NamedResponse& response, std::set<std::string>& granted);
 
     std::string m_name;
     std::vector<std::string> m_others;
@@ -119,9 +119,9 @@ private:
     bool m_readRegister = false;       ///< the read that must follow a write of the register is still to come
     std::int32_t m_version = -1;       ///< version of the register when last read; -1: unknown
     std::uint64_t m_ordered = 0;       ///< number of the last register write that became a transaction
-    Asked m_last;                      ///< request that belongs to the last answer
-    Asked m_drawn;
-    std::map<std::uint64_t, Asked> m_asked;  ///< requests without an answer, by number
+    Request m_last;                    ///< request that belongs to the last answer
+    Request m_drawn;
+    std::map<std::uint64_t, Request> m_pending;  ///< requests without an answer, by number
     std::map<std::string, Held> m_held;
 };
 

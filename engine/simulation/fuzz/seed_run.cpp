@@ -21,7 +21,7 @@ constexpr VirtualTime MaxFaultPhase = VirtualTime::ofMs(120000);
 constexpr int Clients = 4;
 constexpr int MaxPending = 4;
 constexpr int MaxPendingWhenMisbehaving = 12;  ///< requests without an answer that a rude client may have
-constexpr std::uint64_t AskOneIn = 5;          ///< a client sends a request in one of 5 time slices on average
+constexpr std::uint64_t RequestOneIn = 5;      ///< a client sends a request in one of 5 time slices on average
 constexpr std::uint64_t EnoughWrites = 60;
 constexpr std::uint64_t EnoughEpochs = 2;  ///< epochs established after the first one
 /// Maximum number of forced changes of the leader. With two voters the first forced change may only establish the first
@@ -143,28 +143,28 @@ private:
         }
     }
 
-    void ask(ClientProgram& client, const std::string& request) {
+    void submit(ClientProgram& client, const std::string& request) {
         if (!execute("client " + client.name() + ": " + request)) return;
-        client.asked(m_simulator.now());
+        client.onSubmitted(m_simulator.now());
         ++m_result.totals.operations;
     }
 
     /// Sends requests without waiting for their answers.
-    void askMore(ClientProgram& client) {
+    void submitBurst(ClientProgram& client) {
         for (std::int64_t more = m_rng.between(0, 3); more > 0; --more)
-            ask(client, client.draw(m_rng));
-        if (m_rng.chance(1, 4)) ask(client, client.sync());
+            submit(client, client.draw(m_rng));
+        if (m_rng.chance(1, 4)) submit(client, client.sync());
     }
 
     void load() {
         if (m_simulator.now() >= m_pauseFrom && m_simulator.now() < m_pauseUntil) return;
         for (ClientProgram& client : m_clients) {
             if (client.pending() >= (m_rudeClients ? MaxPendingWhenMisbehaving : MaxPending) ||
-                !m_rng.chance(1, AskOneIn))
+                !m_rng.chance(1, RequestOneIn))
                 continue;
-            if (m_rudeClients) askMore(client);
-            ask(client, client.draw(m_rng));
-            if (client.goesOn()) ask(client, client.draw(m_rng));
+            if (m_rudeClients) submitBurst(client);
+            submit(client, client.draw(m_rng));
+            if (client.goesOn()) submit(client, client.draw(m_rng));
         }
     }
 
@@ -381,7 +381,7 @@ private:
         const VirtualTime deadline = m_simulator.now() + recoveryTimeout();
         while (!over() && !allWrote() && m_simulator.now() < deadline) {
             for (ClientProgram& client : m_clients) {
-                if (!client.lastOk()) ask(client, client.last());
+                if (!client.lastOk()) submit(client, client.last());
             }
             awaitConvergence();
         }

@@ -63,7 +63,7 @@ private:
         return "set " + path + value;
     }
     /// A read follows some of the requests at once.
-    void ask() {
+    void submitRequest() {
         const auto client = m_rng.below(static_cast<std::uint64_t>(m_config.voters) + 1);
         const std::string name = client == 0 ? "mover" : "c" + std::to_string(client);
         if (execute("client " + name + ": " + drawRequest())) ++m_result.totals.operations;
@@ -90,7 +90,7 @@ private:
         const VirtualTime end{m_rng.between(MaxFaultPhase.us / 8, MaxFaultPhase.us)};
         const auto isShort = [this] { return m_result.totals.acknowledged < SeedResult::MinResponses; };
         while (!over() && (m_simulator.now() < end || (isShort() && m_simulator.now() < MaxFaultPhase))) {
-            if (m_rng.chance(1, 3)) ask();
+            if (m_rng.chance(1, 3)) submitRequest();
             if (m_rng.chance(1, 12) && execute(drawFault())) ++m_result.totals.faults;
             advance(Slice);
         }

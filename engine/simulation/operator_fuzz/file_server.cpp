@@ -262,7 +262,7 @@ void FileServer::execute(node::Effects& effects) {
         [&](const zab::EnsembleChanged& e) { saveConfiguration(e); },
         [&](const node::ClientSend& e) { onReply(e.bytes); },
         [&](const node::ClientClose&) { p.client = {}; },
-        [](const node::AskSurroundings&) {},
+        [](const node::EnvironmentRequest&) {},
     };
     for (node::Effect& effect : effects)
         std::visit(handlers, effect);

@@ -20,7 +20,7 @@ bool isExpectation(const Action& action) {
 class Form {
 public:
     const char* problem(const Action& action) {
-        if (const auto* ask = std::get_if<Ask>(&action)) return asked(*ask);
+        if (const auto* ask = std::get_if<Ask>(&action)) return onAsk(*ask);
         if (const auto* task = std::get_if<Task>(&action)) {
             if (!m_open || std::exchange(m_hasTask, true))
                 return "a page can have only one `task`, which must follow its `ask`";
@@ -34,7 +34,7 @@ public:
     bool isOpen() const { return m_open; }
 
 private:
-    const char* asked(const Ask& ask) {
+    const char* onAsk(const Ask& ask) {
         if (m_open) return "the previous question has no `explain`";
         m_open = true;
         m_hasTask = false;

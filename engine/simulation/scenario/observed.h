@@ -18,9 +18,9 @@ class Observed {
 public:
     void take(const std::vector<trace::Record>& records, const trace::Tables& tables);
     void take(std::vector<client::NamedResponse> responses);
-    void asked(const std::string& client) {
+    void onRequestSent(const std::string& client) {
         ++m_pending[client];
-        ++m_asked[client];
+        ++m_requestCounts[client];
         ++m_totalPending;
     }
     /// Records that the client was killed, so its pending requests will never receive a response.
@@ -31,7 +31,7 @@ public:
     bool holdsTooMuchData() const { return m_responseBytes > MaxResponseBytes; }
     static constexpr std::size_t MaxResponseBytes = std::size_t{256} << 20U;
     /// No step examines the answer to the last request of the client.
-    void setAside(const std::string& client) { m_aside.emplace(client, m_asked[client]); }
+    void setAside(const std::string& client) { m_aside.emplace(client, m_requestCounts[client]); }
 
     /// Whether a leader has committed a transaction about a znode that the pattern names (tree::isNamedBy()). That may
     /// be a transaction of an earlier leader, which the new one committed with its epoch.
@@ -47,7 +47,7 @@ public:
     /// Number of the client's requests without an answer.
     int pending(const std::string& client) const { return valueOrDefault(m_pending, client); }
     /// Whether the client has submitted a request.
-    bool hasAsked(const std::string& client) const { return m_pending.contains(client); }
+    bool hasSentRequests(const std::string& client) const { return m_pending.contains(client); }
     /// The transaction last proposed with this zxid; 0 if there is none.
     trace::TxnRef proposed(Zxid zxid) const { return valueOrDefault(m_proposed, zxid); }
     /// The zxid that an ACK acknowledges, by the seq of its MessageSent record; 0: it is none. Known until the records
@@ -86,7 +86,7 @@ private:
     std::map<std::string, int> m_pending;
     std::map<std::string, int> m_abandoned;  ///< The part of m_pending that was pending when the client was killed.
     std::int64_t m_totalPending = 0;
-    std::map<std::string, std::uint64_t> m_asked;  ///< number of all requests, by client
+    std::map<std::string, std::uint64_t> m_requestCounts;  ///< number of all requests, by client
     std::set<std::pair<std::string, std::uint64_t>> m_aside;
     std::set<std::string> m_chosen;
     std::map<NodeId, std::string> m_learned;

@@ -305,7 +305,7 @@ void Runner::noteNodesBefore() {
 
 /// Records what later steps need to know about an executed command.
 void Runner::note(const command::Command& done) {
-    if (const auto* request = std::get_if<command::ClientRequest>(&done)) m_evaluator.asked(request->client);
+    if (const auto* request = std::get_if<command::ClientRequest>(&done)) m_evaluator.onRequestSent(request->client);
     const auto* act = std::get_if<command::ClientAct>(&done);
     if (act && act->what == command::ClientAct::What::Kill) m_evaluator.killed(act->client);
     m_lesson.onCommand(done);
@@ -320,7 +320,7 @@ Runner::Progress Runner::attempt(const Ask& s) {
         m_lesson.resolveTask(*task, m_evaluator.names(), m_simulator);
     m_transcript.line(m_simulator.now(), "question: " + s.question.text);
     m_transcript.line(m_simulator.now(), "answer: " + std::ranges::find_if(s.choices, &Choice::isRight)->label.text);
-    return m_lesson.waitAt(LessonPosition::Stage::Asked) ? Progress::Waiting : Progress::Done;
+    return m_lesson.waitAt(LessonPosition::Stage::Question) ? Progress::Waiting : Progress::Done;
 }
 
 Runner::Progress Runner::attempt(const Task& s) {
@@ -353,9 +353,9 @@ void Runner::skipToQuestion() {
 
 void Runner::goOn() {
     const LessonPosition::Stage before = lessonPosition().stage;
-    if (before != LessonPosition::Stage::Asked && before != LessonPosition::Stage::Explained) return;
+    if (before != LessonPosition::Stage::Question && before != LessonPosition::Stage::Explained) return;
     finishStep();
-    if (before == LessonPosition::Stage::Asked) return;
+    if (before == LessonPosition::Stage::Question) return;
     if (m_lesson.leavePage(remaining())) return skipToQuestion();
     fail("a fault injected after the explanation left the ensemble in the wrong state for the next page");
 }

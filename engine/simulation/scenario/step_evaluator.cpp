@@ -186,7 +186,7 @@ public:
     }
 
     Result<bool> operator()(const ExpectResponses& s) {
-        if (!m_evaluator.m_observed.hasAsked(s.client))
+        if (!m_evaluator.m_observed.hasSentRequests(s.client))
             return failed("client " + s.client + " has not sent any requests");
         auto& responses = m_evaluator.m_observed.responses(s.client);
         for (; !responses.empty(); responses.pop_front()) {
@@ -251,8 +251,9 @@ public:
 
     Result<bool> operator()(const Verify& s) {
         for (const trace::CheckerStatus& c : m_checks) {
-            const bool asked = s.checks.empty() || std::find(s.checks.begin(), s.checks.end(), c.id) != s.checks.end();
-            if (asked && c.violations > 0 && !m_evaluator.m_expected.contains(c.id))
+            const bool isSelected =
+                s.checks.empty() || std::find(s.checks.begin(), s.checks.end(), c.id) != s.checks.end();
+            if (isSelected && c.violations > 0 && !m_evaluator.m_expected.contains(c.id))
                 return failed(std::string(c.id) + " was violated");
         }
         return true;

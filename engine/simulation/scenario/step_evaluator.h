@@ -21,7 +21,7 @@ public:
     const Observed& observed() const { return m_observed; }
     void take(std::vector<client::NamedResponse> responses) { m_observed.take(std::move(responses)); }
     /// The scenario has told this client to ask something.
-    void asked(const std::string& client) { m_observed.asked(client); }
+    void onRequestSent(const std::string& client) { m_observed.onRequestSent(client); }
     /// The last request of this client is the pupil's own, and no step examines its answer.
     void setAside(const std::string& client) { m_observed.setAside(client); }
     /// To be called before each event and each command. A leader that dies was the leader before. `on`: the first `on`

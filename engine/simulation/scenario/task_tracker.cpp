@@ -146,11 +146,12 @@ std::vector<command::Command> TaskTracker::missing(const std::vector<command::Co
     const auto isRequest = [](const auto& each) { return std::holds_alternative<command::ClientRequest>(each); };
     const auto isDone = [&](const auto& each) { return holds(each, simulator).value_or(hasGiven(each, servers)); };
     const bool asks = std::ranges::any_of(task, isRequest);
-    const bool hasAsked = std::ranges::all_of(task, [&](const auto& each) { return !isRequest(each) || isDone(each); });
+    const bool requestsDone =
+        std::ranges::all_of(task, [&](const auto& each) { return !isRequest(each) || isDone(each); });
     std::vector<command::Command> out;
     for (const command::Command& each : task) {
         const bool requestTells = asks && std::holds_alternative<command::ClientStart>(each);
-        if (!(requestTells ? hasAsked : isDone(each))) out.push_back(rest(each, simulator));
+        if (!(requestTells ? requestsDone : isDone(each))) out.push_back(rest(each, simulator));
     }
     return out;
 }

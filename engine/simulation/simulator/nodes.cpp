@@ -167,7 +167,7 @@ void Nodes::apply(NodeId id, Computer& node, Effects& effects) {
         },
         [&](machine::ClientSend& e) { m_clientNetwork->toClient(e.connection, ToClient::Bytes, e.bytes); },
         [&](machine::ClientClose& e) { m_clientNetwork->closeAtNode(e.connection); },
-        [&](AskSurroundings& e) {
+        [&](EnvironmentRequest& e) {
             const std::string text = node.process->describe(e, node.disk.bytes());
             if (!text.empty()) m_clientNetwork->toClient(e.connection, ToClient::Bytes, text);
         },

@@ -147,10 +147,10 @@ Held Process::held() const {
     return replica() ? Held{tree()->digest(), tree()->lastZxid()} : Held{};
 }
 
-std::string Process::describe(const AskSurroundings& asked, std::uint64_t diskBytes) const {
+std::string Process::describe(const EnvironmentRequest& request, std::uint64_t diskBytes) const {
     node::Surroundings around;
     around.dataBytes = around.logBytes = diskBytes;
-    return replica() ? replica()->describe(asked.word, around) : std::string();
+    return replica() ? replica()->describe(request.word, around) : std::string();
 }
 
 /// The snapshot holds only applied transactions. These are committed, so no leader will order a truncation that removes

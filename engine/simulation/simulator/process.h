@@ -28,14 +28,14 @@ struct Message {
     Content content;
 };
 using Send = machine::Send<Message>;
-using node::AskSurroundings;
+using node::EnvironmentRequest;
 using node::ExpireSession;
 using paxos::Propose;
 
 /// The effects of one step, in order.
 class Effects {
 public:
-    /// Calls `carryOut` with each effect, which it may move from: Send, AskSurroundings, or one of
+    /// Calls `carryOut` with each effect, which it may move from: Send, EnvironmentRequest, or one of
     /// engine/protocols/common/step.h, with the protocol's own type in a Persist.
     template <class CarryOut>
     void forEach(const CarryOut& carryOut) {
@@ -129,7 +129,7 @@ public:
     const tree::Tree* tree() const;
     Held held() const;
     /// The answer to a four-letter word. `diskBytes`: size of the node's files.
-    std::string describe(const AskSurroundings& asked, std::uint64_t diskBytes) const;
+    std::string describe(const EnvironmentRequest& request, std::uint64_t diskBytes) const;
     /// Returns a snapshot of the applied transactions, or null if the process is not serving or has applied a
     /// transaction after `zxid`. Requires ZAB.
     zab::SnapshotPtr snapshotUpTo(Zxid zxid) const;

@@ -92,8 +92,8 @@ private slots:
     }
 
     void help_and_version_win() {
-        QVERIFY(std::holds_alternative<HelpAsked>(parsed(u"--help --replicas x"_s)));
-        QVERIFY(std::holds_alternative<VersionAsked>(parsed(u"--version"_s)));
+        QVERIFY(std::holds_alternative<HelpRequested>(parsed(u"--help --replicas x"_s)));
+        QVERIFY(std::holds_alternative<VersionRequested>(parsed(u"--version"_s)));
     }
 
     void emptyValueDoesNotConsumeTheNextArgument() {

@@ -246,7 +246,7 @@ wait 1s
 
     void lesson() {
         using enum LessonPosition::Stage;
-        for (const auto stage : {Asked, Task, Explained}) {
+        for (const auto stage : {Question, Task, Explained}) {
             const auto scene = openScenario(
                 "ask NAME\n  wrong NAME because NAME\n  right NAME\ntask NAME\n  kill 1\nexpect role 1 down\nexplain "
                 "NAME\n",
@@ -276,7 +276,7 @@ wait 1s
             QCOMPARE(
                 m_inspector->inspectPopups([&] { scene->window().findChild<QMenu*>(QLatin1String(menu))->popup({}); }),
                 1);
-        QCOMPARE(m_inspector->inspectPopups([&] { askWhereToLook(&scene->window()); }), 1);
+        QCOMPARE(m_inspector->inspectPopups([&] { showConnectDialog(&scene->window()); }), 1);
         LocalEnsembleDialog dialog({3, 0, 2181, m_directory.filePath(u"cluster"_s), u"tickTime="_s + name}, false, {});
         QCOMPARE(m_inspector->inspectPopups([&] { dialog.show(); }), 1);
         scene->window().frame().open(u"start"_s);

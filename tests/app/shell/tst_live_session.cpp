@@ -62,15 +62,15 @@ private slots:
         LanguageChoice language(u"en"_s);
         SimulatorBackendOptions options;
         options.clientPort = 0;
-        std::optional<Opening> asked;
+        std::optional<Opening> requested;
         std::optional<LiveSession> session;
-        session.emplace(options, m_screen, m_theme, language, [&asked](const Opening& what) { asked = what; });
+        session.emplace(options, m_screen, m_theme, language, [&requested](const Opening& what) { requested = what; });
         session->window().frame().open(u"learn"_s);
         QVERIFY(QTest::qWaitForWindowActive(&m_screen));
         QTest::keyClick(&session->window(), Qt::Key_F5);
-        QTRY_VERIFY(asked);
+        QTRY_VERIFY(requested);
         QVERIFY(session->window().presenter().isOn());
-        options.scenario = std::get<PlayedFile>(*asked).scenario;
+        options.scenario = std::get<PlayedFile>(*requested).scenario;
         options.page = 1;
         session->saveLayout();
         session.emplace(options, m_screen, m_theme, language, LiveSession::Reopen());
@@ -141,8 +141,8 @@ private slots:
         game.clientPort = 0;
         game.speed.paused = game.speed.byHand = true;
         game.challenge.kind = Challenge::Kind::BreakIt;
-        std::optional<Opening> asked;
-        const auto reopen = [&asked](const Opening& what) { asked = what; };
+        std::optional<Opening> requested;
+        const auto reopen = [&requested](const Opening& what) { requested = what; };
         std::optional<LiveSession> session;
         session.emplace(game, m_screen, m_theme, language, reopen);
         const auto press = [&session](const QString& name) {
@@ -169,10 +169,10 @@ private slots:
             auto* back = session->window().findChild<QAction*>(u"undoFault"_s);
             QTRY_VERIFY(back->isEnabled());
             back->trigger();
-            QTRY_VERIFY(asked);
-            game.scenario = std::get<ReplayedTry>(*asked).scenario;
+            QTRY_VERIFY(requested);
+            game.scenario = std::get<ReplayedTry>(*requested).scenario;
             game.repeat = true;
-            asked.reset();
+            requested.reset();
             session.emplace(game, m_screen, m_theme, language, reopen);
             QTRY_VERIFY(kinds() == before);
         }
@@ -181,9 +181,9 @@ private slots:
         QVERIFY(session->run().index.live().now() == VirtualTime{});
         // A new try does not destroy the one before.
         const auto goOn = [&] {
-            QTRY_VERIFY(asked);
+            QTRY_VERIFY(requested);
             SimulatorBackendOptions last;
-            const World next = worldOf(*std::exchange(asked, {}), last);
+            const World next = worldOf(*std::exchange(requested, {}), last);
             session.emplace(next, m_screen, m_theme, language, reopen);
         };
         press(u"challengeAgain"_s);

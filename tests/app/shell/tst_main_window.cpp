@@ -106,7 +106,7 @@ private slots:
             tabsOfStore << each.title;
         QCOMPARE(tabsOfStore, tabs);
         m_window->frame().open(u"recipes"_s);
-        const QSignalSpy begins(&m_window->files(), &RunFiles::openAsked);
+        const QSignalSpy begins(&m_window->files(), &RunFiles::openRequested);
         m_window->findChild<QAbstractButton*>(u"recipesBegin"_s)->click();
         QCOMPARE(begins.size(), 1);
     }
@@ -180,7 +180,7 @@ private slots:
     void theLargeButtonsDoWhatTheySay() {
         const auto click = [this](const QString& name) {
             m_sink.taken.clear();
-            emit m_live->refreshAsked();
+            emit m_live->refreshRequested();
             QTest::mouseClick(m_window->findChild<LargeButton*>(name), Qt::LeftButton, {}, {20, 20});
             return m_sink.taken;
         };
@@ -196,7 +196,7 @@ private slots:
     void partitionButtonsShareEnabledState() {
         openPanel(u"faults"_s);
         const auto same = [this] {
-            emit m_live->refreshAsked();
+            emit m_live->refreshRequested();
             const auto shapes = m_window->findChildren<QToolButton*>(u"networkShape"_s);
             const auto* small = shapes.at(static_cast<int>(NetworkShape::Split));
             return std::pair(small->isEnabled(), m_window->findChild<LargeButton*>(u"largeSplit"_s)->isEnabled());
@@ -261,7 +261,7 @@ private slots:
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"some.scenario"_s);
         QVERIFY(!writeScenario(file, u"kill 1\n"_s));
-        QSignalSpy chosen(&m_window->files(), &RunFiles::openAsked);
+        QSignalSpy chosen(&m_window->files(), &RunFiles::openRequested);
         for (const auto& [keys, repeat] : {std::pair(u"Ctrl+O"_s, false), std::pair(u"Ctrl+Shift+O"_s, true)}) {
             answerFileDialog(file);
             trigger(keys);
@@ -279,7 +279,7 @@ private slots:
         rememberFolderOf(folder.filePath(u"some.csv"_s));
         rememberFolderOf(suppliedScenarios() + u"/first_light.scenario"_s);
         m_window->files().setBegunWith(NewEnsemble{});
-        const auto beginsAt = [](const std::function<void()>& ask) {
+        const auto beginsAt = [](const std::function<void()>& openDialog) {
             QString begun;
             QTimer look;
             connect(&look, &QTimer::timeout, &look, [&] {
@@ -289,14 +289,14 @@ private slots:
                 dialog->reject();
             });
             look.start(0);
-            ask();
+            openDialog();
             (void)QTest::qWaitFor([&] { return !begun.isEmpty(); });
             return begun;
         };
         m_window->frame().panels().panel(u"charts"_s);
         openPanel(u"znodes"_s);
         m_run->state.selectZnode(u"/"_s);
-        QStringList asked;
+        QStringList triggered;
         for (QAction* each : m_window->findChildren<QAction*>()) {
             const bool saves = each->objectName() == u"savePicture" || each->objectName() == u"exportConfigs" ||
                                each->objectName() == u"znodeExport" || each->objectName() == u"znodeImport" ||
@@ -304,16 +304,16 @@ private slots:
                                each->shortcut() == QKeySequence(u"Ctrl+O"_s) ||
                                each->shortcut() == QKeySequence(u"Ctrl+Shift+O"_s);
             if (!saves) continue;
-            asked << each->text();
+            triggered << each->text();
             QVERIFY2(each->isEnabled(), qPrintable(each->text()));
             QCOMPARE(QDir(beginsAt([each] { each->trigger(); })), QDir(folder.path()));
         }
-        QCOMPARE(asked.size(), 8);
+        QCOMPARE(triggered.size(), 8);
         QCOMPARE(QDir(beginsAt([this] { m_window->files().save(u"kill 1\n"_s); })), QDir(folder.path()));
     }
 
     void aRunIsSavedWhereThePersonWantsIt() {
-        QSignalSpy asked(&m_window->files(), &RunFiles::textAsked);
+        QSignalSpy asked(&m_window->files(), &RunFiles::scenarioTextRequested);
         trigger(u"Ctrl+Shift+S"_s);
         QCOMPARE(asked.count(), 1);
         const QTemporaryDir folder;
@@ -326,7 +326,7 @@ private slots:
 
     /// Closing the window quits the program. If the user's commands are not saved, the window asks first, unless the
     /// ensemble has failed.
-    void whoLeavesIsAskedForWhatWasDone() {
+    void quitConfirmsUnsavedCommands() {
         QSignalSpy left(m_window.get(), &MainWindow::closed);
         QCloseEvent whileQuitting;
         whileQuitting.ignore();
@@ -435,7 +435,7 @@ private slots:
             }
             lab.runUntil(lab.now() + VirtualTime::ofMs(3000));
             m_window->feed(lab.takeBatch());
-            emit m_live->refreshAsked();
+            emit m_live->refreshRequested();
             for (int i = 0; i < 5; ++i)
                 QApplication::processEvents();
         };
@@ -658,7 +658,7 @@ private slots:
     }
 
     void recordingBeginsAndEndsFromTheKeyboard() {
-        QSignalSpy asked(&m_window->transport(), &Transport::recordingAsked);
+        QSignalSpy asked(&m_window->transport(), &Transport::recordingRequested);
         trigger(u"F9"_s);
         trigger(u"F9"_s);
         QCOMPARE(asked.count(), 2);
@@ -739,14 +739,14 @@ private slots:
         QCOMPARE(m_sink.taken, (std::vector<std::string>{"kill leader", "heal all"}));
         QTest::keyClick(m_window.get(), Qt::Key_W);
         QCOMPARE(m_sink.taken.back(), std::string("client you: create /hello \"a\""));
-        QSignalSpy stepped(&m_window->transport(), &Transport::stepMessageAsked);
+        QSignalSpy stepped(&m_window->transport(), &Transport::stepMessageRequested);
         QTest::keyClick(m_window.get(), Qt::Key_Right);
         QVERIFY(m_window->transport().pace().paused);
         QCOMPARE(stepped.count(), 0);
         QTest::keyClick(m_window.get(), Qt::Key_Right);
         QCOMPARE(stepped.count(), 1);
         QTest::keyClick(m_window.get(), Qt::Key_L);
-        emit m_live->refreshAsked();
+        emit m_live->refreshRequested();
         const auto* status = m_window->findChild<QLabel*>(u"rowWords"_s);
         QVERIFY2(status->isVisible() && status->text().startsWith(u"Armed: "_s), qPrintable(status->text()));
         QTest::keyClick(m_window.get(), Qt::Key_D);

@@ -76,7 +76,7 @@ void addDebug(MainWindow& window, TextsByLocation& out) {
 TextsByLocation collectTexts(MainWindow& window, const Run& run, LiveStatus& live) {
     TextsByLocation out;
     const auto settle = [&live] {
-        emit live.refreshAsked();
+        emit live.refreshRequested();
         QTest::qWait(20);
         test::finishSlicedWork();
     };
@@ -177,7 +177,7 @@ struct Bench : CommandSink {
     }
     QAbstractItemView& sessions() {
         window.frame().open(u"debug"_s);
-        emit live.refreshAsked();
+        emit live.refreshRequested();
         return *window.findChild<QWidget*>(u"debugPage"_s)->findChild<QAbstractItemView*>(u"sessionTree"_s);
     }
     QString rows() {
@@ -274,7 +274,7 @@ private slots:
             for (const QChar key : name) {
                 QTest::keyClicks(field, QString(key));
                 b.pass(300);
-                emit b.live.refreshAsked();
+                emit b.live.refreshRequested();
             }
             QCOMPARE(field->text(), name);
             QTest::keyClick(field, Qt::Key_Return);

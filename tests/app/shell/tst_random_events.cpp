@@ -306,25 +306,25 @@ private:
             const LessonPosition& position = state->position();
             const bool isLast = position.page == state->lesson().pages.size();
             switch (position.stage) {
-                case Stage::Asked:
+                case Stage::Question:
                     return state->setPosition({position.page, Stage::Task, {"kill 1"}});
                 case Stage::Task:
                     return state->setPosition({position.page, Stage::Explained});
                 default:
-                    return state->setPosition(isLast ? LessonPosition{1, Stage::Asked}
-                                                     : LessonPosition{position.page + 1, Stage::Asked});
+                    return state->setPosition(isLast ? LessonPosition{1, Stage::Question}
+                                                     : LessonPosition{position.page + 1, Stage::Question});
             }
         };
-        connect(state, &LessonState::goOnAsked, state, goOn);
-        connect(state, &LessonState::taskAsked, state, goOn);
-        lesson->setPosition({1, Stage::Asked});
+        connect(state, &LessonState::continueRequested, state, goOn);
+        connect(state, &LessonState::taskRequested, state, goOn);
+        lesson->setPosition({1, Stage::Question});
         return lesson;
     }
     /// The test controls the time: a step button handles one event of the Lab, and every goal counts as met at once.
     static void connectTransport(MainWindow& window, SteppedSimulator& simulator) {
         Transport& bar = window.transport();
-        QObject::connect(&bar, &Transport::stepEventAsked, [&simulator] { simulator.handleOne(); });
-        QObject::connect(&bar, &Transport::stepMessageAsked, [&simulator] { simulator.handleOne(); });
+        QObject::connect(&bar, &Transport::stepEventRequested, [&simulator] { simulator.handleOne(); });
+        QObject::connect(&bar, &Transport::stepMessageRequested, [&simulator] { simulator.handleOne(); });
         QObject::connect(
             &bar, &Transport::goalChosen, &bar, [&bar] { bar.showStopped(); }, Qt::QueuedConnection);
     }

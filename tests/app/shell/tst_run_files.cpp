@@ -53,7 +53,7 @@ private slots:
             auto* box = dialog->findChild<QWidget*>(u"newVoters"_s);
             QTest::keyClick(box, Qt::Key_A, Qt::ControlModifier);
             QTest::keyClicks(box, QString::number(voters));
-            QSignalSpy opened(m_files, &RunFiles::openAsked);
+            QSignalSpy opened(m_files, &RunFiles::openRequested);
             QTest::keyClick(dialog, Qt::Key_Return);
             QCOMPARE(opened.count(), 1);
             const auto what = opened.takeFirst().at(0).value<Opening>();
@@ -72,7 +72,7 @@ private slots:
         const QString file = m_folder->filePath(u"two.scenario"_s);
         QVERIFY(
             !writeScenario(file, u"scenario \"End\"\nbranch \"killed\"\n  kill 1\nbranch \"frozen\"\n  freeze 1\n"_s));
-        QSignalSpy opened(m_files, &RunFiles::openAsked);
+        QSignalSpy opened(m_files, &RunFiles::openRequested);
         m_files->open(file, false);
         QCOMPARE(opened.count(), 0);
         const auto offered = m_window->findChild<QDialog*>(u"chooseFuture"_s)->findChildren<PageButton*>();
@@ -150,7 +150,7 @@ private slots:
         entry(u"Ctrl+Alt+N"_s)->trigger();
         auto* dialog = m_window->findChild<LocalEnsembleDialog*>();
         dialog->findChild<QLineEdit*>(u"localFolder"_s)->setText(path(u"servers"_s));
-        QSignalSpy opened(m_files, &RunFiles::openAsked);
+        QSignalSpy opened(m_files, &RunFiles::openRequested);
         QTest::mouseClick(dialog->findChild<QPushButton*>(u"localStart"_s), Qt::LeftButton);
         QTRY_COMPARE(opened.count(), 1);
         QVERIFY(!QSettings().contains(u"local/folder"_s));
@@ -172,7 +172,7 @@ private slots:
             said = qobject_cast<QMessageBox*>(box)->text();
             QTest::keyClick(box, Qt::Key_Return);
         });
-        QSignalSpy opened(m_files, &RunFiles::openAsked);
+        QSignalSpy opened(m_files, &RunFiles::openRequested);
         profile(u"busy"_s)->trigger();
         QTRY_VERIFY(said.startsWith(u"Port %1 is in use"_s.arg(other.serverPort())));
         QCOMPARE(opened.count(), 0);
@@ -206,7 +206,7 @@ private slots:
         auto* dialog = newEnsemble();
         const auto* warning = dialog->findChild<QWidget*>(u"newWarning"_s);
         QVERIFY(warning->isVisible());
-        QSignalSpy asked(m_files, &RunFiles::textAsked);
+        QSignalSpy asked(m_files, &RunFiles::scenarioTextRequested);
         QTest::mouseClick(dialog->findChild<QPushButton*>(u"newSaveRun"_s), Qt::LeftButton);
         QCOMPARE(asked.count(), 1);
         answerFileDialog(path(u"mine.scenario"_s));
@@ -224,7 +224,7 @@ private slots:
             said = qobject_cast<QMessageBox*>(box)->text();
             QTest::keyClick(box, Qt::Key_Return);
         });
-        QSignalSpy opened(m_files, &RunFiles::openAsked);
+        QSignalSpy opened(m_files, &RunFiles::openRequested);
         recent().first()->trigger();
         QTRY_VERIFY(said.contains(u"bad.scenario:1:14: replicas must be a number from 1 to 9"_s));
         QCOMPARE(opened.count(), 0);
@@ -269,7 +269,7 @@ private slots:
         QCOMPARE(ended, 3);
     }
 
-    void itIsAskedOnceAndTheLatestWishCounts() {
+    void confirmsOnceAndRunsLatestRequest() {
         doSomething();
         QStringList done;
         m_files->end([&] { done << u"first"_s; });
@@ -319,7 +319,7 @@ private slots:
         const QString file = write(u"some.scenario"_s, "scenario \"Some\"\nkill 1\n");
         for (const bool repeat : {false, true}) {
             m_files->remember(file, repeat);
-            QSignalSpy opened(m_files, &RunFiles::openAsked);
+            QSignalSpy opened(m_files, &RunFiles::openRequested);
             recent().first()->trigger();
             QTRY_COMPARE(opened.count(), 1);
             const auto what = std::get<PlayedFile>(opened.first().at(0).value<Opening>());
@@ -333,7 +333,7 @@ private slots:
     void aLongFileIsReadBesideTheWindow() {
         const QByteArray comments = (QByteArray("# ") + QByteArray(98, 'x') + '\n').repeated(40'000);
         const QString file = write(u"long.scenario"_s, "scenario \"Long\"\nkill 1\n" + comments);
-        QSignalSpy opened(m_files, &RunFiles::openAsked);
+        QSignalSpy opened(m_files, &RunFiles::openRequested);
         m_files->open(file, true);
         QCOMPARE(opened.count(), 0);
         QTRY_COMPARE(opened.count(), 1);
@@ -391,7 +391,7 @@ private slots:
         QVERIFY(ended);
     }
 
-    void whoeverDidSomethingIsAsked() {
+    void modifiedRunRequiresConfirmation() {
         doSomething();
         int ended = 0;
         const auto end = [&] { m_files->end([&] { ++ended; }); };
@@ -415,7 +415,7 @@ private slots:
     void theRunIsSavedFirst() {
         doSomething();
         bool ended = false;
-        QSignalSpy asked(m_files, &RunFiles::textAsked);
+        QSignalSpy asked(m_files, &RunFiles::scenarioTextRequested);
         m_files->end([&] { ended = true; });
         QTest::keyClick(question(), Qt::Key_Return);
         QCOMPARE(asked.count(), 1);
@@ -436,7 +436,7 @@ private slots:
         saveProfile(u"   "_s);
         QCOMPARE(Profiles().names(), QStringList{u"seven of them"_s});
         build();
-        QSignalSpy opened(m_files, &RunFiles::openAsked);
+        QSignalSpy opened(m_files, &RunFiles::openRequested);
         profile(u"seven of them"_s)->trigger();
         QTRY_COMPARE(opened.count(), 1);
         QCOMPARE(std::get<NewEnsemble>(opened.at(0).at(0).value<Opening>()).simulator.voters, 7);
@@ -451,7 +451,7 @@ private slots:
         doSomething();
         m_files->setBegunWith(NewEnsemble{});
         saveProfile(u"a"_s);
-        QSignalSpy opened(m_files, &RunFiles::openAsked);
+        QSignalSpy opened(m_files, &RunFiles::openRequested);
         profile(u"a"_s)->trigger();
         QTRY_VERIFY(question());
         QCOMPARE(opened.count(), 0);
@@ -497,7 +497,7 @@ private slots:
         QVERIFY(!exports->isEnabled());
     }
 
-    void nobodyIsAskedWhoDoesNotWantIt() {
+    void confirmationCanBeDisabled() {
         doSomething();
         int ended = 0;
         m_files->end([&] { ++ended; });
@@ -511,7 +511,7 @@ private slots:
         QCOMPARE(ended, 2);
     }
 
-    void nothingIsAskedOfARunThatIsOver() {
+    void finishedRunEndsWithoutConfirmation() {
         doSomething();
         m_files->setOver(true);
         bool ended = false;

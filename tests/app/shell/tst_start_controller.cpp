@@ -68,7 +68,7 @@ private slots:
         make();
         const auto* list = m_page->findChild<QAbstractItemView*>(u"startQuestions"_s);
         QVERIFY(list->model()->rowCount() > 20);
-        QSignalSpy opened(m_files, &RunFiles::openAsked);
+        QSignalSpy opened(m_files, &RunFiles::openRequested);
         QTest::keyClick(m_page->findChild<QWidget*>(u"startQuestions"_s), Qt::Key_Return);
         QCOMPARE(opened.count(), 1);
         const auto file = std::get<PlayedFile>(opened.first().first().value<Opening>());
@@ -80,7 +80,7 @@ private slots:
         const LanguageChoice language(u"en"_s);
         keepPagesDone(suppliedScenarios() + u"/two_of_three.scenario"_s, 1);
         make();
-        QSignalSpy opened(m_files, &RunFiles::openAsked);
+        QSignalSpy opened(m_files, &RunFiles::openRequested);
         m_page->openFound();
         QCOMPARE(opened.count(), 0);
         m_page->findChild<QLineEdit*>()->setText(u"three servers agree"_s);
@@ -101,7 +101,7 @@ private slots:
 
     void anEnsembleHasTheSizeOfItsButton() {
         make();
-        QSignalSpy opened(m_files, &RunFiles::openAsked);
+        QSignalSpy opened(m_files, &RunFiles::openRequested);
         button(u"startEnsemble5"_s)->click();
         QCOMPARE(opened.count(), 1);
         QCOMPARE(std::get<NewEnsemble>(opened.first().first().value<Opening>()).simulator.voters, 5);
@@ -112,7 +112,7 @@ private slots:
         const QTemporaryDir folder;
         QSettings().setValue(u"local/folder"_s, folder.path());
         make();
-        QSignalSpy opened(m_files, &RunFiles::openAsked);
+        QSignalSpy opened(m_files, &RunFiles::openRequested);
         button(u"startServers"_s)->click();
         QTRY_COMPARE(opened.count(), 1);
         const auto options = std::get<LocalEnsembleOptions>(opened.first().first().value<Opening>());

@@ -83,7 +83,7 @@ private slots:
         QVERIFY(question());
     }
 
-    void textThatWasTakenBackIsNotAskedFor() {
+    void revertedEditsNeedNoConfirmation() {
         for (int i = 0; i < 6; ++i)
             QTest::keyClick(text(), Qt::Key_Backspace);
         QSignalSpy closed(m_window.get(), &MainWindow::closed);
@@ -119,7 +119,7 @@ private slots:
         QTRY_VERIFY(!other);
     }
 
-    void aNewZnodeInAWindowIntoAnotherEnsembleIsAskedAbout() {
+    void confirmsNewZnodeInAttachWindow() {
         const QPointer other = new AttachWindow(connectionTo(u"127.0.0.1:1"_s));
         other->show();
         auto* dialog = new CreateZnodeDialog("/", other);
@@ -133,7 +133,7 @@ private slots:
         delete other;
     }
 
-    void anEndThatDidNotComeAboutIsAskedAboutAgain() {
+    void confirmsAgainAfterAbortedQuit() {
         m_window->close();
         discard();
         QTRY_VERIFY(!question());
@@ -157,7 +157,7 @@ private slots:
     }
 
     void anotherEnsembleAsksFirst() {
-        QSignalSpy opened(&m_window->files(), &RunFiles::openAsked);
+        QSignalSpy opened(&m_window->files(), &RunFiles::openRequested);
         m_window->files().startSimulator(3);
         QCOMPARE(opened.count(), 0);
         discard();
@@ -179,7 +179,7 @@ private:
     QMessageBox* question() const { return m_window->findChild<QMessageBox*>(u"discardText"_s); }
     void choose(const QString& path) {
         m_run->state.selectZnode(path);
-        emit m_live.refreshAsked();
+        emit m_live.refreshRequested();
         QTRY_COMPARE(text()->toPlainText(), u"x"_s);
     }
     QAbstractButton* discardButton() const {

@@ -48,7 +48,7 @@ public:
         m_theme.choose(u"light"_s);
         window.feed(played.batch);
         window.show();
-        emit m_live.refreshAsked();
+        emit m_live.refreshRequested();
     }
     void submit(const command::Command&) override { ++m_commands; }
 
@@ -122,7 +122,7 @@ private slots:
     }
 
     void theTabKeyGoesFromTheLessonToTheTime() {
-        const auto scene = openAt(u"minority_partition"_s, {2, LessonPosition::Stage::Asked});
+        const auto scene = openAt(u"minority_partition"_s, {2, LessonPosition::Stage::Question});
         QVERIFY(scene.ok());
         MainWindow& window = (*scene)->window();
         QVERIFY(QTest::qWaitForWindowActive(&window));

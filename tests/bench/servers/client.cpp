@@ -126,7 +126,7 @@ bool Client::notified() {
     return false;
 }
 
-std::optional<tree::ErrorCode> Client::ask(const codec::Request& request) {
+std::optional<tree::ErrorCode> Client::call(const codec::Request& request) {
     return send(request) ? receiveReply() : std::nullopt;
 }
 
@@ -142,7 +142,7 @@ std::optional<FirstWrite> firstWrite(const std::vector<std::uint16_t>& ports, co
             Client client;
             while (!done && Clock::now() < deadline) {
                 if (client.connect(port, AttemptTimeout)) {
-                    const auto result = client.ask(setRequest(path, 1));
+                    const auto result = client.call(setRequest(path, 1));
                     if (result == tree::ErrorCode::Ok || result == tree::ErrorCode::NoNode) {
                         const std::lock_guard lock(guard);
                         if (!done.exchange(true)) first = FirstWrite{Clock::now(), port};

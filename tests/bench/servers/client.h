@@ -41,7 +41,7 @@ public:
     /// nullopt.
     bool notified();
     /// Sends the request and returns the error code of the reply; nullopt as for receiveReply().
-    std::optional<tree::ErrorCode> ask(const codec::Request& request);
+    std::optional<tree::ErrorCode> call(const codec::Request& request);
 
 private:
     std::optional<std::string> frame();

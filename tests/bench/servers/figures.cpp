@@ -43,7 +43,7 @@ void waitForAll(const Ensemble& ensemble) {
             if (Clock::now() > deadline) giveUp("a server is not serving");
             std::this_thread::sleep_for(std::chrono::milliseconds(20));
         }
-        client.ask(codec::Request(tree::CloseSessionRequest{}));
+        client.call(codec::Request(tree::CloseSessionRequest{}));
     }
 }
 
@@ -68,11 +68,11 @@ double watchers(const Ensemble& ensemble, int count) {
     const std::string path = "/watched";
     Client writer;
     if (!writer.connect(ports[0], Timeout)) giveUp("a server refused a session");
-    writer.ask(createRequest(path, ZnodeBytes));
+    writer.call(createRequest(path, ZnodeBytes));
     std::vector<Client> all(static_cast<std::size_t>(count));
     for (std::size_t i = 0; i < all.size(); ++i) {
         if (!all[i].connect(ports[i % ports.size()], Timeout)) giveUp("a server refused a watcher");
-        all[i].ask(codec::Request(codec::SyncRequest{path}));
+        all[i].call(codec::Request(codec::SyncRequest{path}));
     }
     const double cpu = ensemble.cpuSeconds();
     for (int round = 0; round < Rounds; ++round) {
@@ -80,7 +80,7 @@ double watchers(const Ensemble& ensemble, int count) {
             each.send(getRequest(path, true));
         for (Client& each : all)
             if (each.receiveReply() != tree::ErrorCode::Ok) giveUp("a watch was refused");
-        if (writer.ask(setRequest(path, ZnodeBytes)) != tree::ErrorCode::Ok) giveUp("a write was refused");
+        if (writer.call(setRequest(path, ZnodeBytes)) != tree::ErrorCode::Ok) giveUp("a write was refused");
         for (Client& each : all)
             if (!each.notified()) giveUp("a notification did not arrive");
     }

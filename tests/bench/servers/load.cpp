@@ -139,8 +139,8 @@ LoadFigures runLoad(const std::vector<std::uint16_t>& ports, const Load& load,
             out.problem = "a server refused a session";
             return out;
         }
-        client.ask(createRequest(znodeOf(i), load.bytes));
-        client.ask(codec::Request(codec::SyncRequest{znodeOf(i)}));
+        client.call(createRequest(znodeOf(i), load.bytes));
+        client.call(codec::Request(codec::SyncRequest{znodeOf(i)}));
         workers.push_back(std::make_unique<Worker>(std::move(client), load, znodeOf(i), i));
         out.problem = workers.back()->begin();
         if (!out.problem.empty()) return out;

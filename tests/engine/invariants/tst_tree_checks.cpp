@@ -60,8 +60,8 @@ public:
     /// Adds a create with its call, commit, apply and correct answer. `asked`: the requested path of a sequential
     /// znode; empty: `path`.
     Server& create(std::int32_t xid, const std::string& path, tree::AclList acl = tree::openAcl(),
-                   const std::string& asked = {}) {
-        call(xid, opcode::Create, asked.empty() ? path : asked);
+                   const std::string& requested = {}) {
+        call(xid, opcode::Create, requested.empty() ? path : requested);
         commit(xid, createTxn(path, std::move(acl))).apply();
         return respond(xid, opcode::Create, ErrorCode::Ok, now(), textOf(path));
     }

@@ -79,12 +79,12 @@ QToolButton* ChartsBar::makeMenuButton(const QString& name, const QString& title
 QToolButton* ChartsBar::makeMore() {
     QToolButton* button = makeMenuButton(u"chartsMore"_s, tr("More"));
     QMenu* menu = button->menu();
-    menu->addAction(tr("Zoom &in"), this, [this] { emit zoomAsked(PlotView::ZoomStep); });
-    menu->addAction(tr("Zoom &out"), this, [this] { emit zoomAsked(1 / PlotView::ZoomStep); });
-    menu->addAction(tr("&Reset zoom"), this, &ChartsBar::resetAsked);
+    menu->addAction(tr("Zoom &in"), this, [this] { emit zoomRequested(PlotView::ZoomStep); });
+    menu->addAction(tr("Zoom &out"), this, [this] { emit zoomRequested(1 / PlotView::ZoomStep); });
+    menu->addAction(tr("&Reset zoom"), this, &ChartsBar::resetRequested);
     menu->addSeparator();
-    menu->addAction(tr("Save as &PNG..."), this, &ChartsBar::exportPngAsked);
-    menu->addAction(tr("Export whole run as &CSV..."), this, &ChartsBar::exportCsvAsked);
+    menu->addAction(tr("Save as &PNG..."), this, &ChartsBar::exportPngRequested);
+    menu->addAction(tr("Export whole run as &CSV..."), this, &ChartsBar::exportCsvRequested);
     return button;
 }
 

@@ -27,10 +27,10 @@ signals:
     void toggled(ChartKind kind, bool on);
     void modeChosen(TimeWindow::Mode mode);
     void pauseToggled(bool paused);
-    void zoomAsked(double factor);
-    void resetAsked();
-    void exportPngAsked();
-    void exportCsvAsked();
+    void zoomRequested(double factor);
+    void resetRequested();
+    void exportPngRequested();
+    void exportCsvRequested();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

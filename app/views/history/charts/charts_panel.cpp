@@ -71,19 +71,19 @@ void ChartsPanel::connectBar() {
     connect(m_bar, &ChartsBar::toggled, this, &ChartsPanel::choose);
     connect(m_bar, &ChartsBar::modeChosen, this, &ChartsPanel::setMode);
     connect(m_bar, &ChartsBar::pauseToggled, this, &ChartsPanel::setFrozen);
-    connect(m_bar, &ChartsBar::zoomAsked, this, [this](double factor) {
+    connect(m_bar, &ChartsBar::zoomRequested, this, [this](double factor) {
         const TimeSpan shown = span();
         m_window.zoom(factor, VirtualTime{(shown.from.us + shown.to.us) / 2}, newest());
         windowMoved();
     });
-    connect(m_bar, &ChartsBar::resetAsked, this, [this] {
+    connect(m_bar, &ChartsBar::resetRequested, this, [this] {
         m_window.reset();
         windowMoved();
     });
-    connect(m_bar, &ChartsBar::exportPngAsked, this, [this] {
+    connect(m_bar, &ChartsBar::exportPngRequested, this, [this] {
         askForFile(tr("Save charts as image"), tr("PNG images (*.png)"), u"charts.png"_s, &ChartsPanel::savePng);
     });
-    connect(m_bar, &ChartsBar::exportCsvAsked, this, [this] {
+    connect(m_bar, &ChartsBar::exportCsvRequested, this, [this] {
         askForFile(tr("Export metrics for the whole run"), tr("CSV files (*.csv)"), u"activity.csv"_s,
                    &ChartsPanel::saveCsv);
     });
@@ -134,7 +134,7 @@ TimeChart* ChartsPanel::chartOf(ChartKind kind) {
         m_window.pan(fraction, newest());
         windowMoved();
     });
-    connect(&plot, &PlotView::resetAsked, this, [this] {
+    connect(&plot, &PlotView::resetRequested, this, [this] {
         m_window.reset();
         windowMoved();
     });

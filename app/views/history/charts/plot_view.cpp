@@ -254,7 +254,7 @@ void PlotView::keyPressEvent(QKeyEvent* event) {
         case Qt::Key_Right:
             return emit panned(PanStep);
         case Qt::Key_0:
-            return emit resetAsked();
+            return emit resetRequested();
         default:
             // The base class gets no keys, because it would scroll.
             event->ignore();

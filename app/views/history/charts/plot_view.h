@@ -42,7 +42,7 @@ signals:
     void selected(double from, double to);
     void zoomed(double factor, double about);
     void panned(double fraction);
-    void resetAsked();
+    void resetRequested();
 
 protected:
     void drawBackground(QPainter* p, const QRectF& rect) override;

@@ -172,7 +172,7 @@ void CommandConsole::run() {
     m_at = m_history.size();
     if (text.startsWith(u"say ")) {
         m_line->clear();
-        return emit m_live.sayAsked(text.mid(4).remove(u'"').trimmed());
+        return emit m_live.narrationRequested(text.mid(4).remove(u'"').trimmed());
     }
     if (text == u"help") return tell(m_line->toolTip());
     if (text == u"status") return tell(statusText());

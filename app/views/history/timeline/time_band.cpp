@@ -135,7 +135,7 @@ void TimeBand::seek(double x) {
 void TimeBand::mouseDoubleClickEvent(QMouseEvent* event) {
     if (event->button() != Qt::LeftButton) return;
     m_state.setCursor(m_before);
-    emit lanesAsked();
+    emit diagramRequested();
 }
 
 void TimeBand::wheelEvent(QWheelEvent* event) {
@@ -174,7 +174,7 @@ void TimeBand::keyPressEvent(QKeyEvent* event) {
             return m_state.setCursor({});
         case Qt::Key_Return:
         case Qt::Key_Enter:
-            emit lanesAsked();
+            emit diagramRequested();
             return;
         default:
             QWidget::keyPressEvent(event);

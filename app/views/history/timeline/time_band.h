@@ -34,7 +34,7 @@ public:
     double pixelOf(VirtualTime time) const { return bandGeometry().toView(m_band.positionOf(time, end())); }
 
 signals:
-    void lanesAsked();
+    void diagramRequested();
 
 protected:
     void seek(double x) override;

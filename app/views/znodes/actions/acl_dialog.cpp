@@ -179,7 +179,7 @@ QWidget* AclDialog::makeUsers() {
     hbox(bar, NoMargins, {{m_who, 1}, m_signOut});
     connect(m_signOut, &QPushButton::clicked, this, [this] {
         m_identities.clear();
-        emit signOutAsked();
+        emit signOutRequested();
         showUsers();
         validate();
     });

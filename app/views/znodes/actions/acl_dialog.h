@@ -43,7 +43,7 @@ signals:
     /// The user asks to authenticate the window's client with these credentials, in the form "user:password".
     void identityGiven(const std::string& userAndPassword);
     /// The window's client is to be nobody any more.
-    void signOutAsked();
+    void signOutRequested();
 
 public slots:
     /// Asks first if the ACL locks this window out, or is for all znodes below.

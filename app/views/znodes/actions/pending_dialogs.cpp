@@ -33,7 +33,7 @@ void PendingDialogs::keep(RequestDialog* dialog) {
         m_entries.push_back({dialog, dialog->request()});
         m_input.begin();
         emit changed();
-        emit asked(*dialog);
+        emit submitted(*dialog);
     });
 }
 

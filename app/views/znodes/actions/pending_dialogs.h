@@ -52,7 +52,7 @@ public:
 
 signals:
     /// A dialog was accepted: its request is to be sent.
-    void asked(const qs::app::RequestDialog& dialog);
+    void submitted(const qs::app::RequestDialog& dialog);
     void carriedOut(const qs::app::RequestDialog& dialog);
     /// paths() has changed.
     void changed();

@@ -16,10 +16,10 @@ QString rejectionReason(const command::ClientRequest& request, tree::ErrorCode e
     return WriteRun::tr("the parent %1 does not exist").arg(QString::fromStdString(parent));
 }
 
-WriteRun::WriteRun(Ask ask, QObject* parent) : QObject(parent), m_ask(std::move(ask)) {}
+WriteRun::WriteRun(SendFunction send, QObject* parent) : QObject(parent), m_send(std::move(send)) {}
 
 WriteRun::WriteRun(WindowClient& client, QObject* parent)
-    : WriteRun([&client](const command::ClientRequest& request) { client.ask(request); }, parent) {}
+    : WriteRun([&client](const command::ClientRequest& request) { client.send(request); }, parent) {}
 
 void WriteRun::start(const QString& title, std::vector<command::ClientRequest> requests) {
     if (running() || requests.empty()) return;
@@ -35,7 +35,7 @@ QString WriteRun::withRest(const QString& unsaved) const {
 }
 
 void WriteRun::sendNext() {
-    m_ask(m_requests[m_next++]);
+    m_send(m_requests[m_next++]);
     emit changed();
 }
 

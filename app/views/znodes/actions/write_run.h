@@ -19,9 +19,9 @@ class WriteRun : public QObject {
     Q_OBJECT
 public:
     /// Sends one request; its answer comes by handleResponse().
-    using Ask = std::function<void(const command::ClientRequest&)>;
+    using SendFunction = std::function<void(const command::ClientRequest&)>;
 
-    explicit WriteRun(Ask ask, QObject* parent = nullptr);
+    explicit WriteRun(SendFunction send, QObject* parent = nullptr);
     explicit WriteRun(WindowClient& client, QObject* parent = nullptr);
 
     /// `title`: like "Deleting /a". Does nothing if a series runs already or `requests` is empty.
@@ -49,7 +49,7 @@ private:
     void sendNext();
     void stop(bool ok, const QString& sentence);
 
-    const Ask m_ask;
+    const SendFunction m_send;
     QString m_title;
     std::vector<command::ClientRequest> m_requests;
     std::size_t m_next = 0;  ///< number of requests sent; 0: not running

@@ -51,7 +51,7 @@ ZnodeActions::ZnodeActions(WindowClient& client, const RequestTracker& requests,
       m_window(window),
       m_dialogs(*window) {
     makeActions();
-    connect(&m_dialogs, &PendingDialogs::asked, this, &ZnodeActions::send);
+    connect(&m_dialogs, &PendingDialogs::submitted, this, &ZnodeActions::send);
     connect(&m_dialogs, &PendingDialogs::carriedOut, this, &ZnodeActions::finishAcl);
     connect(&m_run, &WriteRun::changed, this, &ZnodeActions::refresh);
     refresh();
@@ -75,7 +75,7 @@ void ZnodeActions::addSeparator() {
 void ZnodeActions::makeActions() {
     m_create = add(tr("&New child…"), u"znodeCreate"_s, QKeySequence::New, [this] { createChild(); });
     m_create->setIconText(tr("New"));  // text on a tool button
-    m_save = add(tr("&Save data"), u"znodeSaveAction"_s, QKeySequence::Save, [this] { emit saveAsked(); });
+    m_save = add(tr("&Save data"), u"znodeSaveAction"_s, QKeySequence::Save, [this] { emit saveRequested(); });
     m_duplicate = add(tr("D&uplicate…"), u"znodeDuplicate"_s, {}, [this] { duplicate(); });
     m_move = add(tr("&Move or rename…"), u"znodeMove"_s, Qt::Key_F2, [this] { move(); });
     m_move->setShortcutContext(Qt::WidgetWithChildrenShortcut);
@@ -88,21 +88,21 @@ void ZnodeActions::makeActions() {
     m_pasteTree = add(tr("Pas&te as child…"), u"znodePasteTree"_s, {}, [this] { pasteSubtree(); });
     m_readActions << add(tr("Export data to &file…"), u"znodeToFile"_s, {}, [this] { writeDataFile(); });
     m_fromFile = add(tr("&Load data from file…"), u"znodeFromFile"_s, {}, [this] { readDataFile(); });
-    m_readActions << add(tr("&Export subtree…"), u"znodeExport"_s, {}, [this] { askExport(); });
-    m_import = add(tr("&Import subtree…"), u"znodeImport"_s, {}, [this] { askImport(); });
+    m_readActions << add(tr("&Export subtree…"), u"znodeExport"_s, {}, [this] { promptExport(); });
+    m_import = add(tr("&Import subtree…"), u"znodeImport"_s, {}, [this] { promptImport(); });
     addSeparator();
     makeWatchMenu();
     m_acl = add(tr("&ACL…"), u"znodeAcl"_s, {}, [this] { editAcl(); });
-    m_history = add(tr("&History"), u"znodeHistoryAction"_s, {}, [this] { emit historyAsked(); });
+    m_history = add(tr("&History"), u"znodeHistoryAction"_s, {}, [this] { emit historyRequested(); });
     addSeparator();
     m_delete = add(tr("&Delete…"), u"znodeDelete"_s, QKeySequence::Delete, [this] { deleteChosen(); });
     m_delete->setIconText(tr("Delete"));
     m_delete->setShortcutContext(Qt::WidgetWithChildrenShortcut);
     addSeparator();
-    add(tr("&Go to path"), u"znodeGoTo"_s, Qt::CTRL | Qt::Key_L, [this] { emit pathAsked(); });
+    add(tr("&Go to path"), u"znodeGoTo"_s, Qt::CTRL | Qt::Key_L, [this] { emit goToPathRequested(); });
     add(tr("Sea&rch all znodes"), u"znodeSearchAll"_s, Qt::CTRL | Qt::SHIFT | Qt::Key_F,
-        [this] { emit searchAsked(); });
-    add(tr("Compare with an&other node"), u"znodeCompare"_s, {}, [this] { emit comparisonAsked(); });
+        [this] { emit searchRequested(); });
+    add(tr("Compare with an&other node"), u"znodeCompare"_s, {}, [this] { emit comparisonRequested(); });
 }
 
 void ZnodeActions::makeWatchMenu() {
@@ -113,11 +113,11 @@ void ZnodeActions::makeWatchMenu() {
     int number = 0;
     for (const auto kind : {DataWatch, ExistsWatch, ChildWatch, Persistent, PersistentRecursive}) {
         QAction* one = m_watchMenu.addAction(u"&%1  %2"_s.arg(++number).arg(watchTypeText(kind)), this,
-                                             [this, kind] { emit watchAsked(kind); });
+                                             [this, kind] { emit watchRequested(kind); });
         one->setToolTip(WindowClient::text(watchRequest("PATH", kind)));
     }
     m_watchMenu.addSeparator();
-    QAction* stop = m_watchMenu.addAction(tr("&Stop watching"), this, [this] { emit unwatchAsked(); });
+    QAction* stop = m_watchMenu.addAction(tr("&Stop watching"), this, [this] { emit unwatchRequested(); });
     stop->setToolTip(WindowClient::text(unwatchRequest("PATH")));
     m_all.append(m_watchMenu.menuAction());
 }
@@ -194,7 +194,7 @@ void ZnodeActions::send(const RequestDialog& dialog) {
         if (!why.isEmpty()) return m_dialogs.handleResponse(request, why, true, present);
     }
     if (request.verb == command::ClientVerb::Create && !request.sequential) emit awaited(request.path);
-    m_client.ask(request);
+    m_client.send(request);
 }
 
 QStringList ZnodeActions::highlighted() const {
@@ -265,11 +265,11 @@ void ZnodeActions::connectUsers(const AclDialog& dialog) {
         m_identities = identities();
         m_signedIn = windowClient(m_requests);
         addIdentity(m_identities, who);
-        m_client.ask(authRequest(who));
+        m_client.send(authRequest(who));
     });
-    connect(&dialog, &AclDialog::signOutAsked, this, [this] {
+    connect(&dialog, &AclDialog::signOutRequested, this, [this] {
         m_identities.clear();
-        m_client.ask(closeRequest({}));
+        m_client.send(closeRequest({}));
     });
 }
 
@@ -311,7 +311,7 @@ void ZnodeActions::writeDataFile() {
     const QString name = QString::fromStdString(path.substr(path.rfind('/') + 1));
     const QString file = FileDialog(m_window, tr("Save the data of %1").arg(QString::fromStdString(path)),
                                     tr("All files (*)"), name.isEmpty() ? u"data"_s : name)
-                             .ask();
+                             .getFileName();
     const tree::Znode* node = m_tree().find(path);
     if (file.isEmpty() || !node) return;
     const std::string_view bytes = *node->data;
@@ -321,7 +321,7 @@ void ZnodeActions::writeDataFile() {
 }
 
 void ZnodeActions::readDataFile() {
-    const QString file = FileDialog(m_window, tr("Load data from file"), tr("All files (*)")).ask();
+    const QString file = FileDialog(m_window, tr("Load data from file"), tr("All files (*)")).getFileName();
     if (file.isEmpty()) return;
     constexpr std::size_t MaxDataFileBytes =
         std::size_t{16} * 1024 * 1024;  // more than a znode can hold; the editor names the limit
@@ -357,11 +357,12 @@ void ZnodeActions::pasteSubtree() {
     importInto(target, std::move(subtree).value());
 }
 
-void ZnodeActions::askExport() {
+void ZnodeActions::promptExport() {
     const QString path = QString::fromStdString(m_path);
     const QString name = path == u"/"_s ? u"znodes"_s : path.section(u'/', -1);
     const QString file =
-        FileDialog(m_window, tr("Export %1").arg(path), tr("Exported znodes (*.json)"), name + u".json"_s).ask();
+        FileDialog(m_window, tr("Export %1").arg(path), tr("Exported znodes (*.json)"), name + u".json"_s)
+            .getFileName();
     if (!file.isEmpty()) exportTo(file);
 }
 
@@ -376,8 +377,9 @@ void ZnodeActions::exportTo(const QString& file) {
     emit said(tr("%n znode(s) exported to %1.", nullptr, content->second).arg(file));
 }
 
-void ZnodeActions::askImport() {
-    const QString file = FileDialog(m_window, tr("Import znodes"), tr("Exported znodes (*.json);;All files (*)")).ask();
+void ZnodeActions::promptImport() {
+    const QString file =
+        FileDialog(m_window, tr("Import znodes"), tr("Exported znodes (*.json);;All files (*)")).getFileName();
     if (!file.isEmpty()) importFrom(file);
 }
 

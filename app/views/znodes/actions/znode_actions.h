@@ -49,13 +49,13 @@ public:
     void importFrom(const QString& file);
 
 signals:
-    void saveAsked();
-    void watchAsked(tree::WatchKind kind);
-    void unwatchAsked();
-    void historyAsked();
-    void pathAsked();
-    void searchAsked();
-    void comparisonAsked();
+    void saveRequested();
+    void watchRequested(tree::WatchKind kind);
+    void unwatchRequested();
+    void historyRequested();
+    void goToPathRequested();
+    void searchRequested();
+    void comparisonRequested();
     /// A request that creates `path` is about to be sent; the znode should be selected as soon as it appears.
     void awaited(const std::string& path);
     /// The znode `from`, with all below it, now stands at `to`.
@@ -92,8 +92,8 @@ private:
     void copySubtree();
     void pasteSubtree();
     void importInto(const std::string& target, SubtreeFile subtree);
-    void askExport();
-    void askImport();
+    void promptExport();
+    void promptImport();
 
     QStringList identities() const;
 

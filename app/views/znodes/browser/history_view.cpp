@@ -62,8 +62,8 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientInfo& clients, Vie
         if (!chosen) return;
         const QModelIndex row = m_view->currentIndex();
         const QString zxid = row.siblingAtColumn(HistoryModel::ZxidColumn).data().toString();
-        emit comparisonAsked(tr("Version %1 (zxid %2)").arg(m_model->changeAt(row.row()).version).arg(zxid),
-                             std::string(**chosen));
+        emit comparisonRequested(tr("Version %1 (zxid %2)").arg(m_model->changeAt(row.row()).version).arg(zxid),
+                                 std::string(**chosen));
     });
     connect(m_take, &QPushButton::clicked, this, [this] {
         if (const tree::Data* chosen = chosenData()) emit dataTaken(std::string(**chosen));

@@ -30,7 +30,7 @@ signals:
     /// The user wants to look at data that was written before, and perhaps to write them again.
     void dataTaken(const std::string& bytes);
     /// The user wants to see data that was written before beside the present data. `title`: which data those are.
-    void comparisonAsked(const QString& title, const std::string& bytes);
+    void comparisonRequested(const QString& title, const std::string& bytes);
 
 private:
     void showState();

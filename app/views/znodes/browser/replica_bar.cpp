@@ -35,8 +35,8 @@ ReplicaBar::ReplicaBar(const TraceIndex& index, QWidget* parent)
     connect(m_replica, &QComboBox::activated, this, &ReplicaBar::chosen);
     connect(m_other, &QComboBox::activated, this, &ReplicaBar::chosen);
     m_other->hide();
-    connect(m_next, &QToolButton::clicked, this, &ReplicaBar::nextAsked);
-    connect(m_previous, &QToolButton::clicked, this, &ReplicaBar::previousAsked);
+    connect(m_next, &QToolButton::clicked, this, &ReplicaBar::nextRequested);
+    connect(m_previous, &QToolButton::clicked, this, &ReplicaBar::previousRequested);
     refresh();
     setDifferences(0, 0);
 }

@@ -35,8 +35,8 @@ public:
 
 signals:
     void chosen();
-    void nextAsked();
-    void previousAsked();
+    void nextRequested();
+    void previousRequested();
 
 private:
     QString replicaLabel(const NodeView& node) const;

@@ -86,7 +86,7 @@ TreePage::TreePage(QWidget* parent)
         if (parentRow.isValid()) m_view->setCurrentIndex(parentRow);
     });
     connect(this, &ZnodeBrowser::findBarClosed, this, &TreePage::closeFind);
-    connect(m_find, &FindBar::asked, this, &TreePage::applyFilter);
+    connect(m_find, &FindBar::queryChanged, this, &TreePage::applyFilter);
     connect(m_find, &FindBar::leftDown, this, &TreePage::focusFirstMatch);
     connect(m_model, &ZnodeTreeModel::pagesLoaded, this, [this] {
         if (m_keepsInSight) showCurrent();

@@ -67,11 +67,11 @@ QTreeView* WatchView::makeTable(const QString& name, const QString& description,
 }
 
 void WatchView::arm(tree::WatchKind kind) {
-    if (!m_path.empty() && m_readOnly.isEmpty()) m_client.ask(watchRequest(m_path, kind));
+    if (!m_path.empty() && m_readOnly.isEmpty()) m_client.send(watchRequest(m_path, kind));
 }
 
 void WatchView::disarm() {
-    if (!m_path.empty() && m_readOnly.isEmpty()) m_client.ask(unwatchRequest(m_path));
+    if (!m_path.empty() && m_readOnly.isEmpty()) m_client.send(unwatchRequest(m_path));
 }
 
 void WatchView::refresh(const std::string& path) {

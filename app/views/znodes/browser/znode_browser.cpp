@@ -46,9 +46,9 @@ ZnodeBrowser::ZnodeBrowser(ZnodeSource* source, QTreeView* view, QWidget* parent
     m_stack->addWidget(m_results);
     vbox(this, NoMargins, {m_find, {m_stack, 1}});
 
-    connect(m_find, &FindBar::asked, this, &ZnodeBrowser::onQueryChanged);
-    connect(m_find, &FindBar::startAsked, this, &ZnodeBrowser::startSearch);
-    connect(m_find, &FindBar::stopAsked, m_search, &ZnodeSearch::cancel);
+    connect(m_find, &FindBar::queryChanged, this, &ZnodeBrowser::onQueryChanged);
+    connect(m_find, &FindBar::startRequested, this, &ZnodeBrowser::startSearch);
+    connect(m_find, &FindBar::stopRequested, m_search, &ZnodeSearch::cancel);
     connect(m_find, &FindBar::leftDown, this, &ZnodeBrowser::focusResults);
     connect(m_find, &FindBar::closed, this, &ZnodeBrowser::findBarClosed);
     connect(m_search, &ZnodeSearch::progressed, this, &ZnodeBrowser::showSearchState);

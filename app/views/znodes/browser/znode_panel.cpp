@@ -209,8 +209,8 @@ void ZnodePanel::connectTree() {
         m_shown = {};
         refreshNow();
     });
-    connect(m_replicas, &ReplicaBar::nextAsked, this, [this] { m_tree->goToDifference(true); });
-    connect(m_replicas, &ReplicaBar::previousAsked, this, [this] { m_tree->goToDifference(false); });
+    connect(m_replicas, &ReplicaBar::nextRequested, this, [this] { m_tree->goToDifference(true); });
+    connect(m_replicas, &ReplicaBar::previousRequested, this, [this] { m_tree->goToDifference(false); });
     connect(&m_tree->source().comparison(), &TreeComparison::changed, this, &ZnodePanel::showDifferences);
     connect(m_tree, &TreePage::pathChanged, this, &ZnodePanel::showChosen);
     connect(m_tree, &TreePage::activated, this, &ZnodePanel::compareData);
@@ -224,21 +224,21 @@ void ZnodePanel::connectTree() {
 
 void ZnodePanel::connectDetails() {
     connect(m_details, &QTabWidget::currentChanged, this, &ZnodePanel::showDetails);
-    connect(m_actions, &ZnodeActions::saveAsked, m_editor, &ZnodeEditor::save);
+    connect(m_actions, &ZnodeActions::saveRequested, m_editor, &ZnodeEditor::save);
     const auto putBytes = [this](const std::string& bytes) {
         m_details->setCurrentIndex(DataTab);
         m_editor->offerBytes(bytes);
     };
     connect(m_actions, &ZnodeActions::dataRead, this, putBytes);
     connect(m_history, &HistoryView::dataTaken, this, putBytes);
-    connect(m_history, &HistoryView::comparisonAsked, this, [this](const QString& title, const std::string& bytes) {
+    connect(m_history, &HistoryView::comparisonRequested, this, [this](const QString& title, const std::string& bytes) {
         const tree::Znode* now = m_tree->source().find(m_tree->path());
         if (!now) return;
         compareValues(QString::fromStdString(m_tree->path()), {title, bytes},
                       {tr("Current: version %1").arg(now->version), std::string(*now->data)}, this);
     });
-    connect(m_actions, &ZnodeActions::watchAsked, m_watches, &WatchView::arm);
-    connect(m_actions, &ZnodeActions::unwatchAsked, m_watches, &WatchView::disarm);
+    connect(m_actions, &ZnodeActions::watchRequested, m_watches, &WatchView::arm);
+    connect(m_actions, &ZnodeActions::unwatchRequested, m_watches, &WatchView::disarm);
     connect(m_actions, &ZnodeActions::awaited, this, [this](const std::string& path) {
         m_awaited = path;
         m_input.begin();
@@ -250,13 +250,13 @@ void ZnodePanel::connectDetails() {
     connect(m_editor, &ZnodeEditor::stateChanged, this, [this] { m_actions->setSavable(m_editor->canSave()); });
     connect(m_editor, &ZnodeEditor::saveRequested, this,
             [this](const std::string& path, const std::string& bytes, std::int32_t version) {
-                m_client.ask(setRequest(path, bytes, version));
+                m_client.send(setRequest(path, bytes, version));
             });
     connect(m_editor, &ZnodeEditor::createRequested, this,
             [this](const std::string& path, const std::string& bytes, const std::string& acl) {
-                m_client.ask(createRequest(path, bytes, CreateMode::Persistent, 0, acl));
+                m_client.send(createRequest(path, bytes, CreateMode::Persistent, 0, acl));
             });
-    connect(m_stat, &StatView::sessionClicked, this, &ZnodePanel::sessionAsked);
+    connect(m_stat, &StatView::sessionClicked, this, &ZnodePanel::sessionRequested);
     connect(m_stat, &StatView::zxidClicked, this, [this](Zxid zxid, bool ofChild) {
         showHistory();
         m_history->select(zxid, ofChild);
@@ -269,14 +269,14 @@ void ZnodePanel::connectDetails() {
 
 /// The entries of the menu that lead into the panel, wherever the keyboard is.
 void ZnodePanel::connectWays() {
-    for (const auto way : {&ZnodeActions::historyAsked, &ZnodeActions::pathAsked, &ZnodeActions::searchAsked,
-                           &ZnodeActions::comparisonAsked}) {
+    for (const auto way : {&ZnodeActions::historyRequested, &ZnodeActions::goToPathRequested,
+                           &ZnodeActions::searchRequested, &ZnodeActions::comparisonRequested}) {
         connect(m_actions, way, this, [this] { isVisible() ? activateWindow() : emit wanted(); });
     }
-    connect(m_actions, &ZnodeActions::historyAsked, this, &ZnodePanel::showHistory);
-    connect(m_actions, &ZnodeActions::pathAsked, this, &ZnodePanel::typePath);
-    connect(m_actions, &ZnodeActions::searchAsked, m_tree, &TreePage::openSearch);
-    connect(m_actions, &ZnodeActions::comparisonAsked, m_replicas, &ReplicaBar::openComparison);
+    connect(m_actions, &ZnodeActions::historyRequested, this, &ZnodePanel::showHistory);
+    connect(m_actions, &ZnodeActions::goToPathRequested, this, &ZnodePanel::typePath);
+    connect(m_actions, &ZnodeActions::searchRequested, m_tree, &TreePage::openSearch);
+    connect(m_actions, &ZnodeActions::comparisonRequested, m_replicas, &ReplicaBar::openComparison);
 }
 
 QList<QAction*> ZnodePanel::znodeActions() const {
@@ -542,8 +542,8 @@ void ZnodePanel::onResponse(const RequestOutcome& response) {
                                         leader ? m_index.node(leader).tree.find(path) : nullptr);
     if (why.isEmpty()) return;
     if (path == m_awaited) m_awaited.clear();
-    if (inRun) return;                 // the run reports its own end
-    if (!m_client.hasAsked()) return;  // servers that were kept running tell the answers to earlier windows, too
+    if (inRun) return;                       // the run reports its own end
+    if (!m_client.hasSentRequest()) return;  // servers that were kept running tell the answers to earlier windows, too
     if (isSave) {
         const QString format = refused ? tr("%1 was not saved: %2.") : tr("%1 may not have been saved: %2.");
         return emit said(format.arg(QString::fromStdString(path), why));
@@ -555,7 +555,7 @@ void ZnodePanel::onResponse(const RequestOutcome& response) {
 /// Reports the watches of the window's own client that have fired: those in ClientIndex::fired() from index `before`
 /// on. Those of an earlier window are no news.
 void ZnodePanel::sayFired(std::size_t before) {
-    if (!m_client.hasAsked()) return;
+    if (!m_client.hasSentRequest()) return;
     const std::vector<WatchEvent>& fired = m_clients.sessions.fired();
     for (std::size_t i = before; i < fired.size(); ++i) {
         if (!isWindowClient(m_clients.requests.clientOf(fired[i].session))) continue;

@@ -57,7 +57,7 @@ public:
 
 signals:
     /// The user wants to see the session that owns a znode.
-    void sessionAsked(SessionId session);
+    void sessionRequested(SessionId session);
     /// An entry of the menu needs the panel on the screen, and it is not.
     void wanted();
     /// One sentence for the status line: the outcome of an action in this panel, or a watch of the window's client that

@@ -265,7 +265,7 @@ void DataPane::openFind() {
     if (!m_find) {
         m_find = new FindBar(this);
         static_cast<QBoxLayout*>(layout())->insertWidget(layout()->indexOf(m_stack), m_find);
-        connect(m_find, &FindBar::asked, this, [this] { findFrom(shownEdit().textCursor().selectionStart()); });
+        connect(m_find, &FindBar::queryChanged, this, [this] { findFrom(shownEdit().textCursor().selectionStart()); });
         connect(m_find, &FindBar::leftDown, this, [this] { findFrom(shownEdit().textCursor().selectionEnd()); });
         connect(m_find, &FindBar::closed, this, [this] { shownEdit().setFocus(); });
     }

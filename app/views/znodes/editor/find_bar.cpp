@@ -37,20 +37,20 @@ FindBar::FindBar(QWidget* parent)
     last->addSpacing(8);
     last->addWidget(m_state, 1);
     grid->addLayout(last, 2, 0, 1, 3);
-    connect(m_edit, &QLineEdit::textChanged, this, &FindBar::asked);
+    connect(m_edit, &QLineEdit::textChanged, this, &FindBar::queryChanged);
     connect(m_data, &QCheckBox::toggled, this, [this] {
         showWanted();
-        emit asked();
+        emit queryChanged();
     });
-    connect(this, &FindBar::asked, this, [this] { m_isChanged = true; });
+    connect(this, &FindBar::queryChanged, this, [this] { m_isChanged = true; });
     connect(m_start, &QToolButton::clicked, this, [this] {
         m_isChanged = false;
-        emit startAsked();
+        emit startRequested();
     });
     connect(m_stop, &QToolButton::clicked, this, [this] {
         if (!m_stop->property("stops").toBool()) return close();
         ignoreSecondClick();
-        emit stopAsked();
+        emit stopRequested();
     });
     setState({}, false);
     hide();
@@ -67,7 +67,7 @@ void FindBar::open(Mode mode, const QString& folder) {
     show();
     m_edit->selectAll();
     m_edit->setFocus(Qt::ShortcutFocusReason);
-    emit asked();
+    emit queryChanged();
 }
 
 void FindBar::setFolder(const QString& folder) {

@@ -32,10 +32,10 @@ public:
 
 signals:
     /// The text or the box for data changed, or the bar was opened.
-    void asked();
+    void queryChanged();
     /// Mode::Subtree: the button was pressed, or Enter after a change. The text has a word.
-    void startAsked();
-    void stopAsked();
+    void startRequested();
+    void stopRequested();
     /// Down or Enter was pressed: the keyboard focus goes to the matches.
     void leftDown();
     void closed();
@@ -55,7 +55,7 @@ private:
     QLabel* m_state;
     QToolButton* m_start;
     QToolButton* m_stop;
-    bool m_isChanged = false;  ///< the text, the box or the znode has changed since startAsked()
+    bool m_isChanged = false;  ///< the text, the box or the znode has changed since startRequested()
 };
 
 }  // namespace qs::app

@@ -430,8 +430,8 @@ void ZnodeEditor::offerBytes(const std::string& bytes) {
 void ZnodeEditor::confirmDiscard(const QString& consequence, const std::function<void()>& then) {
     askToDiscard(*this, tr("Discard your changes?"),
                  tr("Your changes to %1 have not been saved. %2").arg(QString::fromStdString(path()), consequence),
-                 [this, asked = path(), then] {
-                     if (asked == path()) then();
+                 [this, promptedPath = path(), then] {
+                     if (promptedPath == path()) then();
                  });
 }
 

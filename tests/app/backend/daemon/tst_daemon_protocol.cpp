@@ -33,7 +33,7 @@ const std::vector<daemon_protocol::Message>& examples() {
         daemon_protocol::Line{"仲裁"},
         daemon_protocol::Unseen{say<Phrase::BothProblems>("too much", say<Phrase::Paused>())},
         daemon_protocol::Over{"it ends"},
-        daemon_protocol::Ask{QStringLiteral("kill leader")},
+        daemon_protocol::Request{QStringLiteral("kill leader")},
         daemon_protocol::End{},
     };
     return all;

@@ -228,7 +228,7 @@ private slots:
     }
 
     /// A keeper that is about to end may accept a connection and close it. The next keeper gets the questions.
-    void whatWasAskedTooEarlyIsAskedAgain() {
+    void resendsRequestsToNextDaemon() {
         m_server.reset();
         QLocalServer leaving;
         QVERIFY(leaving.listen(daemonSocketPath(m_folder.path())));
@@ -256,14 +256,14 @@ private slots:
         QVERIFY(!answered.at(0).at(1).toBool());
     }
 
-    void itEndsWhenAsked() {
-        QSignalSpy asked(m_server.get(), &DaemonServer::endAsked);
+    void shutsDownOnRequest() {
+        QSignalSpy stopRequests(m_server.get(), &DaemonServer::shutdownRequested);
         Watcher watcher(m_options);
         QSignalSpy ended(&watcher.ensemble, &Backend::failed);
         happens(1);
         QTRY_COMPARE(watcher.records.size(), std::size_t{1});
         watcher.ensemble.end();
-        QTRY_COMPARE(asked.size(), 1);
+        QTRY_COMPARE(stopRequests.size(), 1);
         m_server.reset();
         QTRY_COMPARE(ended.size(), 1);
         QCOMPARE(english(ended.at(0).at(0)), QStringLiteral("the cluster was stopped on request"));
@@ -300,9 +300,9 @@ private slots:
         happens(1);
         watcher.ensemble.reportStatus();
         QTRY_COMPARE(status.size(), 1);
-        QSignalSpy asked(m_server.get(), &DaemonServer::endAsked);
+        QSignalSpy stopRequests(m_server.get(), &DaemonServer::shutdownRequested);
         late.ensemble.end();
-        QTRY_COMPARE(asked.size(), 1);
+        QTRY_COMPARE(stopRequests.size(), 1);
         QCOMPARE(watcher.records.size(), std::size_t{1});
     }
     /// The last records, which explain the end of an ensemble, reach a window before the message about the end.

@@ -95,11 +95,11 @@ private slots:
             response = said;
             problem = why;
         };
-        askWord(at, loadTls(files, {}).tls, "srvr", MaxListingBytes, this, take);
+        sendFourLetterWord(at, loadTls(files, {}).tls, "srvr", MaxListingBytes, this, take);
         QTRY_VERIFY_WITH_TIMEOUT(!problem.isEmpty(), WaitTimeoutMs);
         QVERIFY2(problem.contains(u"host name"_s), qPrintable(problem));
         files.checksNames = false;
-        askWord(at, loadTls(files, {}).tls, "srvr", MaxListingBytes, this, take);
+        sendFourLetterWord(at, loadTls(files, {}).tls, "srvr", MaxListingBytes, this, take);
         QTRY_COMPARE_WITH_TIMEOUT(response, QByteArray("received srvr"), WaitTimeoutMs);
     }
 

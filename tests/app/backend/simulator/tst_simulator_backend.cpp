@@ -598,7 +598,7 @@ private slots:
             "s");
         options.page = 1;
         Consumer consumer(options);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPosition{1, Stage::Asked}), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPosition{1, Stage::Question}), WaitTimeoutMs);
         consumer.catchUp();
         const VirtualTime asked = consumer.upTo();
         QTest::qWait(50);

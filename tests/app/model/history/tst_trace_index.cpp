@@ -260,7 +260,7 @@ private slots:
         QCOMPARE(behind.taken.join(u','), QStringLiteral("cut minority<->majority,kill leader,kill leader"));
     }
 
-    void eventListHidesChatterUntilAsked() {
+    void eventListHidesRoutineEventsByDefault() {
         RecordStore records;
         EventLogModel model(records);
         QAbstractItemModelTester tester(&model);

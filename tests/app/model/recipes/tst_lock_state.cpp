@@ -69,7 +69,7 @@ struct Bench {
         ensemble.record(test::SmallEnsemble::Leader,
                         trace::ClientDisconnected{connection, session, ensemble.said(say<Phrase::ClientClosed>())});
     }
-    void ask(SessionId session, std::int32_t opcode, const std::string& path) {
+    void sendRequest(SessionId session, std::int32_t opcode, const std::string& path) {
         const ConnectionId connection{static_cast<std::uint32_t>(session.value)};
         ensemble.record(test::SmallEnsemble::Leader,
                         trace::ClientCall{connection, session, 1, opcode, ensemble.text(path)});
@@ -267,11 +267,11 @@ private slots:
         const SessionId next = b.joinAsProgram("b", 1);
         b.ensemble.pass(1000);
         b.expire(first);
-        b.ask(next, 2, "/lock/another");
+        b.sendRequest(next, 2, "/lock/another");
         b.ensemble.pass(4000);
         const QString open = u"may still be working. Meanwhile, b acquired the lock."_s;
         QVERIFY2(b.story().endsWith(open), qPrintable(b.story()));
-        if (sign == u"delete") b.ask(first, 2, "/lock/x__lock__0000000000");
+        if (sign == u"delete") b.sendRequest(first, 2, "/lock/x__lock__0000000000");
         if (sign == u"notified") b.refuse();
         if (sign == u"queue") b.joinAsProgram("a", 2);
         b.ensemble.pass(60'000);

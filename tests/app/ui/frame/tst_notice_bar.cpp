@@ -33,7 +33,7 @@ private slots:
         QCOMPARE(bar.sizeHint(), hint);
         QCOMPARE(bar.minimumSizeHint(), minHint);
         QVERIFY(close->isVisible() && bar.plate().contains(close->geometry()));
-        const QSignalSpy closed(&bar, &NoticeBar::closeAsked);
+        const QSignalSpy closed(&bar, &NoticeBar::closeRequested);
         QTest::mouseClick(close, Qt::LeftButton);
         QCOMPARE(closed.size(), 1);
     }

@@ -159,7 +159,7 @@ private slots:
 
     void what_is_armed_has_a_row_of_its_own() {
         Bench b;
-        const QSignalSpy disarmed(&b.panel, &FaultPanel::disarmAsked);
+        const QSignalSpy disarmed(&b.panel, &FaultPanel::disarmRequested);
         b.panel.setTrap(u"The leader will crash on its next ACK."_s);
         auto* row = b.panel.findChild<QWidget*>(u"trap"_s);
         QVERIFY(row->isVisible() && !b.none->isVisible());

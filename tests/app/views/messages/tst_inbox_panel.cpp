@@ -219,9 +219,9 @@ private slots:
         QCOMPARE(b.simulator.now().us, then.us);
     }
 
-    void by_hand_is_asked_for_and_shown() {
+    void requestsAndShowsManualDelivery() {
         Bench b;
-        QSignalSpy asked(&b.live, &LiveStatus::byHandAsked);
+        QSignalSpy asked(&b.live, &LiveStatus::manualDeliveryRequested);
         b.click(b.byHand);
         QCOMPARE(asked.size(), 1);
         QVERIFY(asked.first().first().toBool());

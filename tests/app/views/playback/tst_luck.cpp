@@ -117,7 +117,7 @@ private slots:
         Stage s;
         s.luck.killLeaderAtNextAck();
         QVERIFY(!s.live.trap().isEmpty());
-        emit s.live.disarmAsked();
+        emit s.live.disarmRequested();
         QVERIFY(s.live.trap().isEmpty() && !s.luck.pending());
         QVERIFY(!s.goal);
         s.bench.executeCommand("client ada at all");
@@ -125,7 +125,7 @@ private slots:
         s.pass(2000);
         QVERIFY(s.leader());
         s.luck.withholdBestVote();
-        emit s.live.disarmAsked();
+        emit s.live.disarmRequested();
         QVERIFY(s.bench.index.live().holds().empty());
     }
 

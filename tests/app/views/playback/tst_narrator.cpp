@@ -203,7 +203,7 @@ private slots:
         Bench b;
         QVERIFY(b.captionText().contains(u"restarted"_s));
         QVERIFY(!b.narrator->present()->isEnabled());
-        QSignalSpy next(&b.live, &LiveStatus::nextSentenceAsked);
+        QSignalSpy next(&b.live, &LiveStatus::nextCaptionRequested);
         b.narrator->forward()->trigger();  // in the present, the run goes on to the next sentence
         QCOMPARE(next.size(), 1);
         b.live.setCapabilities({});

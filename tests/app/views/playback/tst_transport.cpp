@@ -93,7 +93,7 @@ private slots:
 
     void a_step_pauses_first() {
         Bench b;
-        const QSignalSpy messages(&b.time, &Transport::stepMessageAsked);
+        const QSignalSpy messages(&b.time, &Transport::stepMessageRequested);
         b.click(b.step);
         QVERIFY(b.time.pace().paused);
         QCOMPARE(messages.size(), 0);
@@ -109,7 +109,7 @@ private slots:
         LiveStatus live;
         QWidget window;
         Transport time(bench.index, bench.view, live, window);
-        QObject::connect(&time, &Transport::stepByHandAsked, [&](const command::Command& it) { bench.submit(it); });
+        QObject::connect(&time, &Transport::manualStepRequested, [&](const command::Command& it) { bench.submit(it); });
         time.setByHand(true);
         const QSignalSpy said(&live, &LiveStatus::noticed);
         time.step();
@@ -205,14 +205,14 @@ private slots:
         QWidget window;
         Transport time(bench.index, bench.view, live, window);
         time.setPaused(true);
-        emit live.nextSentenceAsked();
+        emit live.nextCaptionRequested();
         QVERIFY(!time.pace().paused && time.pace().stopsAtSentences);
         bench.executeCommand("kill 1");
         QVERIFY(time.pace().paused && !time.pace().stopsAtSentences);
         time.setPaused(false);
         bench.executeCommand("freeze 2");
         QVERIFY(!time.pace().paused);  // it was one sentence, not each
-        emit live.nextSentenceAsked();
+        emit live.nextCaptionRequested();
         time.setPaused(true);
         QVERIFY(!time.pace().stopsAtSentences);
     }
@@ -242,7 +242,7 @@ private slots:
         b.state.setCursor(past);
         b.click(b.step);
         QVERIFY(b.time.pace().paused && b.index.isLive());
-        QSignalSpy steps(&b.time, &Transport::stepEventAsked);
+        QSignalSpy steps(&b.time, &Transport::stepEventRequested);
         b.state.setCursor(past);
         b.window.findChild<QAction*>(u"transportStepEvent"_s)->trigger();
         QVERIFY2(b.index.isLive() && steps.isEmpty(), "a step while viewing history must only go live");
@@ -412,7 +412,7 @@ private slots:
         QVERIFY(b.time.pace().paused);
     }
 
-    void any_goal_can_be_asked_for() {
+    void dialogAcceptsCustomGoal() {
         Bench b;
         QTimer::singleShot(0, [&] {
             auto* dialog = b.window.findChild<RunUntilDialog*>();
@@ -442,7 +442,7 @@ private slots:
 
     void a_recording_begins_and_is_saved() {
         Bench b;
-        QSignalSpy asked(&b.time, &Transport::recordingAsked);
+        QSignalSpy asked(&b.time, &Transport::recordingRequested);
         b.time.recordAction()->trigger();
         QVERIFY(b.live.isRecording());
         b.time.recordAction()->trigger();

@@ -99,7 +99,7 @@ private slots:
     void the_dialog_offers_the_node_of_the_button() {
         RunBench b;
         const auto offered = [&b] {
-            b.writer.ask();
+            b.writer.showWriteDialog();
             auto* dialog = b.window.findChild<QDialog*>(u"write"_s);
             const QString out = dialog->findChild<QComboBox*>()->currentText();
             delete dialog;
@@ -185,7 +185,7 @@ private slots:
     }
 
     /// A client that was frozen for longer than its timeout learns that, and carries out what it is asked to.
-    void a_client_that_lost_its_session_can_be_asked_at_once() {
+    void expiredClientAcceptsRequestImmediately() {
         RunBench b;
         b.writer.putClientAt(NodeId{2});
         b.pass(500);

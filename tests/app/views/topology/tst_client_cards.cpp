@@ -20,7 +20,7 @@ PlacedClient client(const std::string& name, VirtualTime respondedAt = Now) {
     last.request.verb = command::ClientVerb::Set;
     last.request.path = "/hello";
     last.request.data = "c";
-    last.askedAt = VirtualTime::ofMs(1000);
+    last.requestedAt = VirtualTime::ofMs(1000);
     last.at = respondedAt;
     PlacedClient out{NodeId{4}, name, ConnectionId{2}};
     out.last = last;

@@ -197,7 +197,7 @@ private slots:
 
     void theMenuLeadsToTheLog() {
         Fixture f;
-        QSignalSpy asked(&f.state, &ViewState::panelAsked);
+        QSignalSpy asked(&f.state, &ViewState::panelRequested);
         QContextMenuEvent event(QContextMenuEvent::Mouse, f.centre(2), f.canvas.mapToGlobal(f.centre(2)));
         QCoreApplication::sendEvent(&f.canvas, &event);
         auto* menu = f.canvas.findChild<QMenu*>();

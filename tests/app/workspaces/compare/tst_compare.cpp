@@ -772,21 +772,21 @@ private slots:
 
     void availabilitySpansDescribeFailingNodes() {
         compare::History history;
-        const auto ask = [&history](int ms, int node, bool isWrite, bool isDone) {
+        const auto addOperation = [&history](int ms, int node, bool isWrite, bool isDone) {
             compare::Operation op;
             op.node = NodeId{static_cast<std::uint16_t>(node)};
             op.isWrite = isWrite;
-            op.asked = VirtualTime::ofMs(ms);
+            op.invokedAt = VirtualTime::ofMs(ms);
             if (isDone) {
                 op.outcome = compare::Outcome::Ok;
-                op.ended = op.asked + VirtualTime::ofMs(10);
+                op.ended = op.invokedAt + VirtualTime::ofMs(10);
             }
             history.push_back(op);
         };
         for (const int ms : {0, 500, 1000, 1500, 2000}) {
             for (const int node : {1, 2}) {
-                ask(ms, node, false, node == 1 || ms < 1500);
-                ask(ms, node, true, node == 1 || ms < 1000);
+                addOperation(ms, node, false, node == 1 || ms < 1500);
+                addOperation(ms, node, true, node == 1 || ms < 1000);
             }
         }
         const VirtualTime second = VirtualTime::ofMs(1000);

@@ -44,7 +44,7 @@ struct Bench : RunFixture {
     }
     void after(int millis) {
         pass(millis);
-        emit live.refreshAsked();
+        emit live.refreshRequested();
     }
     /// The last request as text: client, request, answer.
     QString last() const { return rowAt(requests->model()->rowCount() - 1); }
@@ -84,18 +84,18 @@ private slots:
         b.executeCommand("client billing at 1");
         b.after(1000);
         QCOMPARE(b.last(), u"billing | connect node 1 | new session"_s);
-        const auto ask = [&b](const std::string& what) {
+        const auto send = [&b](const std::string& what) {
             b.executeCommand("client billing: " + what);
             b.after(1000);
             return b.last();
         };
-        QCOMPARE(ask("create /a x"), u"billing | create /a | created"_s);
-        QCOMPARE(ask("create -e -s /a/l- x"), u"billing | create /a/l- | l-0000000000"_s);
-        QCOMPARE(ask("set /a y"), u"billing | set /a | version 1"_s);
-        QCOMPARE(ask("get -w /a"), u"billing | get /a | version 1"_s);
-        QCOMPARE(ask("ls /a"), u"billing | ls /a | 1 child(ren)"_s);
-        QCOMPARE(ask("delete /b"), u"billing | delete /b | no such znode"_s);
-        QCOMPARE(ask("multi create /m; delete /b"), u"billing | multi | no such znode"_s);
+        QCOMPARE(send("create /a x"), u"billing | create /a | created"_s);
+        QCOMPARE(send("create -e -s /a/l- x"), u"billing | create /a/l- | l-0000000000"_s);
+        QCOMPARE(send("set /a y"), u"billing | set /a | version 1"_s);
+        QCOMPARE(send("get -w /a"), u"billing | get /a | version 1"_s);
+        QCOMPARE(send("ls /a"), u"billing | ls /a | 1 child(ren)"_s);
+        QCOMPARE(send("delete /b"), u"billing | delete /b | no such znode"_s);
+        QCOMPARE(send("multi create /m; delete /b"), u"billing | multi | no such znode"_s);
         b.executeCommand("client you at 1");
         b.executeCommand("client you: set /a z");
         b.after(1000);
@@ -318,7 +318,7 @@ private slots:
                                           trace::Event{trace::ClientCall{connection, session, 1, 4, {}}}})
             batch.records.push_back({++seq, batch.upTo, 0, NodeId{1}, event});
         b.run.append(batch);
-        emit b.live.refreshAsked();
+        emit b.live.refreshRequested();
         b.run.state.selectClient("billing");
         QVERIFY(b.button("faultDelay").isEnabled());
         b.run.state.selectClient("client 1");
@@ -394,7 +394,7 @@ private slots:
             batch.records.push_back({++seq, batch.upTo, 0, session.node, trace::Event{response}});
         }
         b.run.append(batch);
-        emit b.live.refreshAsked();
+        emit b.live.refreshRequested();
         auto* model = static_cast<RequestModel*>(b.requests->model());
         QVERIFY(model->rowCount() > Many);
         static_assert(sizeof(Call) <= 20);

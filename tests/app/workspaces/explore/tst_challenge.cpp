@@ -49,7 +49,7 @@ struct Table : CommandSink {
     }
     void observe() {
         run.append(lab.takeBatch());
-        emit live.refreshAsked();
+        emit live.refreshRequested();
     }
     /// "PREPARE P1->A1" delivers that message; all else is a command.
     void play(std::initializer_list<const char*> texts) {
@@ -99,7 +99,7 @@ private slots:
         table.play({"propose P2 coffee", "PREPARE P2->A2", "PREPARE P2->A3", "PROMISE A3->P2", "PROMISE A2->P2"});
         QCOMPARE(table.text(u"challengeState"_s),
                  u"This attempt can no longer succeed. A2 reported tea to P2, so P2 proposes tea."_s);
-        QSignalSpy asked(&table.live, &LiveStatus::challengeAsked);
+        QSignalSpy asked(&table.live, &LiveStatus::challengeRequested);
         table.button(u"challengeAgain"_s).click();
         const auto next = asked.takeFirst().first().value<Challenge>();
         QCOMPARE(next.number, 2);
@@ -173,7 +173,7 @@ private slots:
 
     void aMoveCanBeTakenBackOnceThereIsOne() {
         Table table(breaking());
-        QSignalSpy asked(&table.live, &LiveStatus::moveBackAsked);
+        QSignalSpy asked(&table.live, &LiveStatus::undoMoveRequested);
         QVERIFY(!table.button(u"challengeBack"_s).isEnabled());
         table.play(TeaIsChosen);
         QVERIFY(table.button(u"challengeBack"_s).isEnabled());

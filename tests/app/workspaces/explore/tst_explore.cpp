@@ -157,7 +157,7 @@ private slots:
         Bench b(5);
         ExploreRow row(b.context, b.writer);
         const auto status = [&row, &b] {
-            emit b.live.refreshAsked();
+            emit b.live.refreshRequested();
             QString out;
             for (const QLabel* label : row.findChildren<QLabel*>())
                 out += label->text();

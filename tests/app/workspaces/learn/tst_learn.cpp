@@ -31,12 +31,12 @@ LessonPage page(const char* question, const char* task) {
 struct Fixture {
     LessonState state{Lesson{u"/somewhere/two.scenario"_s, {"Two"}, {page("first", "crash it"), page("second", "")}}};
     LessonColumn column{state};
-    QSignalSpy wentOn{&state, &LessonState::goOnAsked};
+    QSignalSpy wentOn{&state, &LessonState::continueRequested};
 
     Fixture() {
         column.resize(column.width(), 700);
         column.show();
-        state.setPosition({1, Stage::Asked});
+        state.setPosition({1, Stage::Question});
     }
     QAbstractButton& button(const char* name) const { return *column.findChild<QAbstractButton*>(QLatin1String(name)); }
     QString text(const char* name) const { return column.findChild<QLabel*>(QLatin1String(name))->text(); }
@@ -64,7 +64,7 @@ private slots:
         QVERIFY(d.button("lessonDoIt").isVisible());
         QCOMPARE(d.button("lessonDoIt").toolTip(), u"kill 3"_s);
         QVERIFY(!d.button("lessonNext").isEnabled());
-        QSignalSpy asked(&d.state, &LessonState::taskAsked);
+        QSignalSpy asked(&d.state, &LessonState::taskRequested);
         d.click("lessonDoIt");
         QCOMPARE(asked.count(), 1);
         d.state.setPosition({1, Stage::Playing});
@@ -89,7 +89,7 @@ private slots:
         QVERIFY(!d.button("lessonBack").hasFocus());
         d.state.setPosition({1, Stage::Task, {"kill 3"}});
         QVERIFY(d.button("lessonDoIt").hasFocus());
-        QSignalSpy asked(&d.state, &LessonState::taskAsked);
+        QSignalSpy asked(&d.state, &LessonState::taskRequested);
         QTest::keyClick(&d.column, Qt::Key_PageDown);
         QCOMPARE(asked.count(), 1);
         d.state.setPosition({1, Stage::Explained});
@@ -101,7 +101,7 @@ private slots:
 
     void a_page_without_a_task_waits_for_next() {
         Fixture d;
-        d.state.setPosition({2, Stage::Asked});
+        d.state.setPosition({2, Stage::Question});
         QVERIFY(!d.button("lessonNext").isEnabled());
         d.click("lessonChoice1");
         QCOMPARE(d.wentOn.count(), 0);
@@ -152,7 +152,7 @@ private slots:
 
     void back_leads_to_the_begin_of_a_step() {
         Fixture d;
-        QSignalSpy back(&d.column, &LessonColumn::backAsked);
+        QSignalSpy back(&d.column, &LessonColumn::backRequested);
         QVERIFY(!d.button("lessonBack").isEnabled());
         d.click("lessonChoice1");
         d.click("lessonBack");
@@ -161,7 +161,7 @@ private slots:
         QVERIFY(task->isVisible());
         d.state.setPosition({1, Stage::Failed});
         QVERIFY(!task->isVisible());  // it can be done once the step is played again
-        d.state.setPosition({2, Stage::Asked});
+        d.state.setPosition({2, Stage::Question});
         d.click("lessonBack");
         QCOMPARE(back.takeFirst().first().toInt(), 1);
         d.state.setPosition({2, Stage::Failed});

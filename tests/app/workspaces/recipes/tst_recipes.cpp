@@ -40,7 +40,7 @@ struct Bench : RunFixture {
     /// The cards and arrows, after that much virtual time.
     const RecipeScene& after(int millis) {
         pass(millis);
-        emit live.refreshAsked();
+        emit live.refreshRequested();
         return page.findChild<RecipeCanvas*>()->scene();
     }
     void press(const QByteArray& name) {
@@ -112,7 +112,7 @@ private slots:
     }
 
     /// A look at the recipes writes nothing into a run that the user works with.
-    void a_run_that_is_in_use_is_asked_for() {
+    void asksBeforeStartingRecipeInModifiedRun() {
         Bench b;
         b.executeCommand("client eve at 1");
         b.executeCommand("client eve: create /a");

@@ -129,7 +129,7 @@ private slots:
         const auto restore =
             qScopeGuard([usual = QApplication::doubleClickInterval()] { QApplication::setDoubleClickInterval(usual); });
         QApplication::setDoubleClickInterval(3000);  // a slow machine clicks in time
-        askWhereToLook(m_window);
+        showConnectDialog(m_window);
         auto* dialog = m_window->findChild<ConnectDialog*>();
         dialog->fill(Connection{u"127.0.0.1:%1"_s.arg(m_endpoints[0].port)});
         dialog->accept();
@@ -220,10 +220,10 @@ private slots:
         QTest::keyClicks(inSearch<QLineEdit>("znodeFind"), u"7"_s);
         if (isAsked) QTest::keyClick(inSearch<QLineEdit>("znodeFind"), Qt::Key_Return);
         QCOMPARE(isSearching(), isAsked);
-        if (isAsked) QTRY_VERIFY_WITH_TIMEOUT(server.childrenAsked > 0, WaitTimeoutMs);
+        if (isAsked) QTRY_VERIFY_WITH_TIMEOUT(server.childRequests > 0, WaitTimeoutMs);
         delete std::exchange(m_window, nullptr);
         QTRY_COMPARE_WITH_TIMEOUT(server.closedSessions.load(), 1, WaitTimeoutMs);
-        QCOMPARE(server.childrenAsked.load(), isAsked ? SubtreeWalk::MaxInFlight : 0);
+        QCOMPARE(server.childRequests.load(), isAsked ? SubtreeWalk::MaxInFlight : 0);
     }
 
     void aStoppedSearchAsksNoMoreAndKeepsItsHits() {
@@ -237,7 +237,7 @@ private slots:
         QCOMPARE(inSearch<QLabel>("znodeFindState")->text(), u"Stopped: 100 found, 101 searched."_s);
         delete std::exchange(m_window, nullptr);
         QTRY_COMPARE_WITH_TIMEOUT(server.closedSessions.load(), 1, WaitTimeoutMs);
-        QVERIFY(server.childrenAsked < 100 + SubtreeWalk::MaxInFlight);
+        QVERIFY(server.childRequests < 100 + SubtreeWalk::MaxInFlight);
     }
 
     void anOversizedFourLetterResponseIsDiscarded() {
@@ -246,10 +246,10 @@ private slots:
         connect(&server, &QTcpServer::newConnection, this,
                 [&server] { server.nextPendingConnection()->write(QByteArray(16 * MaxStatusBytes, '\n')); });
         std::optional<QString> result;
-        askWord({u"127.0.0.1"_s, server.serverPort()}, {}, "srvr", MaxStatusBytes, &server,
-                [&result](const QByteArray& response, const QString& problem) {
-                    result = QString::fromLatin1(response) + problem;
-                });
+        sendFourLetterWord({u"127.0.0.1"_s, server.serverPort()}, {}, "srvr", MaxStatusBytes, &server,
+                           [&result](const QByteArray& response, const QString& problem) {
+                               result = QString::fromLatin1(response) + problem;
+                           });
         QTRY_VERIFY_WITH_TIMEOUT(result, WaitTimeoutMs);
         QCOMPARE(*result, u"the response exceeds the limit of 64 KiB"_s);
     }
@@ -276,7 +276,7 @@ private slots:
         // The server fires after every listing, although only the first one sets a watch.
         for (int round = 1; round <= 4; ++round) {
             list.watch = round == 1;
-            remote.ask(list, this, [&responses](const client::Response&) { ++responses; });
+            remote.sendRequest(list, this, [&responses](const client::Response&) { ++responses; });
             QTRY_COMPARE_WITH_TIMEOUT(responses, round, WaitTimeoutMs);
             server.setNames({"a"});
         }
@@ -371,13 +371,13 @@ private slots:
         auto* name = window.findChild<QLineEdit*>(u"newZnodeName"_s);
         name->setText(u"new"_s);
         QTest::keyClick(name, Qt::Key_Return);
-        QString asked;
+        QString prompt;
         QTimer::singleShot(0, &window, [&] {
-            asked = window.findChild<QMessageBox*>()->text();
+            prompt = window.findChild<QMessageBox*>()->text();
             window.findChild<QMessageBox*>()->close();
         });
         QVERIFY(!window.close());  // the new znode still waits
-        QVERIFY(asked.contains(u"/new"_s));
+        QVERIFY(prompt.contains(u"/new"_s));
         const QModelIndex top = tree.index(0, 1);
         QTRY_VERIFY_WITH_TIMEOUT(top.data().toString().contains(u"no server"_s), WaitTimeoutMs);
         BackendHandle late(std::make_unique<SimulatorBackend>(options));

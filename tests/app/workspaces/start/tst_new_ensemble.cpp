@@ -243,7 +243,7 @@ private slots:
         QVERIFY(!warning->isVisible());
         m_dialog->setUnsaved(true);
         QVERIFY(warning->isVisible());
-        QSignalSpy asked(m_dialog.get(), &NewEnsembleDialog::saveAsked);
+        QSignalSpy asked(m_dialog.get(), &NewEnsembleDialog::saveRequested);
         QTest::mouseClick(field<QPushButton>(u"newSaveRun"_s), Qt::LeftButton);
         QCOMPARE(asked.count(), 1);
     }

@@ -129,16 +129,17 @@ private slots:
     }
 
     void eachButtonAsksForItsThing() {
-        QStringList asked;
-        const auto note = [&](const QString& what) { return [&asked, what] { asked << what; }; };
-        connect(m_page.get(), &StartPage::ensembleAsked, this, [&](int voters) { asked << QString::number(voters); });
-        connect(m_page.get(), &StartPage::paxosAsked, this, note(u"paxos"_s));
-        connect(m_page.get(), &StartPage::otherEnsembleAsked, this, note(u"ensemble"_s));
-        connect(m_page.get(), &StartPage::comparisonAsked, this, note(u"compare"_s));
-        connect(m_page.get(), &StartPage::serversAsked, this, note(u"servers"_s));
-        connect(m_page.get(), &StartPage::otherServersAsked, this, note(u"other servers"_s));
-        connect(m_page.get(), &StartPage::openAsked, this, note(u"open"_s));
-        connect(m_page.get(), &StartPage::fileChosen, this, [&](const QString& path) { asked << path; });
+        QStringList requests;
+        const auto note = [&](const QString& what) { return [&requests, what] { requests << what; }; };
+        connect(m_page.get(), &StartPage::ensembleRequested, this,
+                [&](int voters) { requests << QString::number(voters); });
+        connect(m_page.get(), &StartPage::paxosRequested, this, note(u"paxos"_s));
+        connect(m_page.get(), &StartPage::customEnsembleRequested, this, note(u"ensemble"_s));
+        connect(m_page.get(), &StartPage::comparisonRequested, this, note(u"compare"_s));
+        connect(m_page.get(), &StartPage::localClusterRequested, this, note(u"servers"_s));
+        connect(m_page.get(), &StartPage::customClusterRequested, this, note(u"other servers"_s));
+        connect(m_page.get(), &StartPage::openRequested, this, note(u"open"_s));
+        connect(m_page.get(), &StartPage::fileChosen, this, [&](const QString& path) { requests << path; });
         // From the list on, Tab reaches every button, and Enter presses it.
         QTest::keyClick(m_list, Qt::Key_Tab);
         for (auto* button = focusedButton(); button; button = focusedButton()) {
@@ -146,8 +147,9 @@ private slots:
             QTest::keyClick(button, Qt::Key_Return);
             QTest::keyClick(button, Qt::Key_Tab);
         }
-        QCOMPARE(asked, QStringList({u"3"_s, u"5"_s, u"paxos"_s, u"ensemble"_s, u"compare"_s, u"servers"_s,
-                                     u"other servers"_s, u"open"_s, u"/r/friday"_s, u"/r/billing"_s, u"/r/three"_s}));
+        QCOMPARE(requests,
+                 QStringList({u"3"_s, u"5"_s, u"paxos"_s, u"ensemble"_s, u"compare"_s, u"servers"_s, u"other servers"_s,
+                              u"open"_s, u"/r/friday"_s, u"/r/billing"_s, u"/r/three"_s}));
     }
 
     void theProgressInALessonStandsAtItsQuestion() {

@@ -17,7 +17,7 @@ struct Bench {
     std::uint64_t completed = 0;
 
     Bench() { publisher.step(client::SessionEstablished{SessionId{1}, false, {}}, actions); }
-    client::Request last() const { return std::get<Ask>(actions.back()).request; }
+    client::Request last() const { return std::get<SendRequest>(actions.back()).request; }
     void respond(const std::string& data = {}, std::int32_t version = 0) {
         client::Response out;
         out.request = ++completed;
@@ -46,9 +46,9 @@ private slots:
         b.publisher.publish("v1", b.actions);
         b.lose();
         b.respond();  // to the sync
-        const std::size_t asked = b.actions.size();
+        const std::size_t sent = b.actions.size();
         b.respond("v1", 2);
-        QCOMPARE(b.actions.size(), asked);
+        QCOMPARE(b.actions.size(), sent);
     }
 
     /// The client counts the version from a leader that has been deposed, and then sees its own earlier value there.

@@ -48,7 +48,7 @@ public:
     }
 
     /// A client of this server asks; the answer comes with the next sync().
-    void ask(NodeId node, const codec::Request& request) {
+    void sendRequest(NodeId node, const codec::Request& request) {
         step(node, ClientReceived{Client, codec::encodeRequest(++m_servers[node].xid, request)});
     }
 
@@ -194,7 +194,7 @@ class TestStore : public QObject {
 private slots:
     void aWriteReachesAll() {
         Ensemble ensemble{Config{}};
-        ensemble.ask(NodeId{2}, create("/a", "x"));
+        ensemble.sendRequest(NodeId{2}, create("/a", "x"));
         QCOMPARE(dataAt(ensemble, 2, "/a"), std::string("none"));  // not on disk yet
         ensemble.sync(NodeId{2});
         QCOMPARE(dataAt(ensemble, 2, "/a"), std::string("x"));
@@ -208,7 +208,7 @@ private slots:
         Config config;
         config.rules = {2, 2};
         Ensemble ensemble(config);
-        ensemble.ask(NodeId{2}, create("/a", "x"));
+        ensemble.sendRequest(NodeId{2}, create("/a", "x"));
         ensemble.sync(NodeId{2});
         QCOMPARE(dataAt(ensemble, 2, "/a"), std::string("x"));
         QVERIFY(!ensemble.acknowledged("/a").node);
@@ -294,7 +294,7 @@ private slots:
                 const std::uint64_t what = rng.below(20);
                 if (what == 0) ensemble.start(node);
                 if (what == 1) ensemble.pass(VirtualTime::ofMs(rng.between(1, 400)));
-                if (what >= 2 && what < 6) ensemble.ask(node, anyRequest(rng, i));
+                if (what >= 2 && what < 6) ensemble.sendRequest(node, anyRequest(rng, i));
                 if (what >= 6 && what < 10) ensemble.sync(node);
                 if (what >= 10 && flights > 0) {
                     const auto which = static_cast<std::size_t>(rng.below(flights));

@@ -86,11 +86,11 @@ public:
         feed(m_at.at(id), ClientReceived{id, bytes});
         run();
     }
-    void ask(ConnectionId id, std::int32_t xid, const codec::Request& request) {
+    void sendRequest(ConnectionId id, std::int32_t xid, const codec::Request& request) {
         send(id, codec::encodeRequest(xid, request));
     }
     void create(ConnectionId id, std::int32_t xid, const std::string& path) {
-        ask(id, xid, tree::CreateRequest{path, tree::Data("x"), *tree::openAcl()});
+        sendRequest(id, xid, tree::CreateRequest{path, tree::Data("x"), *tree::openAcl()});
     }
     /// Closes the connection from the client's side.
     void leave(ConnectionId id) {

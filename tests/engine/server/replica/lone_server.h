@@ -90,7 +90,7 @@ public:
         send(id, codec::encodeConnectRequest(request));
         return id;
     }
-    void ask(ConnectionId id, std::int32_t xid, const codec::Request& request) {
+    void sendRequest(ConnectionId id, std::int32_t xid, const codec::Request& request) {
         send(id, codec::encodeRequest(xid, request));
     }
 
@@ -134,7 +134,7 @@ private:
                         ++m_sends;
                     },
                     [&](const ClientClose& e) { m_closed.insert(e.connection); },
-                    [&](const AskSurroundings& e) { m_sent[e.connection] += m_replica.describe(e.word, around); },
+                    [&](const EnvironmentRequest& e) { m_sent[e.connection] += m_replica.describe(e.word, around); },
                     [](const auto&) {},
                 },
                 effect);

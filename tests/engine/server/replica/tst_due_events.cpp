@@ -34,14 +34,14 @@ struct Watched : Server {
         while (!replica().turnsOver().empty());
     }
     void read(ConnectionId id, const codec::Request& request) {
-        ask(id, 1, request);
+        sendRequest(id, 1, request);
         serve(id);
     }
     /// Returns right after the step that commits the write.
     void write(ConnectionId id, const codec::Request& request) {
         serve(id);
         const std::size_t before = logged().size();
-        ask(id, 1, request);
+        sendRequest(id, 1, request);
         while (logged().size() == before)
             feed(ClientTurn{});
     }

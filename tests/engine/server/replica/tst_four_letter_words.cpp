@@ -27,14 +27,14 @@ tree::CreateRequest create(const string& path, bool ephemeral = false) {
 /// one watch.
 std::pair<ConnectionId, ConnectionId> furnish(Server& server) {
     const ConnectionId a = server.client(10000);
-    server.ask(a, 1, create("/a"));
-    server.ask(a, 2, create("/a/e", true));
-    server.ask(a, 3, codec::GetDataRequest{"/a", true});
-    server.ask(a, 4, codec::ExistsRequest{"/none", true});
-    server.ask(a, 5, codec::GetChildrenRequest{"/a", true});
+    server.sendRequest(a, 1, create("/a"));
+    server.sendRequest(a, 2, create("/a/e", true));
+    server.sendRequest(a, 3, codec::GetDataRequest{"/a", true});
+    server.sendRequest(a, 4, codec::ExistsRequest{"/none", true});
+    server.sendRequest(a, 5, codec::GetChildrenRequest{"/a", true});
     server.at(500);
     const ConnectionId b = server.client(4000);
-    server.ask(b, 1, codec::GetDataRequest{"/a", true});
+    server.sendRequest(b, 1, codec::GetDataRequest{"/a", true});
     return {a, b};
 }
 
@@ -161,10 +161,10 @@ private slots:
         };
         std::int32_t xid = 0;
         for (const auto& [request, name] : requests) {
-            server.ask(a, ++xid, request);
+            server.sendRequest(a, ++xid, request);
             SAME(lop(), name);
         }
-        server.ask(a, codec::XidPing, codec::PingRequest{});
+        server.sendRequest(a, codec::XidPing, codec::PingRequest{});
         const string cons = server.word("cons");
         QVERIFY2(cons.find("lop=PING,") != string::npos && cons.find(",lcxid=0xf,") != string::npos, cons.c_str());
     }
@@ -172,9 +172,9 @@ private slots:
     void readsAndUpdatesAreTimedApart() {
         Server server;
         const auto [a, b] = furnish(server);
-        server.ask(a, 6, codec::SyncRequest{"/"});
-        server.ask(b, codec::XidPing, codec::PingRequest{});
-        server.ask(b, codec::XidAuth, codec::AuthRequest{0, "sasl", {}});
+        server.sendRequest(a, 6, codec::SyncRequest{"/"});
+        server.sendRequest(b, codec::XidPing, codec::PingRequest{});
+        server.sendRequest(b, codec::XidAuth, codec::AuthRequest{0, "sasl", {}});
         const string mntr = server.word("mntr");
         SAME(lineOf(mntr, "zk_cnt_updatelatency"), "zk_cnt_updatelatency\t4");  // two sessions and two znodes
         SAME(lineOf(mntr, "zk_cnt_readlatency"), "zk_cnt_readlatency\t6");
@@ -217,7 +217,7 @@ private slots:
         SAME(lineOf(server.word("srvr"), "Proposal"), "Proposal sizes last/min/max: -1/-1/-1");
         const ConnectionId a = server.client(10000);
         SAME(lineOf(server.word("stat"), "Proposal"), "Proposal sizes last/min/max: 48/48/48");
-        server.ask(a, 1, tree::DeleteRequest{"/none"});
+        server.sendRequest(a, 1, tree::DeleteRequest{"/none"});
         SAME(lineOf(server.word("srvr"), "Proposal"), "Proposal sizes last/min/max: 36/36/48");
         const string mntr = server.word("mntr");
         SAME(lineOf(mntr, "zk_proposal_count"), "zk_proposal_count\t2");
@@ -279,7 +279,7 @@ private slots:
         QVERIFY(std::regex_match(server.word("wchp"), byPath));
         server.feed(ClientClosed{a});
         SAME(server.word("wchs"), "1 connections watching 1 paths\nTotal watches:1\n");
-        server.ask(b, 2, tree::SetDataRequest{"/a", {}});
+        server.sendRequest(b, 2, tree::SetDataRequest{"/a", {}});
         SAME(server.word("wchs"), "0 connections watching 0 paths\nTotal watches:0\n");
         SAME(server.word("wchc"), "\n");
     }
@@ -287,9 +287,9 @@ private slots:
     void watchersAreCountedByEvent() {
         Server server(memberOf(1));
         const auto [a, b] = furnish(server);
-        server.ask(b, 2, tree::SetDataRequest{"/a", {}});  // both watch it
-        server.ask(b, 3, create("/a/c"));                  // one watches its parent
-        server.ask(b, 4, create("/a/d"));                  // nobody
+        server.sendRequest(b, 2, tree::SetDataRequest{"/a", {}});  // both watch it
+        server.sendRequest(b, 3, create("/a/c"));                  // one watches its parent
+        server.sendRequest(b, 4, create("/a/d"));                  // nobody
         const string mntr = server.word("mntr");
         SAME(lineOf(mntr, "zk_max_node_changed_watch_count"), "zk_max_node_changed_watch_count\t2");
         SAME(lineOf(mntr, "zk_cnt_node_changed_watch_count"), "zk_cnt_node_changed_watch_count\t1");
@@ -305,7 +305,7 @@ private slots:
         const ConnectionId a = server.client(10000);  // creating the session is transaction 1
         SAME(server.word("hash"), "");
         for (std::int32_t i = 1; i <= 300; ++i)
-            server.ask(a, i, create("/n" + std::to_string(i)));
+            server.sendRequest(a, i, create("/n" + std::to_string(i)));
         const string hash = server.word("hash");
         const std::regex shape("100000080: \\d+\n100000100: \\d+\n");
         QVERIFY2(std::regex_match(hash, shape), hash.c_str());

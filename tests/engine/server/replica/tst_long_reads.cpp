@@ -47,7 +47,7 @@ struct Listed : Server {
     void write(const codec::Request& request, ConnectionId id = {}) {
         const std::size_t before = logged().size();
         feed(ClientTurn{id ? id : writer});
-        ask(id ? id : writer, 1, request);
+        sendRequest(id ? id : writer, 1, request);
         while (logged().size() == before) {
             feed(ClientTurn{});
             feed(ClientTurn{id ? id : writer});
@@ -55,7 +55,7 @@ struct Listed : Server {
     }
     /// Lets `reader` begin a read, even if its frame takes a whole turn.
     void begin(const codec::Request& read) {
-        ask(reader, 2, read);
+        sendRequest(reader, 2, read);
         feed(ClientTurn{reader});
     }
     /// Gives turns to the chores and to the client until all is answered. Returns the number of rounds.
@@ -104,12 +104,12 @@ private slots:
         Listed atOnce(SIZE_MAX);
         for (Listed* server : {&inTurns, &atOnce}) {
             server->finish(server->reader);
-            server->ask(server->reader, 1, codec::AddWatchRequest{"/p/1999", 0});
+            server->sendRequest(server->reader, 1, codec::AddWatchRequest{"/p/1999", 0});
             server->finish(server->reader);
             server->begin(read);
             server->write(tree::DeleteRequest{"/p/1999/e"});
             server->write(tree::DeleteRequest{"/p/1999"});
-            server->ask(server->reader, 3, codec::ExistsRequest{"/p/1999"});
+            server->sendRequest(server->reader, 3, codec::ExistsRequest{"/p/1999"});
         }
         QVERIFY(inTurns.replica().awaitsChores(inTurns.reader));
         QVERIFY(inTurns.finish(inTurns.reader) >= Children / InOneStep - 1);
@@ -123,7 +123,7 @@ private slots:
         const tree::Tree tree = server.replica().tree();
         const auto check = [&](const codec::Request& read, codec::Opcode opcode, const codec::ReplyBody& body) {
             server.finish(server.reader);
-            server.ask(server.reader, 7, read);
+            server.sendRequest(server.reader, 7, read);
             server.finish(server.reader);
             const std::string frame = codec::encodeReply({7, tree.lastZxid()}, static_cast<std::int32_t>(opcode), body);
             return server.last(server.reader) == frame.substr(codec::LengthSize);
@@ -177,7 +177,7 @@ private slots:
     void aListThatProvesTooLongIsRefused() {
         Listed server(Turn, trace::Level::Off, 200);
         server.finish(server.reader);
-        server.ask(server.reader, 2, watchedList);
+        server.sendRequest(server.reader, 2, watchedList);
         QVERIFY(server.finish(server.reader) > 1);
         const codec::ReplyHeader header{2, server.replica().tree().lastZxid(), tree::ErrorCode::MarshallingError};
         QCOMPARE(server.last(server.reader), codec::encodeReply(header, 8, {}).substr(codec::LengthSize));
@@ -188,8 +188,8 @@ private slots:
         Listed server;
         const ConnectionId second = server.client(10000);
         server.finish(server.reader);
-        server.ask(server.reader, 2, watchedList);
-        server.ask(second, 2, watchedList);
+        server.sendRequest(server.reader, 2, watchedList);
+        server.sendRequest(second, 2, watchedList);
         server.write(create("/p/new"));
         server.finish(second);
         QCOMPARE(codec::decodeReplyHeader(server.last(server.reader))->xid, -1);
@@ -203,7 +203,7 @@ private slots:
         const ConnectionId second = server.client(10000);
         server.finish(server.reader);
         for (const ConnectionId id : {server.reader, second})
-            server.ask(id, 2, codec::GetChildrenRequest{"/p"});
+            server.sendRequest(id, 2, codec::GetChildrenRequest{"/p"});
         for (const ConnectionId id : {second, server.reader})
             server.feed(ClientClosed{id});
         QVERIFY(!server.replica().hasChores());
@@ -215,7 +215,7 @@ private slots:
         const std::string path = "/" + std::string(10'000, 'x');
         server.write(create(path));
         server.finish(server.reader);
-        server.ask(server.reader, 1, codec::AddWatchRequest{path, 0});
+        server.sendRequest(server.reader, 1, codec::AddWatchRequest{path, 0});
         server.finish(server.reader);
         server.begin(codec::MultiReadRequest{{100, watchedList}});
         const std::size_t before = server.received(server.reader).size();
@@ -242,10 +242,10 @@ private slots:
         for (char name = 'a'; name <= 'z'; ++name)
             server.write(create("/long/" + std::string(10'000, name)));
         server.holdDisk(true);
-        server.ask(server.reader, 1, tree::SetDataRequest{"/", {}});
+        server.sendRequest(server.reader, 1, tree::SetDataRequest{"/", {}});
         for (int i = 0; i < 7; ++i)
-            server.ask(server.reader, 2, codec::GetChildrenRequest{"/long"});
-        server.ask(server.reader, 3, tree::SetDataRequest{"/", {}});
+            server.sendRequest(server.reader, 2, codec::GetChildrenRequest{"/long"});
+        server.sendRequest(server.reader, 3, tree::SetDataRequest{"/", {}});
         server.feed(ClientTurn{server.reader});
         server.holdDisk(false);
         QCOMPARE(server.replica().outstanding() == 0, grows);
@@ -259,12 +259,12 @@ private slots:
         std::vector<ConnectionId> crowd;
         const codec::MultiReadRequest lists{{10, watchedList}};
         for (int i = 0; i < 20; ++i) {
-            server.ask(crowd.emplace_back(server.client(10000)), 1, lists);
+            server.sendRequest(crowd.emplace_back(server.client(10000)), 1, lists);
             server.finish(crowd.back());
         }
         for (const ConnectionId id : crowd)
-            server.ask(id, 2, lists);
-        server.ask(server.reader, 2, watchedList);
+            server.sendRequest(id, 2, lists);
+        server.sendRequest(server.reader, 2, watchedList);
         while (server.replica().awaitsChores(server.reader))
             server.feed(ClientTurn{});
         QVERIFY(server.replica().outstanding() >= 18);
@@ -273,7 +273,7 @@ private slots:
     void tracedReadIsNotTimeSliced() {
         Listed server(Turn, trace::Level::Protocol);
         server.finish(server.reader);
-        server.ask(server.reader, 2, watchedList);
+        server.sendRequest(server.reader, 2, watchedList);
         codec::ReplyBody body;
         body.children = server.replica().tree().children("/p");
         QCOMPARE(server.traced<trace::ClientReturn>().back().content, codec::contentHash(8, body));
@@ -287,14 +287,14 @@ private slots:
             Listed server;
             std::vector<ConnectionId> clients;
             for (int i = 0; i < 5; ++i)
-                server.ask(clients.emplace_back(server.client(10000)), 0, codec::AddWatchRequest{"/p", 1});
+                server.sendRequest(clients.emplace_back(server.client(10000)), 0, codec::AddWatchRequest{"/p", 1});
             const auto child = create("/p/n", tree::CreateMode::PersistentSequential);
             int lists = 0;
             for (int i = 0; i < 300; ++i) {
                 const ConnectionId who = clients[random.below(clients.size())];
                 const std::uint64_t what = random.below(20);
-                if (what == 0) server.ask(who, 2, codec::GetChildrenRequest{"/p"}), ++lists;
-                if (what == 1) server.ask(who, 1, child);
+                if (what == 0) server.sendRequest(who, 2, codec::GetChildrenRequest{"/p"}), ++lists;
+                if (what == 1) server.sendRequest(who, 1, child);
                 if (what == 2) server.write(tree::MultiRequest{{random.below(30), child}});
                 if (what > 2) server.feed(ClientTurn{what < 10 ? who : ConnectionId{}});
             }

@@ -45,14 +45,14 @@ private slots:
         Server server;
         const ConnectionId client = server.client(10000);
         for (int i = 0; i < 40; ++i)
-            server.ask(client, -4,
-                       codec::AuthRequest{0, "digest", tree::Data("somebody" + std::to_string(i) + ":secret")});
+            server.sendRequest(client, -4,
+                               codec::AuthRequest{0, "digest", tree::Data("somebody" + std::to_string(i) + ":secret")});
         const tree::AclList mine = tree::makeAcl({{tree::AllPerms, "auth", ""}});
-        server.ask(client, 1, creates(0, 2000, 8, mine, 0));
+        server.sendRequest(client, 1, creates(0, 2000, 8, mine, 0));
         QVERIFY2(maxSizeOf(server.logged()) <= MaxTxnBytes, qPrintable(QString::number(maxSizeOf(server.logged()))));
         const auto* refused = std::get_if<tree::ErrorTxn>(&server.logged().back()->body);
         QVERIFY(refused && refused->code == tree::ErrorCode::MarshallingError);
-        server.ask(client, 2, creates(0, 200, 8, mine, 0));
+        server.sendRequest(client, 2, creates(0, 200, 8, mine, 0));
         QCOMPARE(std::get<tree::MultiTxn>(server.logged().back()->body).parts.size(), 200U);
     }
 
@@ -60,9 +60,9 @@ private slots:
         Server server;
         const ConnectionId client = server.client(10000);
         for (int i = 0; i < 9; ++i)
-            server.ask(client, i + 1, creates(1000 * i, 1000, 250, tree::openAcl(), 1));
+            server.sendRequest(client, i + 1, creates(1000 * i, 1000, 250, tree::openAcl(), 1));
         QVERIFY(server.replica().tree().find("/" + std::string(250, '0')));
-        server.ask(client, 10, tree::CloseSessionRequest{});
+        server.sendRequest(client, 10, tree::CloseSessionRequest{});
         QVERIFY2(maxSizeOf(server.logged()) <= MaxTxnBytes, qPrintable(QString::number(maxSizeOf(server.logged()))));
         QVERIFY(std::holds_alternative<tree::CloseSessionTxn>(server.logged().back()->body));
         QVERIFY(server.closed(client));

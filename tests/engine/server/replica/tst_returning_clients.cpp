@@ -62,13 +62,13 @@ private slots:
         for (std::uint8_t n = 2; n < Leader.value; ++n)
             ensemble.hold(Leader, NodeId{n});
         ensemble.create(writer, 1, "/one");
-        ensemble.ask(first, 1, codec::SyncRequest{"/"});
+        ensemble.sendRequest(first, 1, codec::SyncRequest{"/"});
         ensemble.breakLink(First);
         ensemble.create(writer, 2, "/two");
         const ConnectionId second = ensemble.client(First, reader);
         QVERIFY(ensemble.session(second) == reader);
-        ensemble.ask(second, 1, codec::SyncRequest{"/"});
-        ensemble.ask(second, 2, codec::GetDataRequest{"/two", false});
+        ensemble.sendRequest(second, 1, codec::SyncRequest{"/"});
+        ensemble.sendRequest(second, 2, codec::GetDataRequest{"/two", false});
         ensemble.release();
         QCOMPARE(ensemble.responses(second), (Responses{"1 0 /", "2 0 x"}));
     }
@@ -103,10 +103,10 @@ private slots:
         ensemble.leave(ensemble.client(First, session));
         const ConnectionId slow = ensemble.client(First, session);
         ensemble.releaseOne(First, leader);
-        if (ensemble.session(slow)) ensemble.ask(slow, 1, tree::SetDataRequest{"/", tree::Data("earlier")});
+        if (ensemble.session(slow)) ensemble.sendRequest(slow, 1, tree::SetDataRequest{"/", tree::Data("earlier")});
         ensemble.leave(slow);
         const ConnectionId last = ensemble.client(Second, session);
-        ensemble.ask(last, 2, tree::SetDataRequest{"/", tree::Data("later")});
+        ensemble.sendRequest(last, 2, tree::SetDataRequest{"/", tree::Data("later")});
         QCOMPARE(ensemble.responses(last).size(), std::size_t{1});
         ensemble.release();
         QCOMPARE(std::string(*ensemble.at(leader).tree().find("/")->data), std::string("later"));

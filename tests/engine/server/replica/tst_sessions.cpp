@@ -51,7 +51,7 @@ private slots:
         config.zab.membership.voters.insert(config.zab.self);
         Server server(config);
         const ConnectionId client = server.client(4000);
-        server.ask(client, 1, tree::CreateRequest{"/e", tree::Data("x"), *tree::openAcl(), 1});
+        server.sendRequest(client, 1, tree::CreateRequest{"/e", tree::Data("x"), *tree::openAcl(), 1});
         const tree::Tree& tree = server.replica().tree();
         QVERIFY(tree.find("/e"));
         const SessionId session = tree.find("/e")->owner;
@@ -66,12 +66,13 @@ private slots:
     void aWriteUnderWayKeepsAZnodeWithATimeToLive() {
         Server server;
         const ConnectionId client = server.client(40000);
-        server.ask(client, 1,
-                   tree::CreateRequest{"/t", tree::Data("x"), *tree::openAcl(), 5, tree::CreateForm::CreateTtl, 1000});
+        server.sendRequest(
+            client, 1,
+            tree::CreateRequest{"/t", tree::Data("x"), *tree::openAcl(), 5, tree::CreateForm::CreateTtl, 1000});
         QVERIFY(server.replica().tree().find("/t"));
         server.at(5000);
         server.holdDisk(true);
-        server.ask(client, 2, tree::SetDataRequest{"/t", tree::Data("y")});
+        server.sendRequest(client, 2, tree::SetDataRequest{"/t", tree::Data("y")});
         server.feed(zab::Input{zab::TimerFired{TimerKind::ContainerTick}});
         server.holdDisk(false);
         QVERIFY(server.replica().tree().find("/t"));
@@ -100,7 +101,7 @@ private slots:
         Server server(config);
         const ConnectionId client = server.client(4000);
         for (const char* who : {"ann:secret", "super:secret"})
-            server.ask(client, codec::XidAuth, codec::AuthRequest{0, "digest", tree::Data(who)});
+            server.sendRequest(client, codec::XidAuth, codec::AuthRequest{0, "digest", tree::Data(who)});
         const auto proved = server.traced<trace::Authenticated>();
         QCOMPARE(proved.size(), std::size_t{2});
         QCOMPARE(proved[0].identity, tree::identityHash("digest", tree::digestIdentity("ann:secret")));

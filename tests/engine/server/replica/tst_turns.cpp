@@ -29,7 +29,8 @@ struct Turns {
           }()),
           greedy(server.client(10000)),
           other(server.client(10000)) {
-        server.ask(other, 1, tree::CreateRequest{"/large", tree::Data(std::string(Large, 'x')), *tree::openAcl()});
+        server.sendRequest(other, 1,
+                           tree::CreateRequest{"/large", tree::Data(std::string(Large, 'x')), *tree::openAcl()});
         goOn(other);
     }
 
@@ -50,7 +51,7 @@ struct Turns {
         return out;
     }
     /// Sends `count` equal requests in one packet, with xids from 1.
-    void ask(int count, const codec::Request& request) {
+    void sendRequest(int count, const codec::Request& request) {
         std::string packet;
         for (int xid = 1; xid <= count; ++xid)
             packet += codec::encodeRequest(xid, request);
@@ -82,10 +83,10 @@ class TestTurns : public QObject {
 private slots:
     void buildsLargeResponsesOneAtATime() {
         Turns t;
-        t.ask(50, codec::GetDataRequest{"/large"});
+        t.sendRequest(50, codec::GetDataRequest{"/large"});
         QCOMPARE(t.responseCount(t.greedy), std::size_t{1});
         QCOMPARE(t.server.replica().turnsOver(), std::vector<ConnectionId>{t.greedy});
-        t.server.ask(t.other, 2, codec::ExistsRequest{"/large"});
+        t.server.sendRequest(t.other, 2, codec::ExistsRequest{"/large"});
         QCOMPARE(t.responseCount(t.other), std::size_t{2});
         for (std::size_t turn = 2; turn <= 50; ++turn) {
             t.goOn(t.greedy);
@@ -98,16 +99,16 @@ private slots:
 
     void smallRequestsAreWork() {
         Turns t;
-        t.ask(1000, codec::ExistsRequest{"/"});
+        t.sendRequest(1000, codec::ExistsRequest{"/"});
         const std::size_t first = t.responseCount(t.greedy);
         QVERIFY2(first > 10 && first <= Turn / 512, qPrintable(QString::number(first)));
     }
 
     void lookingAtZnodesIsWork() {
         Turns t;
-        t.server.ask(t.other, 2, Turns::creates(2000));
+        t.server.sendRequest(t.other, 2, Turns::creates(2000));
         t.doChores();
-        t.ask(10, codec::GetChildrenRequest{"/"});
+        t.sendRequest(10, codec::GetChildrenRequest{"/"});
         QCOMPARE(t.responseCount(t.greedy), std::size_t{1});
     }
 
@@ -122,7 +123,7 @@ private slots:
         QCOMPARE(t.responseCount(t.greedy), std::size_t{0});
         t.server.holdDisk(false);
         QCOMPARE(t.responseCount(t.greedy), std::size_t{2});
-        t.server.ask(t.other, 2, tree::SetDataRequest{"/", tree::Data("y")});
+        t.server.sendRequest(t.other, 2, tree::SetDataRequest{"/", tree::Data("y")});
         QCOMPARE(t.responseCount(t.greedy), std::size_t{2});
         t.goOn(t.greedy);
         QCOMPARE(t.responseCount(t.greedy), std::size_t{3});
@@ -140,7 +141,7 @@ private slots:
         Turns t(Large + 512);
         const std::vector<codec::MultiReadRequest::Part> parts(static_cast<std::size_t>(times),
                                                                codec::GetDataRequest{"/large"});
-        t.ask(1, codec::MultiReadRequest{parts});
+        t.sendRequest(1, codec::MultiReadRequest{parts});
         QCOMPARE(t.responseCount(t.greedy), std::size_t{1});
         QCOMPARE(static_cast<int>(t.responses(t.greedy).front().error), error);
     }
@@ -156,16 +157,16 @@ private slots:
         QFETCH(int, error);
         Turns t(Large + 512);
         const auto ephemeral = static_cast<std::int32_t>(tree::CreateMode::Ephemeral);
-        t.server.ask(t.other, 2, tree::DeleteRequest{"/large"});
+        t.server.sendRequest(t.other, 2, tree::DeleteRequest{"/large"});
         for (int i = 0; i < children; ++i) {
             const std::string path = "/" + std::to_string(100 + i) + std::string(16'000, 'x');
-            t.server.ask(t.greedy, 100 + i, tree::CreateRequest{path, {}, *tree::openAcl(), ephemeral});
+            t.server.sendRequest(t.greedy, 100 + i, tree::CreateRequest{path, {}, *tree::openAcl(), ephemeral});
             t.goOn(t.greedy);
         }
         const std::vector<codec::Request> lists{codec::GetChildrenRequest{"/"}, codec::GetEphemeralsRequest{"/"},
                                                 codec::MultiReadRequest{{codec::GetChildrenRequest{"/"}}}};
         for (const codec::Request& each : lists) {
-            t.server.ask(t.greedy, 1, each);
+            t.server.sendRequest(t.greedy, 1, each);
             t.goOn(t.greedy);
             QCOMPARE(static_cast<int>(t.responses(t.greedy).back().error), error);
         }
@@ -173,9 +174,9 @@ private slots:
 
     void rejectsResponseWithTooManyShortNames() {
         Turns t(Large + 512);
-        t.server.ask(t.other, 2, Turns::creates(1000));
+        t.server.sendRequest(t.other, 2, Turns::creates(1000));
         t.doChores();
-        t.ask(1, codec::MultiReadRequest{{100, codec::GetChildrenRequest{"/"}}});
+        t.sendRequest(1, codec::MultiReadRequest{{100, codec::GetChildrenRequest{"/"}}});
         QVERIFY(t.responses(t.greedy).back().error == tree::ErrorCode::MarshallingError);
     }
 
@@ -183,9 +184,9 @@ private slots:
         Turns t;
         const auto ephemeral = static_cast<std::int32_t>(tree::CreateMode::Ephemeral);
         for (char name = 'a'; name < 'f'; ++name)
-            t.server.ask(t.greedy, 1,
-                         tree::CreateRequest{"/" + std::string(16'000, name), {}, *tree::openAcl(), ephemeral});
-        t.ask(10, codec::GetEphemeralsRequest{"/none"});
+            t.server.sendRequest(t.greedy, 1,
+                                 tree::CreateRequest{"/" + std::string(16'000, name), {}, *tree::openAcl(), ephemeral});
+        t.sendRequest(10, codec::GetEphemeralsRequest{"/none"});
         QCOMPARE(t.responseCount(t.greedy), std::size_t{5 + 10});
     }
 
@@ -197,10 +198,10 @@ private slots:
              std::vector<codec::Request>{creates, tree::SetAclRequest{"/", {3, mine.front()}},
                                          tree::CreateRequest{tree::statsPath("/"), {}, *tree::openAcl()}}) {
             Turns t;
-            t.server.ask(t.greedy, codec::XidAuth,
-                         codec::AuthRequest{0, "digest", tree::Data(std::string(20'000, 'u') + ":secret")});
+            t.server.sendRequest(t.greedy, codec::XidAuth,
+                                 codec::AuthRequest{0, "digest", tree::Data(std::string(20'000, 'u') + ":secret")});
             t.server.holdDisk(true);
-            t.ask(10, write);
+            t.sendRequest(10, write);
             const Replica& replica = t.server.replica();
             QCOMPARE(replica.outstanding(), std::size_t{1});
             QVERIFY(replica.outstandingBytes() > Turn);
@@ -222,10 +223,10 @@ private slots:
             crowd.push_back(t.server.client(10000));
         t.server.holdDisk(true);
         for (const ConnectionId id : crowd)
-            t.server.ask(id, static_cast<std::int32_t>(id.value),
-                         tree::SetDataRequest{"/", tree::Data(std::string(1'000'000, 'x'))});
-        t.server.ask(t.other, 2, tree::SetDataRequest{"/", {}});
-        t.ask(1, codec::ExistsRequest{std::string(100'000, '/')});
+            t.server.sendRequest(id, static_cast<std::int32_t>(id.value),
+                                 tree::SetDataRequest{"/", tree::Data(std::string(1'000'000, 'x'))});
+        t.server.sendRequest(t.other, 2, tree::SetDataRequest{"/", {}});
+        t.sendRequest(1, codec::ExistsRequest{std::string(100'000, '/')});
         t.goOn(t.greedy);
         QCOMPARE(t.responseCount(t.greedy), std::size_t{1});
         QCOMPARE(t.server.replica().outstanding(), std::size_t{9 + 1});
@@ -243,11 +244,11 @@ private slots:
     void aLongWriteTakesTurnsAndNobodySeesAPartOfIt() {
         Turns t;
         t.server.holdDisk(true);
-        t.ask(1, Turns::creates(2560));
+        t.sendRequest(1, Turns::creates(2560));
         QVERIFY(t.server.replica().delaysWrites() && !t.server.replica().preparesCommit());
         int turns = 0;
         for (; t.server.replica().hasChores(); ++turns) {
-            t.server.ask(t.other, 2, codec::ExistsRequest{"/0"});
+            t.server.sendRequest(t.other, 2, codec::ExistsRequest{"/0"});
             QVERIFY(t.responses(t.other).back().error == tree::ErrorCode::NoNode);
             t.goOn({});
         }
@@ -261,11 +262,11 @@ private slots:
     void theEndOfASessionWithManyEphemeralsTakesTurns() {
         Turns t;
         const std::size_t before = t.server.replica().tree().size();
-        t.ask(1, Turns::creates(2560, tree::CreateMode::Ephemeral));
+        t.sendRequest(1, Turns::creates(2560, tree::CreateMode::Ephemeral));
         t.doChores();
         t.goOn(t.greedy);
         t.server.holdDisk(true);
-        t.ask(1, tree::CloseSessionRequest{});
+        t.sendRequest(1, tree::CloseSessionRequest{});
         QVERIFY(t.doChores() >= 20);
         QCOMPARE(t.server.replica().tree().size(), before + 2560);
         t.server.holdDisk(false);
@@ -278,24 +279,25 @@ private slots:
         const std::size_t before = t.server.replica().tree().size();
         const auto ephemeral = static_cast<std::int32_t>(tree::CreateMode::EphemeralSequential);
         for (int i = 0; i < 5; ++i) {
-            t.ask(1, tree::MultiRequest{
-                         {30, tree::CreateRequest{"/" + std::string(16'000, 'x'), {}, *tree::openAcl(), ephemeral}}});
+            t.sendRequest(
+                1, tree::MultiRequest{
+                       {30, tree::CreateRequest{"/" + std::string(16'000, 'x'), {}, *tree::openAcl(), ephemeral}}});
             t.goOn(t.greedy);
             QVERIFY(t.doChores() >= 2 * 10);
             t.goOn(t.greedy);
         }
-        t.ask(1, tree::CloseSessionRequest{});
+        t.sendRequest(1, tree::CloseSessionRequest{});
         QVERIFY(t.doChores() >= 50);
         QCOMPARE(t.server.replica().tree().size(), before);
     }
 
     void theUsageOfANewQuotaIsCountedInTurns() {
         Turns t;
-        t.server.ask(t.other, 2, Turns::creates(18'000));
+        t.server.sendRequest(t.other, 2, Turns::creates(18'000));
         t.goOn(t.other);
         t.doChores();
         t.server.holdDisk(true);
-        t.ask(1, tree::CreateRequest{tree::statsPath("/"), {}, *tree::openAcl()});
+        t.sendRequest(1, tree::CreateRequest{tree::statsPath("/"), {}, *tree::openAcl()});
         t.goOn(t.greedy);
         QVERIFY(t.doChores() >= 1 + 2 * 3);
         t.server.holdDisk(false);
@@ -309,7 +311,7 @@ private slots:
         const ConnectionId greedy = e.client(observer);
         const std::size_t before = e.at(observer).tree().size();
         const auto takesTurns = [&](const codec::Request& write, std::size_t sizeUntilThen) {
-            e.ask(greedy, 1, write);
+            e.sendRequest(greedy, 1, write);
             while (e.doChore(e.leader())) {
             }
             int turns = 0;
@@ -326,10 +328,10 @@ private slots:
     void noPacketOvertakesALongTransactionAtAnObserver() {
         Ensemble e(3, 1024, 1);
         const ConnectionId reader = e.client(NodeId{4});
-        e.ask(e.client(e.leader()), 1, sequentials(40, false));
+        e.sendRequest(e.client(e.leader()), 1, sequentials(40, false));
         while (e.doChore(e.leader())) {
         }
-        e.ask(reader, 1, codec::SyncRequest{"/"});
+        e.sendRequest(reader, 1, codec::SyncRequest{"/"});
         QCOMPARE(e.responses(reader).size(), std::size_t{1});
         QCOMPARE(e.at(NodeId{4}).tree().digest(), e.at(e.leader()).tree().digest());
     }
@@ -345,9 +347,9 @@ private slots:
         QFETCH(int, what);
         Turns t;
         const std::size_t before = t.server.logged().size();
-        t.ask(1, Turns::creates(2000));
-        if (what == 0) t.server.ask(t.other, 2, tree::CreateRequest{"/0", {}, *tree::openAcl()});
-        if (what == 1) t.server.ask(t.other, 2, codec::SyncRequest{"/"});
+        t.sendRequest(1, Turns::creates(2000));
+        if (what == 0) t.server.sendRequest(t.other, 2, tree::CreateRequest{"/0", {}, *tree::openAcl()});
+        if (what == 1) t.server.sendRequest(t.other, 2, codec::SyncRequest{"/"});
         if (what == 2) t.server.feed(ExpireSession{t.server.logged().front()->session});
         if (what == 3) t.server.feed(zab::Input{zab::TimerFired{TimerKind::ContainerTick}});
         QCOMPARE(t.responseCount(t.other), std::size_t{1});
@@ -368,13 +370,13 @@ private slots:
                 const ConnectionId who = clients[random.below(clients.size())];
                 const std::uint64_t what = random.below(20);
                 if (what < 2) clients.push_back(e.client(anyNode(), what == 0 ? SessionId{} : e.session(who)));
-                if (what == 2) e.ask(who, xid, tree::CloseSessionRequest{});
-                if (what == 3) e.ask(who, xid, codec::SyncRequest{"/"});
+                if (what == 2) e.sendRequest(who, xid, tree::CloseSessionRequest{});
+                if (what == 3) e.sendRequest(who, xid, codec::SyncRequest{"/"});
                 if (what == 4) e.hold(NodeId{1}, e.leader()), e.hold(NodeId{2}, e.leader());
                 if (what == 5 || what == 6) e.release();
                 if (what == 7 && random.chance(1, 3))
                     e.release(), e.breakLink(random.chance(1, 2) ? NodeId{1} : NodeId{4});
-                if (what >= 8 && what < 12) e.ask(who, xid, sequentials(random.below(20), random.chance(1, 2)));
+                if (what >= 8 && what < 12) e.sendRequest(who, xid, sequentials(random.below(20), random.chance(1, 2)));
                 if (what >= 12) e.doChore(anyNode());
             }
             e.release();
@@ -404,11 +406,11 @@ private slots:
         QFETCH(int, reads);
         Turns t;
         t.server.holdDisk(true);
-        t.server.ask(t.greedy, 1, tree::SetDataRequest{"/", tree::Data("x")});
+        t.server.sendRequest(t.greedy, 1, tree::SetDataRequest{"/", tree::Data("x")});
         for (int i = 0; i < reads; ++i)
-            t.server.ask(t.greedy, 2, codec::GetDataRequest{"/large"});
-        t.server.ask(t.greedy, 3, tree::DeleteRequest{"/large"});
-        t.server.ask(t.greedy, 4, codec::SyncRequest{"/"});
+            t.server.sendRequest(t.greedy, 2, codec::GetDataRequest{"/large"});
+        t.server.sendRequest(t.greedy, 3, tree::DeleteRequest{"/large"});
+        t.server.sendRequest(t.greedy, 4, codec::SyncRequest{"/"});
         t.server.holdDisk(false);
         QVERIFY(t.responseCount(t.greedy) < 10);
         for (int i = 0; i < reads; ++i)
@@ -421,11 +423,11 @@ private slots:
     void readsThatHaveGrownBeforeAWriteEndTheConnection() {
         Turns t;
         t.server.holdDisk(true);
-        t.server.ask(t.greedy, 1, tree::SetDataRequest{"/", tree::Data(std::string(1'000'000, 'x'))});
+        t.server.sendRequest(t.greedy, 1, tree::SetDataRequest{"/", tree::Data(std::string(1'000'000, 'x'))});
         t.goOn(t.greedy);
         for (int i = 0; i < 500; ++i)
-            t.server.ask(t.greedy, 2, codec::GetDataRequest{"/"});
-        t.server.ask(t.greedy, 3, tree::DeleteRequest{"/large"});
+            t.server.sendRequest(t.greedy, 2, codec::GetDataRequest{"/"});
+        t.server.sendRequest(t.greedy, 3, tree::DeleteRequest{"/large"});
         t.server.holdDisk(false);
         QVERIFY(t.server.closed(t.greedy));
         QVERIFY(t.responseCount(t.greedy) < 20);
@@ -435,13 +437,13 @@ private slots:
     void readsBeforeASyncTakeTurnsAndZxidsDoNotFall() {
         Turns t;
         t.server.holdDisk(true);
-        t.server.ask(t.greedy, 1, tree::SetDataRequest{"/", tree::Data("x")});
+        t.server.sendRequest(t.greedy, 1, tree::SetDataRequest{"/", tree::Data("x")});
         for (int i = 0; i < 4; ++i)
-            t.server.ask(t.greedy, 2, codec::GetDataRequest{"/large"});
-        t.server.ask(t.greedy, 3, codec::SyncRequest{"/"});
+            t.server.sendRequest(t.greedy, 2, codec::GetDataRequest{"/large"});
+        t.server.sendRequest(t.greedy, 3, codec::SyncRequest{"/"});
         t.server.holdDisk(false);
         QCOMPARE(t.responseCount(t.greedy), std::size_t{2});
-        t.server.ask(t.other, 2, tree::SetDataRequest{"/", {}});
+        t.server.sendRequest(t.other, 2, tree::SetDataRequest{"/", {}});
         for (int i = 0; i < 4; ++i)
             t.goOn(t.greedy);
         const auto responses = t.responses(t.greedy);
@@ -454,28 +456,28 @@ private slots:
         for (int i = 0; i < 10; ++i) {
             const ConnectionId deaf = t.server.client(10000);
             t.server.holdDisk(true);
-            t.server.ask(deaf, 1, tree::SetDataRequest{"/", {}});
+            t.server.sendRequest(deaf, 1, tree::SetDataRequest{"/", {}});
             for (int read = 0; read < 3; ++read)
-                t.server.ask(deaf, 2, codec::GetDataRequest{"/large"});
-            t.server.ask(deaf, 3, codec::SyncRequest{std::string(1'000'000, '/')});
+                t.server.sendRequest(deaf, 2, codec::GetDataRequest{"/large"});
+            t.server.sendRequest(deaf, 3, codec::SyncRequest{std::string(1'000'000, '/')});
             t.server.holdDisk(false);
         }
-        t.server.ask(t.other, 2, tree::SetDataRequest{"/", tree::Data(std::string(Large, 'x'))});
+        t.server.sendRequest(t.other, 2, tree::SetDataRequest{"/", tree::Data(std::string(Large, 'x'))});
         QCOMPARE(t.responseCount(t.other), std::size_t{2});
     }
 
     void readsThatGrowWhileAWriteIsHeldAreEstimatedAnew() {
         Turns t;
         t.server.holdDisk(true);
-        t.server.ask(t.greedy, 1, tree::SetDataRequest{"/", {}});
+        t.server.sendRequest(t.greedy, 1, tree::SetDataRequest{"/", {}});
         for (int i = 0; i < 8; ++i)
-            t.server.ask(t.greedy, 2, codec::GetDataRequest{"/large"});
-        t.server.ask(t.greedy, 3, tree::SetDataRequest{"/", {}});
+            t.server.sendRequest(t.greedy, 2, codec::GetDataRequest{"/large"});
+        t.server.sendRequest(t.greedy, 3, tree::SetDataRequest{"/", {}});
         for (int i = 0; i < 20; ++i)
-            t.server.ask(t.greedy, 4, codec::GetDataRequest{"/zookeeper"});
-        t.server.ask(t.greedy, 5, tree::SetDataRequest{"/", {}});
+            t.server.sendRequest(t.greedy, 4, codec::GetDataRequest{"/zookeeper"});
+        t.server.sendRequest(t.greedy, 5, tree::SetDataRequest{"/", {}});
         t.server.holdDisk(false);
-        t.server.ask(t.other, 2, tree::SetDataRequest{"/zookeeper", tree::Data(std::string(1'000'000, 'x'))});
+        t.server.sendRequest(t.other, 2, tree::SetDataRequest{"/zookeeper", tree::Data(std::string(1'000'000, 'x'))});
         for (int i = 0; i < 40; ++i)
             t.goOn(t.greedy);
         QCOMPARE(t.responseCount(t.greedy), std::size_t{31});
@@ -491,7 +493,7 @@ private slots:
         e.create(clients[3], 1, "/known");
         e.hold(follower, e.leader());
         for (const ConnectionId id : {clients[0], clients[1]}) {
-            e.ask(id, 1, tree::SetDataRequest{"/", tree::Data(std::string(100'000, 'x'))});
+            e.sendRequest(id, 1, tree::SetDataRequest{"/", tree::Data(std::string(100'000, 'x'))});
             e.leave(id);
         }
         e.create(clients[2], 1, "/new");
@@ -509,7 +511,7 @@ private slots:
         const ConnectionId greedy = e.client(e.leader());
         const ConnectionId other = e.client(NodeId{1});
         for (std::int32_t xid = 1; xid <= 5; ++xid)
-            e.ask(greedy, xid, sequentials(20, false));
+            e.sendRequest(greedy, xid, sequentials(20, false));
         e.create(other, 1, "/short");
         e.create(greedy, 6, "/own");
         while (e.doChore(e.leader())) {
@@ -524,7 +526,7 @@ private slots:
         const ConnectionId greedy = e.client(e.leader());
         const std::size_t before = e.at(e.leader()).tree().size();
         for (std::int32_t xid = 1; xid <= 5; ++xid)
-            e.ask(greedy, xid, sequentials(20, false));
+            e.sendRequest(greedy, xid, sequentials(20, false));
         e.leave(greedy);
         while (e.doChore(e.leader())) {
         }
@@ -536,7 +538,7 @@ private slots:
         Ensemble e(3, 1024);
         const ConnectionId greedy = e.client(e.leader());
         const SessionId session = e.session(e.client(NodeId{2}));
-        e.ask(greedy, 1, sequentials(20, false));
+        e.sendRequest(greedy, 1, sequentials(20, false));
         e.create(e.client(NodeId{1}, session), 1, "/old");
         const ConnectionId last = e.client(e.leader(), session);
         e.create(last, 1, "/new");
@@ -549,7 +551,7 @@ private slots:
         Ensemble e(3, 1024);
         const ConnectionId atLeader = e.client(e.leader());
         const ConnectionId atFollower = e.client(NodeId{1});
-        e.ask(atLeader, 1, sequentials(20, false));
+        e.sendRequest(atLeader, 1, sequentials(20, false));
         e.create(atFollower, 1, "/late");
         e.breakLink(NodeId{1});
         while (e.doChore(e.leader())) {
@@ -564,8 +566,8 @@ private slots:
         codec::SetWatchesRequest all;
         for (int i = 0; i < 5000; ++i)
             all.exist.push_back("/" + std::to_string(i));
-        t.ask(1, all);
-        t.server.ask(t.other, 2, tree::CreateRequest{"/4999", {}, *tree::openAcl()});
+        t.sendRequest(1, all);
+        t.server.sendRequest(t.other, 2, tree::CreateRequest{"/4999", {}, *tree::openAcl()});
         int turns = 0;
         for (; t.responseCount(t.greedy) < 2; ++turns)
             t.goOn(t.greedy);
@@ -585,7 +587,7 @@ private slots:
             all.exist.push_back("/" + std::to_string(i));
         for (int i = 0; i < 20; ++i) {
             const ConnectionId id = t.server.client(10000);
-            t.server.ask(id, 1, all);
+            t.server.sendRequest(id, 1, all);
             while (t.responseCount(id) == 0)
                 t.goOn(id);
             t.server.feed(ClientClosed{id});
@@ -602,18 +604,18 @@ private slots:
         const ConnectionId modest = server.client(10000);
         int asked = 0;
         while (!server.closed(greedy) && ++asked < 200) {
-            server.ask(greedy, 1,
-                       codec::ExistsRequest{"/" + std::to_string(asked) + std::string(1'000'000, 'x'), true});
-            server.ask(modest, 1, codec::ExistsRequest{"/" + std::to_string(asked), true});
+            server.sendRequest(greedy, 1,
+                               codec::ExistsRequest{"/" + std::to_string(asked) + std::string(1'000'000, 'x'), true});
+            server.sendRequest(modest, 1, codec::ExistsRequest{"/" + std::to_string(asked), true});
         }
         QVERIFY(asked > 100 && server.closed(greedy) && !server.closed(modest));
     }
 
     void containersAreScannedInTurns() {
         Turns t;
-        t.server.ask(t.other, 2, Turns::creates(2000, tree::CreateMode::Container));
+        t.server.sendRequest(t.other, 2, Turns::creates(2000, tree::CreateMode::Container));
         t.doChores();
-        t.server.ask(
+        t.server.sendRequest(
             t.greedy, 1,
             tree::MultiRequest{{tree::CreateRequest{"/999/a", {}, *tree::openAcl()}, tree::DeleteRequest{"/999/a"}}});
         t.server.feed(zab::Input{zab::TimerFired{TimerKind::ContainerTick}});
@@ -635,9 +637,9 @@ private slots:
 
     void batchesEventsOfLongWriteBeforeResponse() {
         Turns t;
-        t.server.ask(t.greedy, 1, codec::AddWatchRequest{"/", 1});
+        t.server.sendRequest(t.greedy, 1, codec::AddWatchRequest{"/", 1});
         const std::size_t before = t.server.sends();
-        t.server.ask(t.greedy, 2, Turns::creates(2000));
+        t.server.sendRequest(t.greedy, 2, Turns::creates(2000));
         t.doChores();
         t.goOn(t.greedy);
         QCOMPARE(t.server.sends(), before + 2);
@@ -664,15 +666,15 @@ private slots:
         Server server(config);
         const ConnectionId writer = server.client(10000);
         const std::string path = "/" + std::string(static_cast<std::size_t>(nameSize), 'x');
-        server.ask(writer, 1, tree::CreateRequest{path, {}, *tree::openAcl()});
-        server.ask(writer, 2, codec::AddWatchRequest{"/", 0});
+        server.sendRequest(writer, 1, tree::CreateRequest{path, {}, *tree::openAcl()});
+        server.sendRequest(writer, 2, codec::AddWatchRequest{"/", 0});
         ConnectionId watcher;
         for (int i = 0; i < watchers; ++i)
-            server.ask(watcher = server.client(10000), 1, codec::AddWatchRequest{path, 0});
+            server.sendRequest(watcher = server.client(10000), 1, codec::AddWatchRequest{path, 0});
         server.holdDisk(true);
         for (int i = 0; i < changes; ++i)
-            server.ask(writer, 3 + i, tree::SetDataRequest{path, {}});
-        server.ask(writer, 3 + changes, tree::SetDataRequest{"/", {}});
+            server.sendRequest(writer, 3 + i, tree::SetDataRequest{path, {}});
+        server.sendRequest(writer, 3 + changes, tree::SetDataRequest{"/", {}});
         server.holdDisk(false);
         QTEST(server.closed(watcher), "closed");
         QVERIFY(!server.closed(writer));
@@ -683,8 +685,8 @@ private slots:
     void identitiesOfAClientAreLimited() {
         Turns t;
         const auto authenticate = [&t](std::size_t size, char name) {
-            t.server.ask(t.greedy, codec::XidAuth,
-                         codec::AuthRequest{0, "digest", tree::Data(std::string(size, name) + ":secret")});
+            t.server.sendRequest(t.greedy, codec::XidAuth,
+                                 codec::AuthRequest{0, "digest", tree::Data(std::string(size, name) + ":secret")});
             t.goOn(t.greedy);
         };
         authenticate(30'000, 'a');

@@ -63,7 +63,7 @@ private slots:
     void zabAcceptsWritesOnlyWithQuorum() {
         int writes = 0;
         for (const Operation& op : zab().history()) {
-            if (!op.isWrite || op.asked < CutAt || op.asked >= HealedAt) continue;
+            if (!op.isWrite || op.invokedAt < CutAt || op.invokedAt >= HealedAt) continue;
             ++writes;
             QCOMPARE(op.outcome == Outcome::Ok, !isMinority(op.node));
         }
@@ -108,7 +108,7 @@ private slots:
         for (const QString& command : cut.split("; "))
             plan.script.push_back({CutAt, command.toStdString()});
         constexpr int Servers = 5;
-        const auto askAll = [&](VirtualTime at) {
+        const auto readAll = [&](VirtualTime at) {
             for (std::uint16_t n = 1; n <= Servers; ++n) {
                 for (int key = 0; key < plan.load.keys; ++key) {
                     Operation read;
@@ -121,18 +121,18 @@ private slots:
         };
         const VirtualTime before = VirtualTime::ofMs(19000);
         const VirtualTime after = VirtualTime::ofMs(30000);
-        askAll(before);
+        readAll(before);
         plan.script.push_back({HealedAt, "heal all"});
-        askAll(after);
+        readAll(after);
         Comparison comparison(plan);
         comparison.runUntil(VirtualTime::ofMs(31000));
         const System& system = comparison.systems().front();
         QVERIFY(system.refusals().empty());
         Writes seen;
         for (const Operation& op : system.history())
-            if (op.asked == before) seen.emplace(op.key, op.value);
+            if (op.invokedAt == before) seen.emplace(op.key, op.value);
         for (const Operation& op : system.history())
-            if (op.asked == after) seen.erase({op.key, op.value});
+            if (op.invokedAt == after) seen.erase({op.key, op.value});
         QVERIFY(!seen.empty());
         QCOMPARE(system.atRisk(), seen.size());
         QCOMPARE(lostIn(system.history(), system.lineage(), system.cuts()).toOtherSide, seen.size());
@@ -315,8 +315,8 @@ private slots:
         int lateReads = 0;
         for (std::size_t i = 0; i < plain.history().size(); ++i) {
             const Operation& op = synced.history()[i];
-            if (op.isWrite || !isMinority(op.node) || op.asked < CutAt ||
-                op.asked >= HealedAt - VirtualTime::ofMs(3000))
+            if (op.isWrite || !isMinority(op.node) || op.invokedAt < CutAt ||
+                op.invokedAt >= HealedAt - VirtualTime::ofMs(3000))
                 continue;
             QVERIFY(op.outcome != Outcome::Ok || op.ended >= HealedAt);
             if (plain.history()[i].outcome == Outcome::Ok) ++lateReads;
@@ -343,11 +343,11 @@ private slots:
         const VirtualTime isReadOnly = CutAt + VirtualTime::ofMs(5000);
         int reads = 0;
         for (const Operation& op : system.history()) {
-            const bool isCut = op.asked >= isReadOnly && op.asked < HealedAt - plan.load.deadline;
+            const bool isCut = op.invokedAt >= isReadOnly && op.invokedAt < HealedAt - plan.load.deadline;
             if (isCut) QCOMPARE(op.outcome == Outcome::Ok, !op.isWrite || !isMinority(op.node));
             if (isCut && isMinority(op.node) && !op.isWrite) ++reads;
-            const bool isHealed = op.asked >= HealedAt + VirtualTime::ofMs(3000);
-            if (isHealed && op.asked < plan.end - plan.load.deadline) QVERIFY(op.outcome == Outcome::Ok);
+            const bool isHealed = op.invokedAt >= HealedAt + VirtualTime::ofMs(3000);
+            if (isHealed && op.invokedAt < plan.end - plan.load.deadline) QVERIFY(op.outcome == Outcome::Ok);
         }
         QVERIFY(reads > 100);
         QVERIFY(oldReadsIn(system.history()).count > oldReadsIn(comparison.systems()[0].history()).count);
@@ -435,9 +435,10 @@ private slots:
         QVERIFY(!system.firstViolation());
         int refused = 0;
         for (const Operation& op : system.history()) {
-            if (op.asked >= VirtualTime::ofMs(8000) && op.asked < VirtualTime::ofMs(9000)) continue;  // some wait still
-            if (op.asked >= VirtualTime::ofMs(12000)) continue;
-            const bool isAlone = isMinority(op.node) && op.asked >= VirtualTime::ofMs(9000);
+            if (op.invokedAt >= VirtualTime::ofMs(8000) && op.invokedAt < VirtualTime::ofMs(9000))
+                continue;  // some wait still
+            if (op.invokedAt >= VirtualTime::ofMs(12000)) continue;
+            const bool isAlone = isMinority(op.node) && op.invokedAt >= VirtualTime::ofMs(9000);
             QCOMPARE(op.outcome == Outcome::Ok, !isAlone);
             refused += isAlone ? 1 : 0;
         }

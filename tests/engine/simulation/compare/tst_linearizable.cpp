@@ -13,12 +13,12 @@ namespace tst_linearizable {
 using namespace qs;
 using namespace qs::compare;
 
-Operation op(bool isWrite, const std::string& value, std::int64_t asked, std::int64_t ended,
+Operation op(bool isWrite, const std::string& value, std::int64_t invoked, std::int64_t ended,
              Outcome outcome = Outcome::Ok) {
     Operation out;
     out.isWrite = isWrite;
     out.value = value;
-    out.asked = VirtualTime{asked};
+    out.invokedAt = VirtualTime{invoked};
     out.ended = outcome == Outcome::Open ? VirtualTime::never() : VirtualTime{ended};
     out.outcome = outcome;
     return out;
@@ -38,7 +38,7 @@ bool searchFrom(const History& history, std::uint32_t done, const std::string& v
         if (has(i) || (!next.isWrite && next.value != value)) continue;
         bool mayBeNext = true;
         for (std::size_t j = 0; j < history.size(); ++j)
-            mayBeNext = mayBeNext && (has(j) || j == i || endOf(history[j]) >= next.asked);
+            mayBeNext = mayBeNext && (has(j) || j == i || endOf(history[j]) >= next.invokedAt);
         if (mayBeNext && searchFrom(history, done | 1U << i, next.isWrite ? next.value : value)) return true;
     }
     return false;
@@ -53,13 +53,13 @@ class TestLinearizable : public QObject {
         const auto reads = static_cast<int>(rng.between(1, 4));
         for (int i = 1; i <= writes + reads; ++i) {
             const bool isWrite = i <= writes;
-            const std::int64_t asked = rng.between(0, 12);
-            const std::int64_t ended = asked + rng.between(0, 6);
+            const std::int64_t invoked = rng.between(0, 12);
+            const std::int64_t ended = invoked + rng.between(0, 6);
             const std::string value = std::to_string(isWrite ? i : static_cast<int>(rng.between(0, writes)));
             const bool isUnknown = isWrite && rng.chance(1, 5);
-            out.push_back(op(isWrite, value, asked, ended, isUnknown ? Outcome::Unknown : Outcome::Ok));
+            out.push_back(op(isWrite, value, invoked, ended, isUnknown ? Outcome::Unknown : Outcome::Ok));
         }
-        std::ranges::stable_sort(out, {}, &Operation::asked);
+        std::ranges::stable_sort(out, {}, &Operation::invokedAt);
         return out;
     }
 
@@ -78,7 +78,7 @@ private slots:
             for (const Operation& o : history)
                 text += QStringLiteral("%1 %2 %3..%4%5; ")
                             .arg(o.isWrite ? "write" : "read", QString::fromStdString(o.value))
-                            .arg(o.asked.us)
+                            .arg(o.invokedAt.us)
                             .arg(o.ended.us)
                             .arg(o.outcome == Outcome::Ok ? "" : " unknown");
             QFAIL(qPrintable(text + (found ? "is linearizable" : "is not linearizable")));
@@ -98,7 +98,7 @@ private slots:
             ++broken;
             QVERIFY(breach.size() <= 4);
             QVERIFY(contradictionIn(breach));
-            QVERIFY(std::ranges::is_sorted(breach, {}, &Operation::asked));
+            QVERIFY(std::ranges::is_sorted(breach, {}, &Operation::invokedAt));
         }
         QVERIFY(broken > 1000);
     }

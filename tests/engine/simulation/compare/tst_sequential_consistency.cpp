@@ -141,11 +141,11 @@ private slots:
         for (int run = 0; run < Runs; ++run) {
             History history = anyHistory(rng);
             for (Operation& op : history)
-                op.asked = VirtualTime{rng.between(0, 1000)};
-            std::ranges::stable_sort(history, {}, &Operation::asked);
+                op.invokedAt = VirtualTime{rng.between(0, 1000)};
+            std::ranges::stable_sort(history, {}, &Operation::invokedAt);
             VirtualTime now;
             for (Operation& op : history)
-                op.asked = op.ended = now = now + VirtualTime{1};
+                op.invokedAt = op.ended = now = now + VirtualTime{1};
             const Consistency verdict = consistencyOf(history, lineageOf(history));
             ++verdicts[verdict];
             QCOMPARE(verdict == Consistency::Linearizable, isLinearizable(history));

@@ -94,7 +94,7 @@ private slots:
     void theLessonWaitsForItsPupil() {
         Runner r = taught(taskOf("  kill L\n"));
         const VirtualTime asked = r.simulator().now();
-        QVERIFY(r.lessonPosition().stage == Stage::Asked);
+        QVERIFY(r.lessonPosition().stage == Stage::Question);
         r.runUntil(asked + VirtualTime::ofMs(5000));
         QVERIFY(r.simulator().now() == asked);
         r.goOn();
@@ -157,7 +157,7 @@ private slots:
         Runner r = taught(taskOf("  client amy at 1\n  client amy: create /hello \"a\"\n"));
         give(r, "client eve at 1");
         give(r, "client eve: create /hello \"b\"");
-        QVERIFY(r.lessonPosition().stage == Stage::Asked);
+        QVERIFY(r.lessonPosition().stage == Stage::Question);
         r.goOn();
         r.step();
         QVERIFY(r.lessonPosition().stage == Stage::Explained);  // the run needs no time to show the answer
@@ -249,7 +249,7 @@ private slots:
     void aLessonBeginsWithAnyPage() {
         const std::string two = taskOf("  kill 1\n") + "restart 1\n" + Question + "expect leader\nexplain \"F\"\n";
         const Runner r = taught(two, 2);
-        QVERIFY(r.lessonPosition() == (LessonPosition{2, Stage::Asked}));
+        QVERIFY(r.lessonPosition() == (LessonPosition{2, Stage::Question}));
         QVERIFY(r.simulator().alive(NodeId{1}));
     }
 };

@@ -178,7 +178,7 @@ private slots:
     }
 
     /// A client that closes its session takes no more requests, even before the answer.
-    void aClientThatClosesIsAskedNothing() {
+    void closingClientRejectsRequests() {
         Simulator simulator{SimulatorConfig{}};
         simulator.runUntil(VirtualTime::ofMs(2000));
         for (const char* words : {"client a at 2", "client a: create /a", "client a: close"})

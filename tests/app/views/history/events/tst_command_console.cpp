@@ -70,7 +70,7 @@ private slots:
     /// A sentence for the audience is no command of the ensemble, but part of the run.
     void a_sentence_is_said() {
         Bench b;
-        QSignalSpy said(&b.live, &LiveStatus::sayAsked);
+        QSignalSpy said(&b.live, &LiveStatus::narrationRequested);
         b.type(u"say \"Who leads now?\""_s);
         QCOMPARE(said.size(), 1);
         QCOMPARE(said.first().first().toString(), u"Who leads now?"_s);

@@ -332,7 +332,7 @@ private slots:
         b.execute("client x at all");
         b.execute("client x: create /hello a");
         b.pass(2000);
-        const QSignalSpy lanes(&b.band, &TimeBand::lanesAsked);
+        const QSignalSpy lanes(&b.band, &TimeBand::diagramRequested);
         const BandStop written = b.stops().back();
         QTest::mouseClick(&b.band, Qt::LeftButton, {}, b.pointOf(written));
         QVERIFY(b.state.cursor());
@@ -354,7 +354,7 @@ private slots:
         b.execute("client x: create /hello a");
         b.execute("client x: set /hello b");
         b.band.setFocus();
-        const QSignalSpy lanes(&b.band, &TimeBand::lanesAsked);
+        const QSignalSpy lanes(&b.band, &TimeBand::diagramRequested);
         const std::vector<BandStop> stops = b.stops();
         QTest::keyClick(&b.band, Qt::Key_Left);
         QCOMPARE(b.state.cursor()->record, quint64{stops.back().seq});

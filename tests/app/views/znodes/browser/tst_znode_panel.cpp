@@ -1060,7 +1060,7 @@ private slots:
         const Zxid czxid = b.e.tree().find("/e")->czxid;
         emit created->linkActivated(u"zxid:%1"_s.arg(QString::fromStdString(toString(czxid))));
         QTRY_COMPARE(b.state.selectedRecord(), b.e.proposedAt(czxid));
-        QSignalSpy asked(&b.panel, &ZnodePanel::sessionAsked);
+        QSignalSpy asked(&b.panel, &ZnodePanel::sessionRequested);
         emit created->linkActivated(u"session:0x1001"_s);
         QCOMPARE(asked.size(), 1);
         QVERIFY(asked.first().first().value<SessionId>() == b.e.tree().find("/e")->owner);
