@@ -21,7 +21,7 @@ SettingsDialog::SettingsDialog(Preferences& preferences, ThemeChoice& theme, Lan
       m_preferences(preferences),
       m_theme(theme),
       m_language(language),
-      m_colours(makeChoice(ThemeChoice::choices(), u"settingsTheme"_s, tr("Theme"))),
+      m_themes(makeChoice(ThemeChoice::choices(), u"settingsTheme"_s, tr("Theme"))),
       m_languages(makeChoice(LanguageChoice::choices(), u"settingsLanguage"_s, tr("Language"))),
       m_motion(new QCheckBox(tr("Reduced &motion"), this)),
       m_ask(new QCheckBox(tr("&Ask before ending an unsaved run"), this)),
@@ -37,14 +37,14 @@ SettingsDialog::SettingsDialog(Preferences& preferences, ThemeChoice& theme, Lan
         tr("Port for node 1 of the next ensemble. Other nodes use the following ports. --client-port overrides this."));
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
     auto* form = new QFormLayout(this);
-    form->addRow(tr("&Theme"), m_colours);
+    form->addRow(tr("&Theme"), m_themes);
     form->addRow(tr("&Language"), m_languages);
     form->addRow(m_motion);
     form->addRow(m_ask);
     form->addRow(tr("First client &port"), m_port);
     form->addRow(buttons);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    connect(m_colours, &QComboBox::activated, this, [this] { m_theme.choose(m_colours->currentData().toString()); });
+    connect(m_themes, &QComboBox::activated, this, [this] { m_theme.choose(m_themes->currentData().toString()); });
     connect(m_motion, &QCheckBox::toggled, &m_preferences, &Preferences::setReducedMotion);
     connect(m_ask, &QCheckBox::toggled, &m_preferences, &Preferences::setAskBeforeEnding);
     connect(m_port, &QSpinBox::valueChanged, &m_preferences,
@@ -69,7 +69,7 @@ QComboBox* SettingsDialog::makeChoice(const QList<std::pair<QString, QString>>& 
 }
 
 void SettingsDialog::refresh() {
-    m_colours->setCurrentIndex(m_colours->findData(m_theme.name()));
+    m_themes->setCurrentIndex(m_themes->findData(m_theme.name()));
     m_languages->setCurrentIndex(m_languages->findData(m_language.name()));
     m_motion->setChecked(m_preferences.reducedMotion());
     m_ask->setChecked(m_preferences.askBeforeEnding());

@@ -26,7 +26,7 @@ private:
     Preferences& m_preferences;
     ThemeChoice& m_theme;
     LanguageChoice& m_language;
-    QComboBox* m_colours;
+    QComboBox* m_themes;
     QComboBox* m_languages;
     QCheckBox* m_motion;
     QCheckBox* m_ask;

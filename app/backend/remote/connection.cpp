@@ -22,7 +22,7 @@ void store(const QList<Connection>& connections) {
         settings.setArrayIndex(i);
         settings.setValue(u"address"_s, each.address);
         settings.setValue(u"name"_s, each.name);
-        settings.setValue(u"colour"_s, static_cast<int>(each.colour));
+        settings.setValue(u"colour"_s, static_cast<int>(each.color));
         settings.setValue(u"tls"_s, each.tls.isOn);
         settings.setValue(u"authorities"_s, each.tls.authorities);
         settings.setValue(u"certificate"_s, each.tls.certificate);
@@ -33,12 +33,12 @@ void store(const QList<Connection>& connections) {
 }
 
 bool isNamed(const Connection& connection) {
-    return !connection.name.isEmpty() || connection.colour != Connection::Colour::None;
+    return !connection.name.isEmpty() || connection.color != Connection::Color::None;
 }
 
-Connection::Colour colourOf(int number) {
-    const bool isKnown = number >= 0 && number < static_cast<int>(Connection::Colours.size());
-    return isKnown ? static_cast<Connection::Colour>(number) : Connection::Colour::None;
+Connection::Color colorOf(int number) {
+    const bool isKnown = number >= 0 && number < static_cast<int>(Connection::Colors.size());
+    return isKnown ? static_cast<Connection::Color>(number) : Connection::Color::None;
 }
 
 }  // namespace
@@ -48,8 +48,8 @@ QString nameOf(const client::ServerAddress& server) {
 }
 
 QColor Connection::shade() const {
-    constexpr std::array<QRgb, Colours.size()> Shades{0, 0xb3261e, 0xa8560b, 0x2b7148, 0x2a66ab, 0x7448a0};
-    return colour == Colour::None ? QColor() : QColor(Shades.at(static_cast<std::size_t>(colour)));
+    constexpr std::array<QRgb, Colors.size()> Shades{0, 0xb3261e, 0xa8560b, 0x2b7148, 0x2a66ab, 0x7448a0};
+    return color == Color::None ? QColor() : QColor(Shades.at(static_cast<std::size_t>(color)));
 }
 
 QList<Connection> savedConnections() {
@@ -59,7 +59,7 @@ QList<Connection> savedConnections() {
     for (int i = 0; i < count; ++i) {
         settings.setArrayIndex(i);
         Connection each{settings.value(u"address"_s).toString(), settings.value(u"name"_s).toString(),
-                        colourOf(settings.value(u"colour"_s).toInt())};
+                        colorOf(settings.value(u"colour"_s).toInt())};
         each.tls = {settings.value(u"tls"_s).toBool(), settings.value(u"authorities"_s).toString(),
                     settings.value(u"certificate"_s).toString(), settings.value(u"key"_s).toString(),
                     settings.value(u"checksNames"_s, true).toBool()};

@@ -13,18 +13,18 @@
 namespace qs::app {
 
 struct Connection {
-    enum class Colour { None, Red, Orange, Green, Blue, Violet };
-    static constexpr std::array Colours{Colour::None,  Colour::Red,  Colour::Orange,
-                                        Colour::Green, Colour::Blue, Colour::Violet};
+    enum class Color { None, Red, Orange, Green, Blue, Violet };
+    static constexpr std::array Colors{Color::None,  Color::Red,  Color::Orange,
+                                       Color::Green, Color::Blue, Color::Violet};
 
     QString address;  ///< as parseConnectString() takes it
     QString name = {};
-    Colour colour = Colour::None;
+    Color color = Color::None;
     TlsFiles tls = {};
 
     /// The name, or else the address.
     QString title() const { return name.isEmpty() ? address : name; }
-    /// White text can be read on this colour. Invalid: Colour::None.
+    /// White text can be read on this colour. Invalid: Color::None.
     QColor shade() const;
 };
 

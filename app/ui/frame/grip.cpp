@@ -17,8 +17,8 @@ Grip::Grip(Qt::Orientation line, QWidget* parent) : QWidget(parent), m_line(line
 
 void Grip::paintEvent(QPaintEvent*) {
     QPainter p(this);
-    const QColor colour = palette().color(QPalette::Mid);
-    p.fillRect(m_line == Qt::Vertical ? QRect(0, 0, 1, height()) : QRect(0, 0, width(), 1), colour);
+    const QColor color = palette().color(QPalette::Mid);
+    p.fillRect(m_line == Qt::Vertical ? QRect(0, 0, 1, height()) : QRect(0, 0, width(), 1), color);
 }
 
 int Grip::positionOf(const QMouseEvent& event) const {

@@ -78,16 +78,16 @@ protected:
     }
 
 private:
-    void paintBadge(QPainter& p, QPointF centre, const Theme& theme) const {
+    void paintBadge(QPainter& p, QPointF center, const Theme& theme) const {
         const qreal radius = scaled(BadgeRadius);
-        centre.setY(std::max(centre.y(), radius + 1));
+        center.setY(std::max(center.y(), radius + 1));
         p.setRenderHint(QPainter::Antialiasing);
         p.setPen(Qt::NoPen);
         p.setBrush(theme.bad);
-        p.drawEllipse(centre, radius, radius);
+        p.drawEllipse(center, radius, radius);
         p.setFont(typeFont(Type::Small, true));
         p.setPen(theme.surface);
-        const QRectF box(centre.x() - 2 * radius, centre.y() - radius, 4 * radius, 2 * radius);
+        const QRectF box(center.x() - 2 * radius, center.y() - radius, 4 * radius, 2 * radius);
         p.drawText(box, Qt::AlignCenter, m_badge > 9 ? QStringLiteral("9+") : QString::number(m_badge));
     }
 

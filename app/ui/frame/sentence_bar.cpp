@@ -170,10 +170,10 @@ void SentenceBar::paintEvent(QPaintEvent*) {
     const int second = why.isEmpty() ? 0 : gap + QFontMetrics(below).height();
     const int above = m_topic.isEmpty() ? 0 : QFontMetrics(headline).height() + gap;
     QRect line(box.x(), (height() - above - first - second) / 2, box.width(), 0);
-    const auto draw = [&](const QFont& font, const QColor& colour, const QString& text, int x) {
+    const auto draw = [&](const QFont& font, const QColor& color, const QString& text, int x) {
         line.setHeight(QFontMetrics(font).height());
         p.setFont(font);
-        p.setPen(colour);
+        p.setPen(color);
         p.drawText(line.adjusted(x, 0, 0, 0), Placed, text);
     };
     if (!m_topic.isEmpty()) {

@@ -52,12 +52,12 @@ void paintButton(QPainter& painter, const QStyleOption& option) {
     const bool over = (option.state & QStyle::State_MouseOver) && (option.state & QStyle::State_Enabled);
     const auto* button = qstyleoption_cast<const QStyleOptionButton*>(&option);
     const bool usual = button && button->features.testFlag(QStyleOptionButton::DefaultButton);
-    const QPalette& colours = option.palette;
+    const QPalette& colors = option.palette;
     const auto fill = down ? QPalette::Midlight : over ? QPalette::AlternateBase : QPalette::Base;
     const QColor line =
-        usual && (option.state & QStyle::State_Enabled) ? colours.color(QPalette::Highlight) : lineOf(option);
+        usual && (option.state & QStyle::State_Enabled) ? colors.color(QPalette::Highlight) : lineOf(option);
     const bool focused = option.state & QStyle::State_HasFocus;
-    paintPlate(painter, option.rect, colours.color(fill), line, usual || focused ? 2 : 1);
+    paintPlate(painter, option.rect, colors.color(fill), line, usual || focused ? 2 : 1);
 }
 
 /// A tool button without a frame of its own shows a plate only while it is pressed, checked or under the mouse.

@@ -70,10 +70,10 @@ private:
 
 }  // namespace
 
-void paintIcon(QPainter& painter, Icon icon, const QRectF& box, const QColor& colour) {
+void paintIcon(QPainter& painter, Icon icon, const QRectF& box, const QColor& color) {
     if (box.isEmpty()) return;  // QSvgRenderer would fill the whole paint device.
     const qreal strokeWidth = std::max(StrokeWidth, MinStrokePixels * ViewBoxSize / box.width());
-    iconRenderer(icon, colour, strokeWidth).render(&painter, box);
+    iconRenderer(icon, color, strokeWidth).render(&painter, box);
 }
 
 QIcon lineIcon(Icon icon) {

@@ -56,7 +56,7 @@ enum class Icon {
 };
 
 /// Paints the icon into the square `box`.
-void paintIcon(QPainter& painter, Icon icon, const QRectF& box, const QColor& colour);
+void paintIcon(QPainter& painter, Icon icon, const QRectF& box, const QColor& color);
 /// The icon for buttons and menus, in the text colours of the application's palette.
 QIcon lineIcon(Icon icon);
 

@@ -20,17 +20,17 @@ struct ValueItem {
 };
 
 /// `number`: ValueItem::number.
-QColor valueColour(int number, const Theme& theme);
+QColor valueColor(int number, const Theme& theme);
 /// The fill below text and frames of the value's colour.
 QColor valueFill(int number, const Theme& theme);
-void paintValueMark(QPainter& p, int number, QPointF centre, qreal half, const QColor& colour);
+void paintValueMark(QPainter& p, int number, QPointF center, qreal half, const QColor& color);
 
 /// A line of words and values. Values have their marks before their names.
 class ValueLine {
 public:
     explicit ValueLine(const Theme& theme) : m_theme(theme) {}
 
-    ValueLine& add(const QString& text, const QFont& font, const QColor& colour);
+    ValueLine& add(const QString& text, const QFont& font, const QColor& color);
     /// Adds the value in its colour, or in `ink` if that is valid. Long names are shortened.
     ValueLine& add(const ValueItem& value, const QFont& font, const QColor& ink = {});
     qreal width() const;
@@ -42,7 +42,7 @@ private:
     struct Piece {
         QString text;
         QFont font;
-        QColor colour;
+        QColor color;
         qreal width;
         int mark;  ///< ValueItem::number; -1: the piece has no mark
     };

@@ -52,10 +52,10 @@ private:
     /// The question has the room that it needs. The note has what is left, up to a third of the row; where that is too
     /// little for a word, only the tool tip has the note.
     static void paintTexts(QPainter& painter, QRect inside, const QModelIndex& index, const Theme& theme) {
-        const auto draw = [&](const QString& text, const QFont& font, const QColor& colour, Qt::Alignment side) {
+        const auto draw = [&](const QString& text, const QFont& font, const QColor& color, Qt::Alignment side) {
             const QString shown = QFontMetrics(font).elidedText(text, Qt::ElideMiddle, inside.width());
             painter.setFont(font);
-            painter.setPen(colour);
+            painter.setPen(color);
             painter.drawText(inside, static_cast<int>(side | Qt::AlignVCenter), shown);
             return QFontMetrics(font).horizontalAdvance(shown);
         };

@@ -47,7 +47,7 @@ MessageShape shapeOf(MessageKind kind) {
     return MessageShape::Request;
 }
 
-QColor colourOf(MessageShape shape, const Theme& t) {
+QColor colorOf(MessageShape shape, const Theme& t) {
     switch (shape) {
         case MessageShape::Vote:
             return t.vote;
@@ -67,7 +67,7 @@ QColor colourOf(MessageShape shape, const Theme& t) {
     return t.muted;
 }
 
-QColor colourOf(trace::Role role, const Theme& t) {
+QColor colorOf(trace::Role role, const Theme& t) {
     switch (role) {
         case trace::Role::Down:
             return t.down;

@@ -10,7 +10,7 @@ namespace qs::app {
 enum class MessageShape { Vote, Sync, Proposal, Ack, Commit, Request, Heartbeat };
 inline constexpr std::size_t MessageShapeCount = 7;
 MessageShape shapeOf(MessageKind kind);
-QColor colourOf(MessageShape shape, const Theme& theme);
-QColor colourOf(trace::Role role, const Theme& theme);
+QColor colorOf(MessageShape shape, const Theme& theme);
+QColor colorOf(trace::Role role, const Theme& theme);
 
 }  // namespace qs::app

@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QColor lampColour(LampState state, const Theme& theme) {
+QColor stateColor(LampState state, const Theme& theme) {
     switch (state) {
         case LampState::NotExercised:
             return theme.idle;
@@ -78,9 +78,9 @@ void LampGlyph::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     const QRectF disc = QRectF(rect()).adjusted(1.5, 1.5, -1.5, -1.5);
-    const QColor colour = lampColour(m_state, m_theme);
-    painter.setPen(QPen(colour, 1.5));
-    painter.setBrush(m_state == LampState::NotExercised ? QBrush(Qt::NoBrush) : QBrush(colour));
+    const QColor color = stateColor(m_state, m_theme);
+    painter.setPen(QPen(color, 1.5));
+    painter.setBrush(m_state == LampState::NotExercised ? QBrush(Qt::NoBrush) : QBrush(color));
     painter.drawEllipse(disc);
     const QPointF c = disc.center();
     painter.setPen(QPen(m_theme.surface, 2, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
@@ -138,7 +138,7 @@ void LampRow::refresh() {
     m_stateLabel->setText(stateText(state()));
     QPalette coloured = palette();
     coloured.setColor(QPalette::WindowText,
-                      state() == LampState::NotExercised ? m_theme.muted : lampColour(state(), m_theme));
+                      state() == LampState::NotExercised ? m_theme.muted : stateColor(state(), m_theme));
     m_stateLabel->setPalette(coloured);
     const QString promise = tr("%1 %2").arg(translateInvariant(m_status.description), judged(m_status));
     const QString sentence = m_violation ? inWindowLanguage(m_violation->text) : promise;

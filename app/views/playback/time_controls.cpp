@@ -79,9 +79,9 @@ void TimeControls::refreshSpeed() {
 void TimeControls::offerRealTime(bool offered) {
     if (offered == (m_speedButton->menu() == nullptr)) return;
     m_speedButton->setMenu(offered ? nullptr : m_paces);
-    QPalette colours;
-    if (offered) colours.setColor(QPalette::ButtonText, colours.color(QPalette::Link));
-    m_speedButton->setPalette(colours);
+    QPalette colors;
+    if (offered) colors.setColor(QPalette::ButtonText, colors.color(QPalette::Link));
+    m_speedButton->setPalette(colors);
 }
 
 void TimeControls::refreshTimeSoon() {

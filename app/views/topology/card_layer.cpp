@@ -30,7 +30,7 @@ std::vector<QRectF> cardObstacles(const Scene& scene, const Layout& layout, Node
     std::vector<QRectF> taken = labelBoxes(reserved, layout);
     for (const NodeItem& node : scene.nodes) {
         const qreal r = layout.nodeRadius;
-        taken.emplace_back(layout.centres.at(node.id) - QPointF(r, 1.5 * r),
+        taken.emplace_back(layout.centers.at(node.id) - QPointF(r, 1.5 * r),
                            QSizeF(2 * r, 2.5 * r));                         // With the crown.
         if (withCards.contains(node.id) && node.clients.empty()) continue;  // The only client has the card.
         NodeItem withClients = node;
@@ -78,7 +78,7 @@ std::vector<QRectF> CardLayer::dirtyBoxes(const std::vector<ClientCard>& cards, 
     if (cards == m_paintedCards) return boxes;
     for (const CardPositions* positions : {&m_paintedPositions, &m_positions})
         for (const auto& [node, rect] : *positions)
-            boxes.push_back(cardBox(rect, layout.centres.at(node)));
+            boxes.push_back(cardBox(rect, layout.centers.at(node)));
     return boxes;
 }
 

@@ -50,11 +50,11 @@ QRectF roomOf(NodeId node, const Layout& layout, const QRectF& area) {
 class PositionSearch {
 public:
     PositionSearch(NodeId node, const Layout& layout, const std::vector<QRectF>& taken)
-        : m_centre(layout.centres.at(node)), m_layout(layout), m_taken(taken) {
+        : m_center(layout.centers.at(node)), m_layout(layout), m_taken(taken) {
         const std::vector<NodeId> members = layout.sideOf(node).nodes.nodes();
         for (const NodeId a : members)
             for (const NodeId b : members)
-                if (a < b) m_links.emplace_back(layout.centres.at(a), layout.centres.at(b));
+                if (a < b) m_links.emplace_back(layout.centers.at(a), layout.centers.at(b));
     }
 
     struct Found {
@@ -74,28 +74,28 @@ private:
     void attempt(const QRectF& rect) {
         const qreal gap = CardGap * m_layout.scale;
         const QRectF wide = rect.adjusted(-gap, -gap, gap, gap);
-        const QPointF way = rect.center() - m_centre;
+        const QPointF way = rect.center() - m_center;
         qreal cost = std::hypot(way.x(), way.y());
         if (m_best && cost >= m_cost) return;
         const auto hits = [&wide](const QRectF& box) { return box.intersects(wide); };
         if (std::any_of(m_taken.begin(), m_taken.end(), hits)) return;
         // A tie through another node would seem to belong to that one.
-        const QLineF tie(m_centre, rect.center());
-        for (const auto& [id, centre] : m_layout.centres)
-            if (centre != m_centre && distanceToSegment(centre, tie) < m_layout.nodeRadius + gap / 2) return;
+        const QLineF tie(m_center, rect.center());
+        for (const auto& [id, center] : m_layout.centers)
+            if (center != m_center && distanceToSegment(center, tie) < m_layout.nodeRadius + gap / 2) return;
         // Messages travel along the links, and the tie should not run through labels.
         const qreal half = MessageHalf * m_layout.scale;
         const QRectF near = rect.adjusted(-half, -half, half, half);
         const bool isOnLink = std::ranges::any_of(m_links, [&](const QLineF& link) { return crosses(link, near); });
         if (isOnLink) cost += LinkCost * m_layout.scale;
         for (const QRectF& box : m_taken)
-            if (!box.contains(m_centre) && crosses(tie, box)) cost += LabelCost * m_layout.scale;
+            if (!box.contains(m_center) && crosses(tie, box)) cost += LabelCost * m_layout.scale;
         if (m_best && cost >= m_cost) return;
         m_best = {rect, isOnLink};
         m_cost = cost;
     }
 
-    QPointF m_centre;
+    QPointF m_center;
     const Layout& m_layout;
     const std::vector<QRectF>& m_taken;
     std::vector<QLineF> m_links;
@@ -103,7 +103,7 @@ private:
     qreal m_cost = 0;
 };
 
-QColor signColour(ResponseStatus sign, const Theme& theme) {
+QColor statusColor(ResponseStatus sign, const Theme& theme) {
     switch (sign) {
         case ResponseStatus::Good:
             return theme.good;
@@ -124,9 +124,9 @@ Icon iconOf(ResponseStatus sign) {
 }
 
 /// Writes one line of a card. Text that is too long is cut in the middle.
-void writeIn(QPainter& p, const QRectF& line, const QString& text, const QFont& font, const QColor& colour) {
+void writeIn(QPainter& p, const QRectF& line, const QString& text, const QFont& font, const QColor& color) {
     p.setFont(font);
-    p.setPen(colour);
+    p.setPen(color);
     p.drawText(line, Qt::AlignLeft | Qt::AlignVCenter,
                QFontMetricsF(font).elidedText(text, Qt::ElideMiddle, line.width()));
 }
@@ -154,17 +154,17 @@ void paintCard(QPainter& p, const ClientCard& card, const QRectF& rect, qreal sc
     writeIn(p, line(0, inside.width() - moreWidth + 6), more, small, theme.muted);
     writeIn(p, line(1, 0), card.request, typeFont(Type::Table), theme.text);
     if (card.response.isEmpty()) return;
-    const QColor colour = signColour(card.sign, theme);
+    const QColor color = statusColor(card.sign, theme);
     const qreal sign = SignSize * scale;
-    paintIcon(p, iconOf(card.sign), {inside.left(), line(2, 0).center().y() - sign / 2, sign, sign}, colour);
-    writeIn(p, line(2, sign + 5 * scale), card.response, typeFont(Type::Table, true), colour);
+    paintIcon(p, iconOf(card.sign), {inside.left(), line(2, 0).center().y() - sign / 2, sign, sign}, color);
+    writeIn(p, line(2, sign + 5 * scale), card.response, typeFont(Type::Table, true), color);
 }
 
 /// The place for a card: the widest that is on no link, unless a narrower one is much nearer to its node. No card is so
 /// narrow that its answer is cut, unless the island is. None: there is no room.
 std::optional<QRectF> findPosition(const ClientCard& card, const Layout& layout, const QRectF& room,
                                    const std::vector<QRectF>& taken) {
-    const QPointF node = layout.centres.at(card.node);
+    const QPointF node = layout.centers.at(card.node);
     const auto distance = [&node](const QRectF& rect) { return QLineF(node, rect.center()).length(); };
     std::vector<qreal> widths{widthOf(card, layout.scale)};
     const qreal minWidth = minWidthOf(card, layout.scale);
@@ -211,7 +211,7 @@ void paintTies(QPainter& p, const std::vector<ClientCard>& cards, const CardPosi
         const auto rect = positions.find(card.node);
         if (rect == positions.end()) continue;
         p.setPen(QPen(theme.request, 1.8, card.symbol.connection ? Qt::SolidLine : Qt::DotLine));
-        p.drawLine(layout.centres.at(card.node), rect->second.center());
+        p.drawLine(layout.centers.at(card.node), rect->second.center());
     }
 }
 

@@ -26,7 +26,7 @@ void ClockLayer::paint(QPainter& p, const Scene& scene, const Layout& layout, Vi
     for (const auto& [id, node] : m_index.nodes()) {
         const std::vector<TimerArc> arcs = visibleArcs(scene, node, now);
         if (!arcs.empty()) m_paintedTimers.insert(id);
-        paintTimerArcs(p, arcs, layout.centres.at(id), layout.nodeRadius, theme);
+        paintTimerArcs(p, arcs, layout.centers.at(id), layout.nodeRadius, theme);
     }
 }
 
@@ -39,7 +39,7 @@ std::vector<QRectF> ClockLayer::dirtyBoxes(const Scene& scene, const Layout& lay
     const qreal r = layout.nodeRadius;
     for (const auto& [id, node] : m_index.nodes())
         if (withTimers && (m_paintedTimers.contains(id) || !visibleArcs(scene, node, now).empty()))
-            boxes.emplace_back(layout.centres.at(id) - QPointF(r, r), QSizeF(2 * r, 2 * r));
+            boxes.emplace_back(layout.centers.at(id) - QPointF(r, r), QSizeF(2 * r, 2 * r));
     return boxes;
 }
 

@@ -119,7 +119,7 @@ void FlightLayer::paintSymbol(QPainter& p, const FlightView& flight, MessageShap
         constexpr qreal Ahead = 15;  // clear of the symbol
         const QPointF way = QPointF(line.dx(), line.dy()) / std::max(1.0, line.length());
         paintHeading(p, at + way * Ahead * look.camera.scale, std::atan2(way.y(), way.x()), 8 * look.camera.scale,
-                     colourOf(shape, m_theme));
+                     colorOf(shape, m_theme));
     }
     p.drawPixmap(at - QPointF(half, half), m_glyphs.shape(shape));
 }

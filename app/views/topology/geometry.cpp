@@ -18,16 +18,16 @@ qreal length(QPointF v) {
 std::optional<QRectF> boxOf(const Layout& layout, NodeId node) {
     const auto size = layout.boxes.find(node);
     if (size == layout.boxes.end()) return {};
-    return QRectF(layout.centres.at(node) - QPointF(size->second.width(), size->second.height()) / 2, size->second);
+    return QRectF(layout.centers.at(node) - QPointF(size->second.width(), size->second.height()) / 2, size->second);
 }
 
 /// The end of the links between the node and `other`: the centre of a disc, or the middle of the side of a box that
 /// faces the other node.
 QPointF endOf(const Layout& layout, NodeId node, NodeId other) {
-    const QPointF c = layout.centres.at(node);
+    const QPointF c = layout.centers.at(node);
     const std::optional<QRectF> box = boxOf(layout, node);
     if (!box) return c;
-    const QPointF d = layout.centres.at(other) - c;
+    const QPointF d = layout.centers.at(other) - c;
     if (std::abs(d.x()) >= box->width()) return {d.x() > 0 ? box->right() : box->left(), c.y()};
     return {c.x(), d.y() > 0 ? box->bottom() : box->top()};
 }
@@ -55,8 +55,8 @@ QLineF pairLine(const Layout& layout, NodeId a, NodeId b) {
 
 QLineF linkLine(const Layout& layout, DirectedLink link) {
     if (!layout.boxes.empty()) return pairLine(layout, link.first, link.second);
-    const QPointF a = layout.centres.at(link.first);
-    const QPointF b = layout.centres.at(link.second);
+    const QPointF a = layout.centers.at(link.first);
+    const QPointF b = layout.centers.at(link.second);
     const QPointF d = b - a;
     const qreal l = std::max(1.0, length(d));
     const QPointF along = d / l;
@@ -78,7 +78,7 @@ bool crosses(const QLineF& line, const QRectF& box) {
 
 bool coversNode(const Layout& layout, const QRectF& box) {
     const qreal r = layout.nodeRadius;
-    return std::any_of(layout.centres.begin(), layout.centres.end(), [&](const auto& node) {
+    return std::any_of(layout.centers.begin(), layout.centers.end(), [&](const auto& node) {
         const QPointF c = node.second;
         const QPointF nearest(std::clamp(c.x(), box.left(), box.right()), std::clamp(c.y(), box.top(), box.bottom()));
         const QPointF away = c - nearest;
@@ -87,12 +87,12 @@ bool coversNode(const Layout& layout, const QRectF& box) {
 }
 
 std::optional<NodeId> nodeAt(const Layout& layout, QPointF point) {
-    for (const auto& [id, centre] : layout.centres) {
+    for (const auto& [id, center] : layout.centers) {
         if (const auto box = boxOf(layout, id)) {
             if (box->contains(point)) return id;
             continue;
         }
-        if (length(point - centre) <= layout.nodeRadius + 3) return id;
+        if (length(point - center) <= layout.nodeRadius + 3) return id;
     }
     return std::nullopt;
 }

@@ -29,7 +29,7 @@ constexpr qreal MinWidthForCard = 340;  ///< width of an island that has room fo
 constexpr qreal EnoughForCard = 640;    ///< the same with the proposals in the middle
 
 struct Seat {
-    QPointF centre;
+    QPointF center;
     LabelSide label;
 };
 
@@ -67,8 +67,8 @@ public:
                 const qreal part = 0.1 + 0.025 * step;
                 const std::vector<Seat> seats = observersAt(count, area, part, 1 + 0.25 * spread);
                 const bool isInside = std::ranges::all_of(seats, [&](const Seat& seat) {
-                    return seat.centre.y() - m_r >= area.top() &&
-                           seat.centre.y() + m_r + LabelHeight * m_scale <= area.bottom();
+                    return seat.center.y() - m_r >= area.top() &&
+                           seat.center.y() + m_r + LabelHeight * m_scale <= area.bottom();
                 });
                 const std::pair cost{crossings(voters, seats), std::abs(part - preferred) + 0.025 * spread};
                 if (!isInside || cost >= minimum) continue;
@@ -114,7 +114,7 @@ private:
         for (std::size_t i = 0; i < voters.size(); ++i)
             for (const Seat& observer : observers)
                 for (std::size_t j = 0; j < voters.size(); ++j)
-                    if (j != i && distanceToSegment(voters[j].centre, {voters[i].centre, observer.centre}) < m_r + 6)
+                    if (j != i && distanceToSegment(voters[j].center, {voters[i].center, observer.center}) < m_r + 6)
                         out += i + 1 == voters.size() ? OfLast : 1;
         return out;
     }
@@ -195,7 +195,7 @@ QPointF placeNodes(Layout& out, NodeSet nodes, const Membership& membership, con
     if (voters.empty()) voters.swap(observers);
     const auto settle = [&out](const std::vector<NodeId>& ids, const std::vector<Seat>& seats) {
         for (std::size_t i = 0; i < ids.size(); ++i) {
-            out.centres[ids[i]] = seats[i].centre;
+            out.centers[ids[i]] = seats[i].center;
             out.labels[ids[i]] = seats[i].label;
         }
     };
@@ -240,8 +240,8 @@ std::vector<QRectF> boxesOf(const std::vector<NodeSet>& sides, const QRectF& are
 
 qreal minNodeDistance(const Layout& layout) {
     qreal minimum = std::numeric_limits<qreal>::max();
-    for (const auto& [a, from] : layout.centres)
-        for (const auto& [b, to] : layout.centres)
+    for (const auto& [a, from] : layout.centers)
+        for (const auto& [b, to] : layout.centers)
             if (a < b) minimum = std::min(minimum, std::hypot(from.x() - to.x(), from.y() - to.y()));
     return minimum;
 }
@@ -294,8 +294,8 @@ Layout layoutOf(const Membership& membership, const std::vector<NodeSet>& sides,
 
 Layout between(const Layout& from, const Layout& to, qreal done) {
     Layout out = to;
-    for (auto& [id, centre] : out.centres)
-        centre = from.centres.at(id) * (1 - done) + centre * done;
+    for (auto& [id, center] : out.centers)
+        center = from.centers.at(id) * (1 - done) + center * done;
     out.nodeRadius = from.nodeRadius * (1 - done) + to.nodeRadius * done;
     return out;
 }

@@ -22,7 +22,7 @@ struct SideRegion {
 };
 
 struct Layout {
-    std::map<NodeId, QPointF> centres;
+    std::map<NodeId, QPointF> centers;
     std::map<NodeId, LabelSide> labels;
     std::vector<SideRegion> sides;   ///< the sides of a partition, from the left; one place if the ensemble is whole
     std::map<NodeId, QSizeF> boxes;  ///< sizes of the nodes that are boxes; all others are discs

@@ -13,12 +13,12 @@ namespace {
 
 constexpr qreal ScissorsRadius = 13;
 
-void paintArrow(QPainter& p, const QLineF& line, const QColor& colour) {
+void paintArrow(QPainter& p, const QLineF& line, const QColor& color) {
     const qreal angle = std::atan2(line.dy(), line.dx());
     const QPointF tip = line.p2();
     const auto wing = [&](qreal turn) { return tip - QPointF(std::cos(angle + turn), std::sin(angle + turn)) * 10; };
     p.setPen(Qt::NoPen);
-    p.setBrush(colour);
+    p.setBrush(color);
     p.drawPolygon(QPolygonF{tip, wing(0.42), wing(-0.42)});
 }
 
@@ -27,7 +27,7 @@ void paintArrow(QPainter& p, const QLineF& line, const QColor& colour) {
 std::vector<QRectF> roomsBeside(const Scene& scene, const Layout& layout) {
     std::vector<QRectF> out = proposalRooms(scene, layout);
     for (const auto& [node, size] : layout.boxes)
-        out.emplace_back(layout.centres.at(node) - QPointF(size.width(), size.height()) / 2, size);
+        out.emplace_back(layout.centers.at(node) - QPointF(size.width(), size.height()) / 2, size);
     return out;
 }
 
@@ -62,8 +62,8 @@ void paintLine(QPainter& p, const LinkItem& link, const QLineF& line, const Them
 }
 
 /// Paints the icon of a link fault: for a hold two bars, for a delay a clock face, for a clog a plugged pipe.
-void paintFaultIcon(QPainter& p, LinkFaultKind kind, QPointF c, const QColor& colour) {
-    p.setPen(QPen(colour, 1.8, Qt::SolidLine, Qt::RoundCap));
+void paintFaultIcon(QPainter& p, LinkFaultKind kind, QPointF c, const QColor& color) {
+    p.setPen(QPen(color, 1.8, Qt::SolidLine, Qt::RoundCap));
     p.setBrush(Qt::NoBrush);
     switch (kind) {
         case LinkFaultKind::Hold:
@@ -78,7 +78,7 @@ void paintFaultIcon(QPainter& p, LinkFaultKind kind, QPointF c, const QColor& co
         case LinkFaultKind::Clog:
             p.drawLine(c + QPointF(-5, -4), c + QPointF(5, -4));
             p.drawLine(c + QPointF(-5, 4), c + QPointF(5, 4));
-            p.fillRect(QRectF(c.x() - 2.5, c.y() - 4, 5, 8), colour);
+            p.fillRect(QRectF(c.x() - 2.5, c.y() - 4, 5, 8), color);
             break;
     }
 }
@@ -122,11 +122,11 @@ std::vector<QRectF> faultBoxes(const LinkItem& link, const Layout& layout, const
 }
 
 void paintFault(QPainter& p, const LinkFault& fault, const QRectF& chip, const Theme& theme) {
-    const QColor colour = fault.isStaged ? theme.muted : theme.bad;
-    p.setPen(QPen(colour, 1.2));
+    const QColor color = fault.isStaged ? theme.muted : theme.bad;
+    p.setPen(QPen(color, 1.2));
     p.setBrush(theme.surface);
     p.drawRoundedRect(chip, 4, 4);
-    paintFaultIcon(p, fault.kind, QPointF(chip.x() + 12, chip.center().y()), colour);
+    paintFaultIcon(p, fault.kind, QPointF(chip.x() + 12, chip.center().y()), color);
     p.setPen(theme.text);
     p.drawText(chip.adjusted(22, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, fault.text);
 }

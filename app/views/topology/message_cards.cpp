@@ -285,7 +285,7 @@ void MessageCards::paint(QPainter& p, const Theme& theme) const {
         if (value.index == 0) continue;
         const int number = m_index.shown().paxos().numberOf(value);
         const QPointF mark(room.right() - 4, room.center().y());
-        paintValueMark(p, number, mark, 4.6, isMarked ? theme.onAccent : valueColour(number, theme));
+        paintValueMark(p, number, mark, 4.6, isMarked ? theme.onAccent : valueColor(number, theme));
     }
 }
 

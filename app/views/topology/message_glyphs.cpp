@@ -78,11 +78,11 @@ QString labelOf(const FlightView& flight) {
     return m.zxid() == Zxid{} ? kind : kind + QLatin1Char(' ') + zxid;
 }
 
-void paintHeading(QPainter& p, QPointF middle, qreal angle, qreal length, const QColor& colour) {
+void paintHeading(QPainter& p, QPointF middle, qreal angle, qreal length, const QColor& color) {
     const QPointF ahead = QPointF(std::cos(angle), std::sin(angle)) * length / 2;
     const QPointF aside = QPointF(-ahead.y(), ahead.x()) * 1.2;
     p.setPen(Qt::NoPen);
-    p.setBrush(colour);
+    p.setBrush(color);
     p.drawPolygon(QPolygonF{middle + ahead, middle - ahead + aside, middle - ahead - aside});
 }
 
@@ -133,7 +133,7 @@ QPixmap MessageGlyphs::draw(MessageShape shape) const {
     p.setRenderHint(QPainter::Antialiasing);
     p.scale(m_scale * ShapeScale, m_scale * ShapeScale);
     p.setPen(QPen(m_theme.surface, 1.2));
-    p.setBrush(colourOf(shape, m_theme));
+    p.setBrush(colorOf(shape, m_theme));
     p.drawPath(shapePath(shape, QPointF(Half, Half) / ShapeScale));
     return pixmap;
 }

@@ -20,7 +20,7 @@ QString labelOf(const FlightView& flight);
 
 /// Paints a small wedge that shows a direction. `angle`: in radians, clockwise from the right. `length`: from the
 /// middle of its back to its tip.
-void paintHeading(QPainter& p, QPointF middle, qreal angle, qreal length, const QColor& colour);
+void paintHeading(QPainter& p, QPointF middle, qreal angle, qreal length, const QColor& color);
 
 class MessageGlyphs {
 public:

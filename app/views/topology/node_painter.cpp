@@ -30,18 +30,18 @@ bool isCrowned(const NodeItem& node) {
 }
 
 /// Box of the crown above a node.
-QRectF crownBox(QPointF centre, qreal nodeRadius) {
+QRectF crownBox(QPointF center, qreal nodeRadius) {
     const qreal width = crownWidth(nodeRadius);
     const qreal height = width * 0.66;
-    return {centre.x() - width / 2, centre.y() - nodeRadius - 6 - height, width, height};
+    return {center.x() - width / 2, center.y() - nodeRadius - 6 - height, width, height};
 }
 
-void paintCrown(QPainter& p, const QRectF& box, const QColor& colour) {
+void paintCrown(QPainter& p, const QRectF& box, const QColor& color) {
     const QPointF base(box.center().x(), box.bottom());
     const qreal w = box.width() / 2;
     const qreal h = box.height();
     p.setPen(Qt::NoPen);
-    p.setBrush(colour);
+    p.setBrush(color);
     p.drawPolygon(QPolygonF{base + QPointF(-w, 0), base + QPointF(-w, -h * 0.8), base + QPointF(-w * 0.45, -h * 0.42),
                             base + QPointF(0, -h), base + QPointF(w * 0.45, -h * 0.42), base + QPointF(w, -h * 0.8),
                             base + QPointF(w, 0)});
@@ -82,7 +82,7 @@ public:
             p.fillRect(line.box.adjusted(-2, 0, 2, 0), ground);
             if (line.fault) paintSign(p, line.box, theme);
             p.setFont(line.font);
-            p.setPen(line.fault ? theme.bad : i < m_details ? roleColour(node, theme) : theme.muted);
+            p.setPen(line.fault ? theme.bad : i < m_details ? roleColor(node, theme) : theme.muted);
             p.drawText(line.box.adjusted(line.fault ? SignWidth : 0, 0, 1, 0), Qt::AlignLeft | Qt::AlignVCenter,
                        line.text);
         }
@@ -110,7 +110,7 @@ private:
             width = std::max(width, line.box.width());
             height += line.box.height();
         }
-        const QPointF c = layout.centres.at(node.id);
+        const QPointF c = layout.centers.at(node.id);
         const qreal r = layout.nodeRadius;
         const LabelSide side = layout.labels.at(node.id);
         const bool crowned = isCrowned(node);
@@ -146,7 +146,7 @@ private:
 /// Paints the clients of a node, each tied to it by a line: filled squares for outside clients, hollow ones for clients
 /// that this program runs. The client through which the window writes has a pencil.
 void paintClients(QPainter& p, const NodeItem& node, const Layout& layout, const Theme& theme) {
-    const QPointF c = layout.centres.at(node.id);
+    const QPointF c = layout.centers.at(node.id);
     const std::size_t shown = std::min(node.clients.size(), MaxSatellites);
     for (std::size_t i = 0; i < shown; ++i) {
         const QPointF at = satellitePoint(layout, node, i);
@@ -168,9 +168,9 @@ void paintClients(QPainter& p, const NodeItem& node, const Layout& layout, const
 
 }  // namespace
 
-QColor roleColour(const NodeItem& node, const Theme& theme) {
+QColor roleColor(const NodeItem& node, const Theme& theme) {
     if (!node.alive) return theme.down;
-    return node.frozen ? theme.frozen : colourOf(node.role, theme);
+    return node.frozen ? theme.frozen : colorOf(node.role, theme);
 }
 
 void paintBadge(QPainter& p, const NodeItem& node, QPointF c, qreal r, const QColor& ground, const Theme& theme) {
@@ -186,7 +186,7 @@ void paintBadge(QPainter& p, const NodeItem& node, QPointF c, qreal r, const QCo
 
 QPen ringOf(const NodeItem& node, qreal radius, const Theme& theme) {
     const bool leads = node.alive && node.role == trace::Role::Leading;
-    QPen ring(roleColour(node, theme), std::max(1.6, radius * (leads ? 0.09 : 0.066)));
+    QPen ring(roleColor(node, theme), std::max(1.6, radius * (leads ? 0.09 : 0.066)));
     if (!node.alive) {
         ring.setCapStyle(Qt::RoundCap);
         ring.setDashPattern({0.1, 2.1});
@@ -198,7 +198,7 @@ QPen ringOf(const NodeItem& node, qreal radius, const Theme& theme) {
 }
 
 void paintDisc(QPainter& p, const NodeItem& node, const Layout& layout, const Theme& theme, const QColor& ground) {
-    const QPointF c = layout.centres.at(node.id);
+    const QPointF c = layout.centers.at(node.id);
     const qreal r = layout.nodeRadius;
     if (node.selected) {
         p.setPen(QPen(theme.accent, 2));
@@ -215,12 +215,12 @@ void paintDisc(QPainter& p, const NodeItem& node, const Layout& layout, const Th
     p.setFont(number);
     p.setPen(node.alive ? theme.text : theme.down);
     p.drawText(QRectF(c.x() - r, c.y() - r, 2 * r, 2 * r), Qt::AlignCenter, node.name);
-    if (isCrowned(node)) paintCrown(p, crownBox(c, r), roleColour(node, theme));
+    if (isCrowned(node)) paintCrown(p, crownBox(c, r), roleColor(node, theme));
 }
 
 /// Clients stand below a node, or at its outer side if its label is below.
 QPointF satellitePoint(const Layout& layout, const NodeItem& node, std::size_t i) {
-    const QPointF c = layout.centres.at(node.id);
+    const QPointF c = layout.centers.at(node.id);
     const qreal r = layout.nodeRadius + SatelliteGap;
     const bool aside = layout.labels.at(node.id) == LabelSide::Below;
     const bool left = c.x() < layout.sideOf(node.id).middle.x();
@@ -233,7 +233,7 @@ QPointF satellitePoint(const Layout& layout, const NodeItem& node, std::size_t i
 QRectF nodeBox(const NodeItem& node, const Layout& layout) {
     // The clients reach farthest; halo and crown are nearer to the node.
     const qreal reach = layout.nodeRadius + SatelliteGap + SatelliteStep;
-    const QPointF c = layout.centres.at(node.id);
+    const QPointF c = layout.centers.at(node.id);
     QRectF box = QRectF(c.x() - reach, c.y() - reach, 2 * reach, 2 * reach) | NodeLabel(node, layout).box();
     if (node.clients.size() > MaxSatellites) {
         const qreal height = QFontMetricsF(typeFont(Type::Small)).height();
@@ -247,7 +247,7 @@ std::vector<QRectF> labelBoxes(const Scene& scene, const Layout& layout) {
     std::vector<QRectF> out = pieBoxes(layout, scene.pies);
     for (const NodeItem& node : scene.nodes) {
         out.push_back(NodeLabel(node, layout).box());
-        if (isCrowned(node)) out.push_back(crownBox(layout.centres.at(node.id), layout.nodeRadius));
+        if (isCrowned(node)) out.push_back(crownBox(layout.centers.at(node.id), layout.nodeRadius));
     }
     if (scene.reach) out.push_back(reachBox(scene, layout));
     return out;
@@ -278,7 +278,7 @@ void paintNodes(QPainter& p, const Scene& scene, const Layout& layout, const The
         if (node.id != scene.focus) continue;
         p.setPen(QPen(theme.accent, 2));
         p.setBrush(Qt::NoBrush);
-        paintShape(p, node, layout.centres.at(node.id), layout.nodeRadius + FocusGap);
+        paintShape(p, node, layout.centers.at(node.id), layout.nodeRadius + FocusGap);
     }
 }
 

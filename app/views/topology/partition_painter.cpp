@@ -14,7 +14,7 @@ constexpr qreal SignRadius = 13;
 constexpr qreal SignAt = 32;  ///< distance of the sign's centre from the left and the upper edge of the island
 
 struct SideStyle {
-    QColor colour;
+    QColor color;
     QColor ground;
     Icon sign;
 };
@@ -40,7 +40,7 @@ SideStyle lookOf(SideStatus state, const Theme& theme) {
 void paintSign(QPainter& p, Icon sign, QPointF at, qreal scale, const SideStyle& look) {
     const qreal r = SignRadius * scale;
     p.setPen(Qt::NoPen);
-    p.setBrush(look.colour);
+    p.setBrush(look.color);
     p.drawEllipse(at, r, r);
     const qreal half = r * (sign == Icon::Clock ? 0.82 : 0.68);
     paintIcon(p, sign, QRectF(at.x() - half, at.y() - half, 2 * half, 2 * half), look.ground);
@@ -77,7 +77,7 @@ void paintReach(QPainter& p, const Reach& reach, const QRectF& box, qreal scale,
 }
 
 /// Paints the title in the greatest type that fits into `box`, or in two lines or three.
-void paintTitle(QPainter& p, const SideItem& side, const QRectF& box, const QColor& colour) {
+void paintTitle(QPainter& p, const SideItem& side, const QRectF& box, const QColor& color) {
     QFont font = typeFont(Type::Text, true);
     const int minSize = font.pixelSize();
     font.setPixelSize(scaled(TitlePixels));
@@ -85,7 +85,7 @@ void paintTitle(QPainter& p, const SideItem& side, const QRectF& box, const QCol
     while (font.pixelSize() > minSize && !fits())
         font.setPixelSize(font.pixelSize() - 1);
     p.setFont(font);
-    p.setPen(colour);
+    p.setPen(color);
     p.drawText(box, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextWordWrap, fits() ? side.title : side.narrowTitle);
 }
 
@@ -115,7 +115,7 @@ void paintSides(QPainter& p, const Scene& scene, const Layout& layout, const The
     for (std::size_t i = 0; i < scene.sides.size(); ++i) {
         const SideStyle look = lookOf(scene.sides[i].state, theme);
         const QRectF box = layout.sides[i].box;
-        QPen frame(look.colour, 1.5);
+        QPen frame(look.color, 1.5);
         if (scene.sides[i].state != SideStatus::CanWrite) frame.setDashPattern({6, 4});
         p.setPen(frame);
         p.setBrush(look.ground);
@@ -124,7 +124,7 @@ void paintSides(QPainter& p, const Scene& scene, const Layout& layout, const The
         paintSign(p, look.sign, box.topLeft() + QPointF(middle, middle), scale, look);
         const qreal left = (SignAt + SignRadius + 9) * scale;
         paintTitle(p, scene.sides[i], QRectF(box.left() + left, box.top(), box.width() - left - 10, 2 * middle),
-                   look.colour);
+                   look.color);
     }
     for (const QRectF& gap : gapsOf(layout))
         paintGap(p, gap, scale, theme);

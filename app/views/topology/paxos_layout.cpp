@@ -49,8 +49,8 @@ public:
     }
 
 private:
-    void put(NodeId node, QPointF centre) {
-        m_out.centres[node] = centre;
+    void put(NodeId node, QPointF center) {
+        m_out.centers[node] = center;
         m_out.labels[node] = LabelSide::Below;
     }
 

@@ -62,11 +62,11 @@ private:
         const QRectF box(room.center().x() - width / 2, room.top(), width, room.height());
         const bool isPlain = !m_paxos.headlineValue && !m_paxos.isBad;
         const int number = m_paxos.headlineValue.number;
-        m_p.setPen(QPen(m_paxos.isBad ? m_theme.bad : isPlain ? m_theme.border : valueColour(number, m_theme), 1.5));
+        m_p.setPen(QPen(m_paxos.isBad ? m_theme.bad : isPlain ? m_theme.border : valueColor(number, m_theme), 1.5));
         m_p.setBrush(m_paxos.isBad ? m_theme.badSoft : isPlain ? m_theme.surface : valueFill(number, m_theme));
         m_p.drawRoundedRect(box, 6, 6);
         const QPointF mark(box.left() + edge + half, box.center().y());
-        if (half > 0) paintValueMark(m_p, number, mark, half, valueColour(number, m_theme));
+        if (half > 0) paintValueMark(m_p, number, mark, half, valueColor(number, m_theme));
         m_p.setFont(font);
         m_p.setPen(m_theme.text);
         m_p.drawText(box.adjusted(edge + 2 * half + gap, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, text);
@@ -76,7 +76,7 @@ private:
         const qreal y = m_layout.headline.bottom() + 18 * m_scale;
         const auto write = [&](const NodeSet& nodes, const QString& text) {
             if (nodes.empty()) return;
-            const qreal x = m_layout.centres.at(nodes.nodes().front()).x();
+            const qreal x = m_layout.centers.at(nodes.nodes().front()).x();
             ValueLine(m_theme).add(text, typeFont(Type::Button, true), m_theme.muted).paintAround(m_p, {x, y});
         };
         write(m_paxos.rules.proposers, tr("Proposers"));
@@ -91,7 +91,7 @@ private:
     QRectF shapeOf(const NodeItem& node) const {
         const qreal side = 2 * m_layout.nodeRadius;
         const QSizeF size = isBox(node) ? m_layout.boxes.at(node.id) : QSizeF(side, side);
-        return {m_layout.centres.at(node.id) - QPointF(size.width(), size.height()) / 2, size};
+        return {m_layout.centers.at(node.id) - QPointF(size.width(), size.height()) / 2, size};
     }
 
     /// Middle of the first line of words below the node.
@@ -170,8 +170,8 @@ private:
             .add(promised, small(), pale)
             .add(info.promised, usual(true), ink)
             .paint(m_p, {vote.left() + 6, box.top() + box.height() * 0.31});
-        const QColor colour = valueColour(info.accepted.number, m_theme);
-        QPen frame(info.isFaulty ? m_theme.bad : info.accepted ? colour : m_theme.edge, 1.5);
+        const QColor color = valueColor(info.accepted.number, m_theme);
+        QPen frame(info.isFaulty ? m_theme.bad : info.accepted ? color : m_theme.edge, 1.5);
         if (!info.accepted || info.isFaulty) frame.setDashPattern({3, 2.5});
         m_p.setPen(frame);
         m_p.setBrush(info.accepted && !info.isFaulty ? valueFill(info.accepted.number, m_theme)
@@ -250,14 +250,14 @@ private:
         const qreal radius = std::min(28 * m_scale, room.height() * 0.28);
         const qreal edge = std::min(26 * m_scale, room.width() * 0.05);
         const QPointF c(room.left() + edge + radius, room.center().y());
-        const QColor colour = tally.value ? valueColour(tally.value.number, m_theme) : m_theme.following;
+        const QColor color = tally.value ? valueColor(tally.value.number, m_theme) : m_theme.following;
         const QColor pale = tally.value ? valueFill(tally.value.number, m_theme) : m_theme.followingSoft;
         std::vector<SliceItem> slices;
         for (const int part : tally.parts)
             slices.push_back({1, part >= 1, part >= (tally.value ? 2 : 1)});
-        paintSlices(m_p, slices, QRectF(c.x() - radius, c.y() - radius, 2 * radius, 2 * radius), colour, pale,
+        paintSlices(m_p, slices, QRectF(c.x() - radius, c.y() - radius, 2 * radius, 2 * radius), color, pale,
                     m_theme.surface);
-        QPen rim(colour, tally.isChosen ? 2.6 : 1.6);
+        QPen rim(color, tally.isChosen ? 2.6 : 1.6);
         if (!tally.isQuorum && !tally.isChosen) rim.setDashPattern({3, 2});
         m_p.setPen(rim);
         m_p.setBrush(Qt::NoBrush);

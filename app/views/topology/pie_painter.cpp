@@ -27,10 +27,10 @@ std::size_t neighbours(const Layout& layout, const std::vector<PieItem>& pies, s
 /// the leader free. If there is none, it covers no node, at least.
 QPointF middleOf(const Layout& layout, NodeId leader) {
     const SideRegion& side = layout.sideOf(leader);
-    const QPointF from = layout.centres.at(leader);
+    const QPointF from = layout.centers.at(leader);
     std::vector<QPointF> others;
     for (const NodeId node : side.nodes.nodes())
-        if (node != leader) others.push_back(layout.centres.at(node) - from);
+        if (node != leader) others.push_back(layout.centers.at(node) - from);
     std::sort(others.begin(), others.end(),
               [](QPointF a, QPointF b) { return std::atan2(a.y(), a.x()) < std::atan2(b.y(), b.x()); });
     const QSizeF size(PieTextWidth * layout.scale, 2 * pieRadius(layout) + PieLabelHeight * layout.scale);
@@ -59,9 +59,9 @@ QPointF middleOf(const Layout& layout, NodeId leader) {
 
 }  // namespace
 
-qreal turnToNodes(std::vector<SliceItem>& slices, QPointF centre, const Layout& layout) {
+qreal turnToNodes(std::vector<SliceItem>& slices, QPointF center, const Layout& layout) {
     const auto bearing = [&](const SliceItem& slice) {
-        const QPointF way = layout.centres.at(slice.voter) - centre;
+        const QPointF way = layout.centers.at(slice.voter) - center;
         return std::atan2(way.x(), -way.y());
     };
     std::ranges::sort(slices, {}, bearing);
@@ -80,7 +80,7 @@ qreal turnToNodes(std::vector<SliceItem>& slices, QPointF centre, const Layout& 
     return std::atan2(sum.y(), sum.x());
 }
 
-void paintSlices(QPainter& p, const std::vector<SliceItem>& slices, const QRectF& box, const QColor& colour,
+void paintSlices(QPainter& p, const std::vector<SliceItem>& slices, const QRectF& box, const QColor& color,
                  const QColor& pale, const QColor& ground, qreal begin) {
     std::uint64_t whole = 0;
     for (const SliceItem& slice : slices)
@@ -91,7 +91,7 @@ void paintSlices(QPainter& p, const std::vector<SliceItem>& slices, const QRectF
     std::uint64_t before = 0;
     for (const SliceItem& slice : slices) {
         p.setPen(Qt::NoPen);
-        p.setBrush(slice.confirmed ? colour : slice.logged ? pale : ground);
+        p.setBrush(slice.confirmed ? color : slice.logged ? pale : ground);
         p.drawPie(box, 90 * 16 - static_cast<int>(std::lround(qRadiansToDegrees(begin) * 16)) - turn(before),
                   -turn(slice.weight));
         before += slice.weight;
@@ -102,7 +102,7 @@ void paintSlices(QPainter& p, const std::vector<SliceItem>& slices, const QRectF
     before = 0;
     for (const SliceItem& slice : slices) {
         const qreal angle = begin + 2 * M_PI * static_cast<qreal>(before) / static_cast<qreal>(whole);
-        p.setPen(QPen(filled && slice.confirmed ? ground : colour, 1.5));
+        p.setPen(QPen(filled && slice.confirmed ? ground : color, 1.5));
         p.drawLine(box.center(), box.center() + QPointF(std::sin(angle), -std::cos(angle)) * box.width() / 2);
         filled = slice.confirmed;
         before += slice.weight;
@@ -112,13 +112,13 @@ void paintSlices(QPainter& p, const std::vector<SliceItem>& slices, const QRectF
 namespace {
 
 /// Writes a line of text in the middle of `box`, on a ground that keeps links from running through it.
-void writeLine(QPainter& p, const QRectF& box, const QString& text, const QFont& font, const QColor& colour,
+void writeLine(QPainter& p, const QRectF& box, const QString& text, const QFont& font, const QColor& color,
                QColor ground) {
     const qreal width = QFontMetricsF(font).horizontalAdvance(text) + 4;
     ground.setAlpha(205);
     p.fillRect(QRectF(box.center().x() - width / 2, box.top(), width, box.height()), ground);
     p.setFont(font);
-    p.setPen(colour);
+    p.setPen(color);
     p.drawText(box, Qt::AlignCenter | Qt::TextDontClip, text);
 }
 
@@ -138,21 +138,21 @@ QString fittingTitle(const QString& text, const QString& zxid, const QFont& font
 /// committed.
 void paintPie(QPainter& p, const PieItem& pie, const QRectF& box, bool alone, const Layout& layout, const Theme& theme,
               const QColor& ground) {
-    const QColor colour = pie.committed ? theme.good : theme.proposal;
+    const QColor color = pie.committed ? theme.good : theme.proposal;
     const qreal r = pieRadius(layout);
     const QPointF c(box.center().x(), box.top() + r + PieRim);
     std::vector<SliceItem> slices = pie.slices;
     const qreal begin = turnToNodes(slices, c, layout);
-    paintSlices(p, slices, QRectF(c.x() - r, c.y() - r, 2 * r, 2 * r), colour,
+    paintSlices(p, slices, QRectF(c.x() - r, c.y() - r, 2 * r, 2 * r), color,
                 pie.committed ? theme.goodSoft : theme.leadingSoft, ground, begin);
-    QPen rim(colour, pie.committed ? 2.4 : 1.8);
+    QPen rim(color, pie.committed ? 2.4 : 1.8);
     if (!pie.quorum && !pie.committed) rim.setDashPattern({3, 2});
     p.setPen(rim);
     p.setBrush(Qt::NoBrush);
     p.drawEllipse(c, r + 1.5, r + 1.5);
     const qreal line = PieLabelHeight * layout.scale / 2 - 2;
     const QRectF title(box.left(), c.y() + r + PieRim + 2, box.width(), line);
-    writeLine(p, title, pieTitle(pie, alone, box.width()), typeFont(Type::Table, true), colour, ground);
+    writeLine(p, title, pieTitle(pie, alone, box.width()), typeFont(Type::Table, true), color, ground);
     if (alone) writeLine(p, title.translated(0, line), pie.details, typeFont(Type::Small), theme.muted, ground);
 }
 

@@ -47,7 +47,7 @@ const QPixmap& SceneCache::render(const Scene& scene, const CardLayer& cards, co
             m_ties.clear();
             for (const auto& [node, place] : cards.positions()) {
                 m_taken.push_back(place);
-                m_ties.emplace_back(layout.centres.at(node), place.center());
+                m_ties.emplace_back(layout.centers.at(node), place.center());
             }
         }
     }

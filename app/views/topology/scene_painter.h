@@ -41,11 +41,11 @@ void paintNodes(QPainter& p, const Scene& scene, const Layout& layout, const The
 QRectF nodeBox(const NodeItem& node, const Layout& layout);
 /// Centre of the symbol for client `i` of the node. Requires: i < MaxSatellites.
 QPointF satellitePoint(const Layout& layout, const NodeItem& node, std::size_t i);
-QColor roleColour(const NodeItem& node, const Theme& theme);
+QColor roleColor(const NodeItem& node, const Theme& theme);
 /// Leaders have a thick ring, looking nodes a dashed one, and crashed nodes a dotted one.
 QPen ringOf(const NodeItem& node, qreal radius, const Theme& theme);
 /// Paints a sign at the upper right of a node that has crashed or is frozen.
-void paintBadge(QPainter& p, const NodeItem& node, QPointF centre, qreal radius, const QColor& ground,
+void paintBadge(QPainter& p, const NodeItem& node, QPointF center, qreal radius, const QColor& ground,
                 const Theme& theme);
 /// Paints the node itself with its name in it, without label and clients.
 void paintDisc(QPainter& p, const NodeItem& node, const Layout& layout, const Theme& theme, const QColor& ground);
@@ -60,11 +60,11 @@ std::vector<QRectF> takenBoxes(const Scene& scene, const Layout& layout);
 
 /// Paints a slice for each voter. Those that have the proposal on disk are filled with `colour`, and those that are
 /// writing it with `pale`. `begin`: where the first slice begins, in radians clockwise from the top.
-void paintSlices(QPainter& p, const std::vector<SliceItem>& slices, const QRectF& box, const QColor& colour,
+void paintSlices(QPainter& p, const std::vector<SliceItem>& slices, const QRectF& box, const QColor& color,
                  const QColor& pale, const QColor& ground, qreal begin = 0);
 /// Puts the slices into the order in which their voters stand around `centre`. Returns the `begin` with which they
 /// point at their voters best. Requires: each slice has a voter with a place in the layout.
-qreal turnToNodes(std::vector<SliceItem>& slices, QPointF centre, const Layout& layout);
+qreal turnToNodes(std::vector<SliceItem>& slices, QPointF center, const Layout& layout);
 void paintPies(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme);
 /// Centre of the pie chart of proposal `i`. Proposals stand in a row on the island of their leader.
 QPointF piePoint(const Layout& layout, const std::vector<PieItem>& pies, std::size_t i);

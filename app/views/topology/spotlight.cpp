@@ -9,7 +9,7 @@ void paintSpotlight(QPainter& p, const QRectF& area, const Spot& spot, const The
     QColor clear = dark;
     dark.setAlphaF(theme.isDark() ? 0.72F : 0.6F);
     clear.setAlphaF(0);
-    QRadialGradient light(spot.centre, spot.radius * 1.15);
+    QRadialGradient light(spot.center, spot.radius * 1.15);
     light.setColorAt(0.87, clear);  // the circle itself is clear; its edge is soft
     light.setColorAt(1, dark);
     p.save();
@@ -17,7 +17,7 @@ void paintSpotlight(QPainter& p, const QRectF& area, const Spot& spot, const The
     p.fillRect(area, light);
     p.setPen(QPen(theme.accent, 2));
     p.setBrush(Qt::NoBrush);
-    p.drawEllipse(spot.centre, spot.radius, spot.radius);
+    p.drawEllipse(spot.center, spot.radius, spot.radius);
     p.restore();
 }
 

@@ -9,7 +9,7 @@ namespace qs::app {
 
 /// The circle that stays bright, in the coordinates of the painter.
 struct Spot {
-    QPointF centre;
+    QPointF center;
     qreal radius;
 };
 

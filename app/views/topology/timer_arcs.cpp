@@ -14,7 +14,7 @@ bool concerns(TimerKind kind, const NodeView& node) {
     return kind != TimerKind::ContainerTick && runsInRole(kind, node);
 }
 
-QColor colourOf(TimerKind kind, const Theme& theme) {
+QColor colorOf(TimerKind kind, const Theme& theme) {
     switch (kind) {
         case TimerKind::Notification:
         case TimerKind::FinalizeWait:
@@ -54,15 +54,15 @@ std::vector<TimerArc> timerArcs(const NodeView& node, VirtualTime now) {
     return arcs;
 }
 
-void paintTimerArcs(QPainter& p, const std::vector<TimerArc>& arcs, QPointF centre, qreal nodeRadius,
+void paintTimerArcs(QPainter& p, const std::vector<TimerArc>& arcs, QPointF center, qreal nodeRadius,
                     const Theme& theme) {
     constexpr int Turn = 360 * 16;
     qreal r = nodeRadius - 5;
     p.setBrush(Qt::NoBrush);
     for (const TimerArc& arc : arcs) {
-        p.setPen(QPen(colourOf(arc.kind, theme), 2.2, Qt::SolidLine, Qt::FlatCap));
+        p.setPen(QPen(colorOf(arc.kind, theme), 2.2, Qt::SolidLine, Qt::FlatCap));
         // The remaining part of the circle, clockwise from the top.
-        p.drawArc(QRectF(centre.x() - r, centre.y() - r, 2 * r, 2 * r), Turn / 4, -static_cast<int>(arc.left * Turn));
+        p.drawArc(QRectF(center.x() - r, center.y() - r, 2 * r, 2 * r), Turn / 4, -static_cast<int>(arc.left * Turn));
         r -= 3.6;
     }
 }

@@ -22,7 +22,7 @@ inline constexpr std::size_t MaxTimerArcs = 3;
 std::vector<TimerArc> timerArcs(const NodeView& node, VirtualTime now);
 
 /// Paints the arcs from the rim inwards, the first of them outermost.
-void paintTimerArcs(QPainter& p, const std::vector<TimerArc>& arcs, QPointF centre, qreal nodeRadius,
+void paintTimerArcs(QPainter& p, const std::vector<TimerArc>& arcs, QPointF center, qreal nodeRadius,
                     const Theme& theme);
 
 }  // namespace qs::app

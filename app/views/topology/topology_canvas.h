@@ -62,7 +62,7 @@ public:
     /// The item on which keyboard commands act: a link, or a node if the second end is none.
     DirectedLink focusedItem() const { return m_input.focused(); }
     /// The centre of the node, in widget coordinates.
-    QPointF pointOf(NodeId node) const { return m_camera.toView(m_layout.centres.at(node)); }
+    QPointF pointOf(NodeId node) const { return m_camera.toView(m_layout.centers.at(node)); }
     /// The point at part `t` (0 to 1) of the way along the link, in widget coordinates.
     QPointF pointOf(DirectedLink link, qreal t) const { return m_camera.toView(linkLine(m_layout, link).pointAt(t)); }
     /// Whether a card of a client is painted there, in widget coordinates.

@@ -66,13 +66,13 @@ std::vector<CompareBand::Bar> CompareBand::barsOf(int line, const Theme& theme) 
     for (const AvailabilitySpan& span : system.availability) {
         const bool isBad = !span.silent.empty() || span.stopped.size() == servers;
         const bool isGood = !isBad && span.readsOnly.empty();
-        const QColor colour = isGood ? theme.good : isBad ? theme.bad : theme.looking;
+        const QColor color = isGood ? theme.good : isBad ? theme.bad : theme.looking;
         const QColor fill = isGood ? theme.goodSoft : isBad ? theme.badSoft : theme.lookingSoft;
         out.push_back({span.from,
                        span.until,
                        availabilityText(span, servers),
                        shortAvailabilityText(span, servers),
-                       {colour, fill, !isGood}});
+                       {color, fill, !isGood}});
     }
     if (!out.empty() && out.back().until < m_state->now)
         out.push_back(

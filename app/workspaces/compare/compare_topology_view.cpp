@@ -132,12 +132,12 @@ void CompareTopologyView::paintValue(QPainter& p, std::size_t side, const Theme&
     }
     const auto same = std::ranges::find(m_values, m_values[side]);
     const auto number = static_cast<int>(same - m_values.begin());
-    line.add(ValueItem{{}, number}, font).add(valueText(side), font, valueColour(number, theme));
+    line.add(ValueItem{{}, number}, font).add(valueText(side), font, valueColor(number, theme));
     const QRectF sideBox = m_layout.sides[side].box;
     const qreal usual = sideBox.isNull() ? scaled(UsualValueWidth)
                                          : std::min<qreal>(scaled(UsualValueWidth), sideBox.width() - 2 * ValueMargin);
     const qreal wide = std::max(line.width() + scaled(ValueMargin), usual);
-    p.setPen(QPen(valueColour(number, theme), 1.5));
+    p.setPen(QPen(valueColor(number, theme), 1.5));
     p.setBrush(theme.surface);
     p.drawRoundedRect(QRectF(middle - QPointF(wide, high) / 2, QSizeF(wide, high)), 6, 6);
     line.paintAround(p, middle);

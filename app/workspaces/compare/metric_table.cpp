@@ -102,9 +102,9 @@ void MetricTable::paintEvent(QPaintEvent*) {
     p.setRenderHint(QPainter::Antialiasing);
     const Theme theme = themeOf(palette());
     const Columns at = columns();
-    const auto draw = [&p](const QRect& box, const QFont& font, const QColor& colour, const QString& text) {
+    const auto draw = [&p](const QRect& box, const QFont& font, const QColor& color, const QString& text) {
         p.setFont(font);
-        p.setPen(colour);
+        p.setPen(color);
         p.drawText(box, Qt::AlignVCenter | Qt::TextDontClip,
                    QFontMetrics(font).elidedText(text, Qt::ElideRight, box.width()));
     };

@@ -38,18 +38,18 @@ std::vector<SideRegion> rowOf(const std::vector<NodeSet>& sides, const QRectF& a
 Centres stretched(const NodeSet& nodes, const QRectF& room, qreal radius) {
     Membership alone;
     alone.voters = nodes;
-    Centres out = layoutOf(alone, {}, QSizeF(600, 600)).centres;
+    Centres out = layoutOf(alone, {}, QSizeF(600, 600)).centers;
     QPolygonF figure;
-    for (const auto& [node, centre] : out)
-        figure << centre;
+    for (const auto& [node, center] : out)
+        figure << center;
     const QRectF from = figure.boundingRect();
     const qreal crown = radius * 0.62 + 6;
     const QRectF to = room.adjusted(radius + EdgeGap, radius + crown, -radius - EdgeGap, -radius - EdgeGap / 2);
     const qreal wide = std::clamp(to.width(), 0.0, radius * 1.7 * nodes.size());
     const qreal high = std::clamp(to.height(), 0.0, wide * 0.7);
-    for (auto& [node, centre] : out) {
-        const QPointF off = centre - from.center();
-        centre = to.center() +
+    for (auto& [node, center] : out) {
+        const QPointF off = center - from.center();
+        center = to.center() +
                  QPointF(off.x() * wide / std::max(from.width(), 1.0), off.y() * high / std::max(from.height(), 1.0));
     }
     return out;
@@ -83,8 +83,8 @@ Layout paneLayoutOf(const Membership& membership, const std::vector<NodeSet>& si
             const QRectF room = box.box.isNull() ? area : box.box.adjusted(0, SideTitleHeight * out.scale, 0, 0);
             const Centres centres = stretched(box.nodes, room.adjusted(0, 0, 0, -below), out.nodeRadius);
             fits = fits && isClear(centres, out.nodeRadius);
-            for (const auto& [node, centre] : centres)
-                out.centres[node] = centre;
+            for (const auto& [node, center] : centres)
+                out.centers[node] = center;
         }
         if (fits || out.nodeRadius <= SmallestNode) return out;
     }

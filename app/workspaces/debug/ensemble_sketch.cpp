@@ -45,7 +45,7 @@ void EnsembleSketch::refresh() {
     if (stays && scene == m_scene) return;
     m_scene = std::move(scene);
     m_clients = std::move(clients);
-    if (!stays || m_layout.centres.empty()) relayout();
+    if (!stays || m_layout.centers.empty()) relayout();
     update();
 }
 
@@ -64,28 +64,28 @@ void EnsembleSketch::relayout() {
 /// Puts the names where the node has its label in the large picture, one below the other.
 void EnsembleSketch::layoutClientLabels(NodeId node, const std::vector<std::string>& clients) {
     const QFontMetricsF metrics(typeFont(Type::Small, true));
-    const QPointF centre = m_layout.centres.at(node);
+    const QPointF center = m_layout.centers.at(node);
     const LabelSide side = m_layout.labels.at(node);
     const qreal away = m_layout.nodeRadius + scaled(NameGap);
     const qreal line = metrics.height();
-    const qreal beside = side == LabelSide::Right  ? width() - centre.x() - away
-                         : side == LabelSide::Left ? centre.x() - away
+    const qreal beside = side == LabelSide::Right  ? width() - center.x() - away
+                         : side == LabelSide::Left ? center.x() - away
                                                    : width();
     const qreal room = std::min<qreal>(beside - NameGap / 2.0, scaled(MaxNameWidth));
     const int count = static_cast<int>(clients.size());
     const int lines = std::min(count, MaxNames);
-    qreal top = side == LabelSide::Below   ? centre.y() + away
-                : side == LabelSide::Above ? centre.y() - away - line * lines - m_layout.nodeRadius * 0.7
-                                           : centre.y() - line * lines / 2;
+    qreal top = side == LabelSide::Below   ? center.y() + away
+                : side == LabelSide::Above ? center.y() - away - line * lines - m_layout.nodeRadius * 0.7
+                                           : center.y() - line * lines / 2;
     for (int i = 0; i < lines; ++i, top += line) {
         const bool isRest = i + 1 == MaxNames && count > MaxNames;
         const std::string& client = clients[static_cast<std::size_t>(i)];
         const QString text = isRest ? tr("and %n more", nullptr, count - i)
                                     : metrics.elidedText(listedName(client), Qt::ElideMiddle, room);
         const qreal width = metrics.horizontalAdvance(text) + 2;
-        const qreal left = side == LabelSide::Right  ? centre.x() + away
-                           : side == LabelSide::Left ? centre.x() - away - width
-                                                     : centre.x() - width / 2;
+        const qreal left = side == LabelSide::Right  ? center.x() + away
+                           : side == LabelSide::Left ? center.x() - away - width
+                                                     : center.x() - width / 2;
         m_names.push_back({isRest ? std::string() : client, text, QRectF(left, top, width, line)});
     }
 }

@@ -64,10 +64,10 @@ public:
         QRect room = option.rect.adjusted(Gap, 0, -Gap, 0);
         QFont font = option.font;
         painter->save();
-        const auto draw = [&](const QString& label, const QColor& colour, Qt::TextElideMode elide = Qt::ElideMiddle) {
+        const auto draw = [&](const QString& label, const QColor& color, Qt::TextElideMode elide = Qt::ElideMiddle) {
             const QFontMetrics metrics(font);
             painter->setFont(font);
-            painter->setPen(colour);
+            painter->setPen(color);
             painter->drawText(room, static_cast<int>(whole.displayAlignment),
                               metrics.elidedText(label, elide, room.width()));
             return metrics.horizontalAdvance(label);
@@ -81,8 +81,8 @@ public:
             draw(text.mid(verb.size()), ink);
         } else if (index.column() == RequestModel::Result) {
             const auto sign = static_cast<ResponseStatus>(index.data(RequestModel::SignRole).toInt());
-            const auto [colour, icon] = lookOf(sign, theme);
-            const QColor shown = isChosen ? ink : colour;
+            const auto [color, icon] = lookOf(sign, theme);
+            const QColor shown = isChosen ? ink : color;
             const int side = scaled(SignSide);
             if (icon) paintIcon(*painter, *icon, QRect(room.left(), room.center().y() - side / 2, side, side), shown);
             room.setLeft(room.left() + side + Gap);

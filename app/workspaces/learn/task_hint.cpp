@@ -93,15 +93,15 @@ qreal TaskHint::ringRadius() const {
 
 /// Place of the words: above the ring, or where they cover no card of a client. Below many nodes stands what they do.
 QRect TaskHint::plate() const {
-    const QPointF centre = m_topologyView.pointOf(m_hint.node);
+    const QPointF center = m_topologyView.pointOf(m_hint.node);
     const int wide = QFontMetrics(typeFont(Type::Text, true)).horizontalAdvance(m_hint.text) + 2 * scaled(HintPadding);
     const int high = scaled(HintHeight);
     const qreal away = ringRadius() + scaled(AboveCrown);
-    const qreal left = std::clamp(centre.x() - wide / 2.0, 8.0, std::max(8.0, width() - wide - 8.0));
-    const QPointF below(left, centre.y() + away);
+    const qreal left = std::clamp(center.x() - wide / 2.0, 8.0, std::max(8.0, width() - wide - 8.0));
+    const QPointF below(left, center.y() + away);
     for (const QPointF& corner :
-         {QPointF(left, centre.y() - away - high), below, QPointF(centre.x() - away - wide, centre.y() - high / 2.0),
-          QPointF(centre.x() + away, centre.y() - high / 2.0)}) {
+         {QPointF(left, center.y() - away - high), below, QPointF(center.x() - away - wide, center.y() - high / 2.0),
+          QPointF(center.x() + away, center.y() - high / 2.0)}) {
         const QRect candidate(corner.toPoint(), QSize(wide, high));
         if (rect().contains(candidate) && !m_topologyView.hasCardIn(candidate)) return candidate;
     }

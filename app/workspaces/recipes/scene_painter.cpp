@@ -37,7 +37,7 @@ public:
     void card(const RecipeCard& card) {
         using enum RecipeCard::Look;
         const bool dashed = card.look == Late || card.look == Bad;
-        const QColor line = colourOf(card.look);
+        const QColor line = colorOf(card.look);
         m_p.setPen(QPen(line, card.look == Holder ? 3 : 1.5, dashed ? Qt::DashLine : Qt::SolidLine));
         m_p.setBrush(card.look == Holder ? m_theme.goodSoft : m_theme.surface);
         m_p.drawRoundedRect(card.box, Radius, Radius);
@@ -45,7 +45,7 @@ public:
     }
 
     void arrow(const RecipeArrow& arrow) {
-        const QColor line = colourOf(arrow.look);
+        const QColor line = colorOf(arrow.look);
         const bool dashed = arrow.look == RecipeArrow::Look::Refused;
         m_p.setPen(QPen(line, 2, dashed ? Qt::DashLine : Qt::SolidLine));
         m_p.drawLine(arrow.way);
@@ -105,18 +105,18 @@ public:
 
 private:
     /// Draws one line, shortened in its middle where it does not fit. Returns where the text ends.
-    qreal text(const QRectF& box, const QString& text, const QFont& font, const QColor& colour,
+    qreal text(const QRectF& box, const QString& text, const QFont& font, const QColor& color,
                Qt::Alignment align = Qt::AlignLeft | Qt::AlignVCenter) {
         const QFontMetricsF metrics(font);
         const QString shown = metrics.elidedText(text, Qt::ElideMiddle, box.width());
         m_p.setFont(font);
-        m_p.setPen(colour);
+        m_p.setPen(color);
         m_p.drawText(box, static_cast<int>(align) | Qt::TextSingleLine, shown);
         return box.left() + metrics.horizontalAdvance(shown);
     }
 
     /// Up to five lines: the name, the znode, its data, the state, and the life of the session.
-    void lines(const RecipeCard& card, const QColor& colour) {
+    void lines(const RecipeCard& card, const QColor& color) {
         const bool holds = card.look == RecipeCard::Look::Holder;
         const QRectF inside = card.box.adjusted(scaled(Inset), scaled(10), -scaled(Inset), -scaled(10));
         const QStringList optional{card.znode, card.data, card.sessionText};
@@ -128,7 +128,7 @@ private:
         QRectF name = line.adjusted(0, 0, card.badge.isEmpty() ? 0 : -corner - scaled(6), 0);
         if (card.icon) {
             const int side = scaled(20);
-            paintIcon(m_p, *card.icon, QRectF(name.left(), name.center().y() - side / 2.0, side, side), colour);
+            paintIcon(m_p, *card.icon, QRectF(name.left(), name.center().y() - side / 2.0, side, side), color);
             name.adjust(side + scaled(8), 0, 0, 0);
         }
         text(name, card.who, typeFont(holds ? Type::Heading : Type::Sentence, true), m_theme.text);
@@ -139,13 +139,13 @@ private:
             line.translate(0, step);
         }
         text(line, card.since, typeFont(Type::Table), m_theme.muted, Qt::AlignRight | Qt::AlignVCenter);
-        text(line, card.state, typeFont(Type::Text, holds), holds ? colour : m_theme.muted);
+        text(line, card.state, typeFont(Type::Text, holds), holds ? color : m_theme.muted);
         line.translate(0, step);
-        if (!card.sessionText.isEmpty()) life(card, line, colour);
+        if (!card.sessionText.isEmpty()) life(card, line, color);
     }
 
     /// The life that the session has left, in words above a bar, or in a word beside it.
-    void life(const RecipeCard& card, const QRectF& line, const QColor& colour) {
+    void life(const RecipeCard& card, const QRectF& line, const QColor& color) {
         const QFont small = typeFont(Type::Small);
         const qreal end = text(line, card.sessionText, small, card.runsOut ? m_theme.looking : m_theme.muted);
         if (!card.life) return;
@@ -159,7 +159,7 @@ private:
         m_p.setBrush(m_theme.border);
         m_p.drawRoundedRect(bar, 2, 2);
         bar.setWidth(bar.width() * *card.life);
-        m_p.setBrush(card.runsOut ? m_theme.looking : colour);
+        m_p.setBrush(card.runsOut ? m_theme.looking : color);
         m_p.drawRoundedRect(bar, 2, 2);
     }
 
@@ -175,7 +175,7 @@ private:
         m_p.drawText(inside, Qt::TextWordWrap, card.state);
     }
 
-    QColor colourOf(RecipeCard::Look look) const {
+    QColor colorOf(RecipeCard::Look look) const {
         switch (look) {
             case RecipeCard::Look::Holder:
             case RecipeCard::Look::Good:
@@ -190,35 +190,35 @@ private:
         return m_theme.following;
     }
 
-    QColor colourOf(RecipeArrow::Look look) const {
+    QColor colorOf(RecipeArrow::Look look) const {
         using enum RecipeArrow::Look;
         if (look == Written) return m_theme.good;
         return look == Refused || look == Over ? m_theme.bad : m_theme.following;
     }
 
-    void head(const QLineF& way, const QColor& colour) {
+    void head(const QLineF& way, const QColor& color) {
         const QLineF unit = way.unitVector();
         const QPointF along(unit.dx() * scaled(Head), unit.dy() * scaled(Head));
         const QPointF aside(-along.y() / 2, along.x() / 2);
         m_p.setPen(Qt::NoPen);
-        m_p.setBrush(colour);
+        m_p.setBrush(color);
         m_p.drawPolygon(QPolygonF({way.p2(), way.p2() - along + aside, way.p2() - along - aside}));
     }
 
-    void plate(const RecipeArrow& arrow, const QPointF& middle, bool upright, const QColor& colour) {
+    void plate(const RecipeArrow& arrow, const QPointF& middle, bool upright, const QColor& color) {
         const QFont font = typeFont(Type::Table, true);
         const int side = scaled(16);
         const qreal width = QFontMetricsF(font).horizontalAdvance(arrow.plate) + side + scaled(30);
         const qreal height = scaled(32);
         const QRectF box = upright ? QRectF(middle.x() + scaled(14), middle.y() - height / 2, width, height)
                                    : QRectF(middle.x() - width / 2, middle.y() - height - scaled(8), width, height);
-        m_p.setPen(QPen(colour, 1.5));
+        m_p.setPen(QPen(color, 1.5));
         m_p.setBrush(m_theme.surface);
         m_p.drawRoundedRect(box, Radius, Radius);
         text(box.adjusted(scaled(10), 0, 0, 0), arrow.plate, font, m_theme.text);
         const bool refused = arrow.look == RecipeArrow::Look::Refused;
         const QRectF mark(box.right() - side - scaled(9), box.center().y() - side / 2.0, side, side);
-        paintIcon(m_p, refused ? Icon::Close : Icon::Tick, mark, colour);
+        paintIcon(m_p, refused ? Icon::Close : Icon::Tick, mark, color);
     }
 
     QPainter& m_p;

@@ -39,7 +39,7 @@ ConnectDialog::ConnectDialog(QWidget* parent)
       m_saved(named(new QListWidget(this), u"attachSaved"_s)),
       m_address(named(new QLineEdit(this), u"attachAddress"_s)),
       m_name(named(new QLineEdit(this), u"attachName"_s)),
-      m_colour(named(new QComboBox(this), u"attachColor"_s)),
+      m_color(named(new QComboBox(this), u"attachColor"_s)),
       m_encrypted(named(new QCheckBox(tr("Use &TLS"), this), u"attachEncrypted"_s)),
       m_problem(named(new WrappedLabel(this), u"attachProblem"_s)) {
     setWindowTitle(tr("Connect to ZooKeeper"));
@@ -50,13 +50,13 @@ ConnectDialog::ConnectDialog(QWidget* parent)
     m_address->setMinimumWidth(Columns * fontMetrics().averageCharWidth());
     m_name->setPlaceholderText(tr("Optional, e.g. Production"));
     const QStringList colorNames{tr("none"), tr("red"), tr("orange"), tr("green"), tr("blue"), tr("violet")};
-    for (const Connection::Colour colour : Connection::Colours)
-        m_colour->addItem(swatch(Connection{{}, {}, colour}.shade()), colorNames.value(static_cast<int>(colour)));
+    for (const Connection::Color color : Connection::Colors)
+        m_color->addItem(swatch(Connection{{}, {}, color}.shade()), colorNames.value(static_cast<int>(color)));
     m_encrypted->setToolTip(tr("Use the servers' secureClientPort in the address."));
     auto* form = new QFormLayout;
     form->addRow(tr("&Address"), m_address);
     form->addRow(tr("&Name"), m_name);
-    form->addRow(tr("C&olor"), m_colour);
+    form->addRow(tr("C&olor"), m_color);
     form->addRow({}, m_encrypted);
     QWidget* files = makeTls();  // before the buttons, as the Tab key goes in this order
     QDialogButtonBox* buttons = dialogButtons(this);
@@ -148,7 +148,7 @@ void ConnectDialog::forget() {
 void ConnectDialog::fill(const Connection& connection) {
     m_address->setText(connection.address);
     m_name->setText(connection.name);
-    m_colour->setCurrentIndex(static_cast<int>(connection.colour));
+    m_color->setCurrentIndex(static_cast<int>(connection.color));
     m_encrypted->setChecked(connection.tls.isOn);
     m_authorities->setText(connection.tls.authorities);
     m_certificate->setText(connection.tls.certificate);
@@ -160,7 +160,7 @@ void ConnectDialog::fill(const Connection& connection) {
 Connection ConnectDialog::connection() const {
     return {m_address->text().trimmed(),
             m_name->text().trimmed(),
-            static_cast<Connection::Colour>(m_colour->currentIndex()),
+            static_cast<Connection::Color>(m_color->currentIndex()),
             {m_encrypted->isChecked(), m_authorities->text().trimmed(), m_certificate->text().trimmed(),
              m_key->text().trimmed(), m_names->isChecked()}};
 }

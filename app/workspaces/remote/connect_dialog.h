@@ -44,7 +44,7 @@ private:
     QListWidget* m_saved;
     QLineEdit* m_address;
     QLineEdit* m_name;
-    QComboBox* m_colour;
+    QComboBox* m_color;
     QCheckBox* m_encrypted;
     QLineEdit* m_authorities = nullptr;
     QLineEdit* m_certificate = nullptr;

@@ -41,7 +41,7 @@ void EnsembleButton::paintIllustration(QPainter& painter, const QRectF& bounds) 
 }
 
 /// Paints two proposers, three acceptors and a learner, with the lines between them.
-void EnsembleButton::paintRoles(QPainter& painter, QPointF centre, qreal side, const Theme& theme, const QColor& ink) {
+void EnsembleButton::paintRoles(QPainter& painter, QPointF center, qreal side, const Theme& theme, const QColor& ink) {
     const qreal wide = side / 2 - side / 9;
     const QList<QPointF> proposers{{-wide, -wide / 2}, {-wide, wide / 2}};
     const QList<QPointF> acceptors{{0, -wide}, {0, 0}, {0, wide}};
@@ -49,16 +49,16 @@ void EnsembleButton::paintRoles(QPainter& painter, QPointF centre, qreal side, c
     painter.setPen(QPen(theme.border, 1.5));
     for (const QPointF& acceptor : acceptors) {
         for (const QPointF& proposer : proposers)
-            painter.drawLine(centre + proposer, centre + acceptor);
-        painter.drawLine(centre + acceptor, centre + learner);
+            painter.drawLine(center + proposer, center + acceptor);
+        painter.drawLine(center + acceptor, center + learner);
     }
     painter.setPen(QPen(ink, 1.8));
     painter.setBrush(theme.surface);
     const qreal node = side / 10;
     for (const QPointF& at : proposers + QList<QPointF>{learner})
-        painter.drawEllipse(centre + at, node, node);
+        painter.drawEllipse(center + at, node, node);
     for (const QPointF& at : acceptors)
-        painter.drawRect(QRectF(centre + at - QPointF(node, node * 0.8), QSizeF(2 * node, 1.6 * node)));
+        painter.drawRect(QRectF(center + at - QPointF(node, node * 0.8), QSizeF(2 * node, 1.6 * node)));
 }
 
 }  // namespace qs::app

@@ -19,7 +19,7 @@ protected:
     void paintIllustration(QPainter& painter, const QRectF& bounds) const override;
 
 private:
-    static void paintRoles(QPainter& painter, QPointF centre, qreal side, const Theme& theme, const QColor& ink);
+    static void paintRoles(QPainter& painter, QPointF center, qreal side, const Theme& theme, const QColor& ink);
 
     const int m_voters;
 };

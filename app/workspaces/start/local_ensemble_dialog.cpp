@@ -248,9 +248,9 @@ void LocalEnsembleDialog::refresh() {
     const QString wrong = problem();
     m_start->setEnabled(wrong.isEmpty());
     m_says->setText(wrong.isEmpty() ? whatBegins() : wrong);
-    QPalette colours = palette();
-    if (!wrong.isEmpty()) colours.setColor(QPalette::PlaceholderText, themeOf(colours).bad);
-    m_says->setPalette(colours);
+    QPalette colors = palette();
+    if (!wrong.isEmpty()) colors.setColor(QPalette::PlaceholderText, themeOf(colors).bad);
+    m_says->setPalette(colors);
 }
 
 LocalEnsembleOptions LocalEnsembleDialog::chosen() const {

@@ -358,13 +358,13 @@ private slots:
     /// The menu and the settings dialog show the same choices: a change in one appears in the other.
     void settingsAndMenuGoTogether() {
         trigger(u"Ctrl+,"_s);
-        auto* colours = m_window->findChild<QComboBox*>(u"settingsTheme"_s);
-        QVERIFY(colours && m_window->settingsShown());
-        QTest::keyClick(colours, Qt::Key_End);  // selects "dark", the last entry
+        auto* themeBox = m_window->findChild<QComboBox*>(u"settingsTheme"_s);
+        QVERIFY(themeBox && m_window->settingsShown());
+        QTest::keyClick(themeBox, Qt::Key_End);  // selects "dark", the last entry
         QCOMPARE(m_theme->name(), u"dark"_s);
         QVERIFY(entryNamed(u"&Dark"_s)->isChecked());
         entryNamed(u"&Light"_s)->trigger();
-        QCOMPARE(colours->currentData().toString(), u"light"_s);
+        QCOMPARE(themeBox->currentData().toString(), u"light"_s);
         auto* motion = m_window->findChild<QCheckBox*>(u"settingsMotion"_s);
         QAction* reducedMotion = entryNamed(u"Reduced &motion"_s);
         QCOMPARE(motion->isChecked(), reducedMotion->isChecked());

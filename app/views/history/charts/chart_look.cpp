@@ -59,7 +59,7 @@ QPen penOf(FaultKind kind, const Theme& theme) {
     return QPen(theme.bad, 3, Qt::DashDotLine);
 }
 
-QColor colourOf(Service service, const Theme& theme) {
+QColor colorOf(Service service, const Theme& theme) {
     switch (service) {
         case Service::Serving:
             return theme.good;
@@ -76,25 +76,25 @@ QColor colourOf(Service service, const Theme& theme) {
 }
 
 void paintService(QPainter& p, const QRectF& where, Service service, const Theme& theme) {
-    const QColor colour = colourOf(service, theme);
+    const QColor color = colorOf(service, theme);
     const double middle = where.center().y();
     switch (service) {
         case Service::Serving:
-            p.fillRect(where, colour);
+            p.fillRect(where, color);
             return;
         case Service::ReadOnly:
-            p.fillRect(where, QBrush(colour, Qt::Dense4Pattern));
+            p.fillRect(where, QBrush(color, Qt::Dense4Pattern));
             return;
         case Service::Frozen:
-            p.fillRect(where, QBrush(colour, Qt::BDiagPattern));
-            p.setPen(QPen(colour, 1));
+            p.fillRect(where, QBrush(color, Qt::BDiagPattern));
+            p.setPen(QPen(color, 1));
             p.drawRect(where);
             return;
         case Service::NotServing:
-            p.setPen(QPen(colour, 2));
+            p.setPen(QPen(color, 2));
             break;
         case Service::Down:
-            p.setPen(QPen(colour, 2, Qt::DotLine));
+            p.setPen(QPen(color, 2, Qt::DotLine));
             break;
     }
     p.drawLine(QPointF(where.left(), middle), QPointF(where.right(), middle));

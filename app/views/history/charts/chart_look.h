@@ -12,7 +12,7 @@ namespace qs::app {
 
 QPen penOf(const CurveLook& look, const Theme& theme);
 QPen penOf(FaultKind kind, const Theme& theme);
-QColor colourOf(Service service, const Theme& theme);
+QColor colorOf(Service service, const Theme& theme);
 /// Paints `service` within the rectangle `where` of a lane: a filling, or a line for NotServing and Down.
 void paintService(QPainter& p, const QRectF& where, Service service, const Theme& theme);
 /// Text that looks like the dashes of the pen, or like the fill of the service state; for legends.

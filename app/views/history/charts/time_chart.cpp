@@ -26,8 +26,8 @@ constexpr int HeadingHeightDivisor = 4;  ///< a heading above the chart's height
 constexpr int LinesForQuarters = 16;     ///< least height of a plot with labels at the quarters, in lines of text
 constexpr double ColumnsPerLabel = 9;    ///< least distance of two labels of the time axis, in widths of a digit
 
-QString coloured(const QColor& colour, const QString& text) {
-    return u"<span style='color:%1'>%2</span>"_s.arg(colour.name(), text);
+QString coloured(const QColor& color, const QString& text) {
+    return u"<span style='color:%1'>%2</span>"_s.arg(color.name(), text);
 }
 
 }  // namespace
@@ -172,7 +172,7 @@ QString TimeChart::legend(bool brief, bool widest) const {
                                [&](const ServiceLane::Stretch& stretch) { return stretch.service == service; });
         });
         if (!occurs) continue;
-        parts << u"<nobr>%1 %2</nobr>"_s.arg(coloured(colourOf(service, m_theme), glyphOf(service)),
+        parts << u"<nobr>%1 %2</nobr>"_s.arg(coloured(colorOf(service, m_theme), glyphOf(service)),
                                              ChartText::service(service));
     }
     return parts.join(u"&nbsp; "_s);

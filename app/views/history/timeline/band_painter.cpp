@@ -120,7 +120,7 @@ void BandPainter::paintBallots(QPainter& p) const {
         const int number = m_index.live().paxos().numberOf(reign.value);
         const bool isOpen = reign.value.index == 0;
         paintThinBar(p, reign.lane, m_geometry.toView(m_band.stops()[reign.stop].x), m_geometry.endOf(reign),
-                     isOpen ? m_theme.following : valueColour(number, m_theme),
+                     isOpen ? m_theme.following : valueColor(number, m_theme),
                      isOpen ? m_theme.followingSoft : valueFill(number, m_theme),
                      {m_text.reign(reign), spelt(reign.ballot)});
     }
@@ -231,23 +231,23 @@ void BandPainter::paintMarks(QPainter& p) const {
 
 void BandPainter::paintSymbol(QPainter& p, const BandStop& stop, double x) const {
     const bool good = stop.kind == BandStop::Kind::Decided || isMending(stop);
-    const QColor colour = good ? m_theme.good : stop.kind == BandStop::Kind::Unknown ? m_theme.looking : m_theme.bad;
+    const QColor color = good ? m_theme.good : stop.kind == BandStop::Kind::Unknown ? m_theme.looking : m_theme.bad;
     const QPointF middle(x, m_geometry.marksY());
-    p.setPen(QPen(colour, 1.5));
+    p.setPen(QPen(color, 1.5));
     p.drawLine(middle, QPointF(x, m_geometry.barRow().top()));
     if (stop.kind == BandStop::Kind::Decided) {
         const double r = scaled(Diamond);
         p.setPen(Qt::NoPen);
-        p.setBrush(colour);
+        p.setBrush(color);
         p.drawPolygon(QPolygonF{middle + QPointF(0, -r), middle + QPointF(r, 0), middle + QPointF(0, r),
                                 middle + QPointF(-r, 0)});
         return;
     }
     const double r = scaled(Symbol) / 2.0;
-    p.setBrush(fillOf(colour, m_theme));
+    p.setBrush(fillOf(color, m_theme));
     p.drawEllipse(middle, r, r);
     const double side = scaled(14);
-    paintIcon(p, iconOf(stop), QRectF(middle.x() - side / 2, middle.y() - side / 2, side, side), colour);
+    paintIcon(p, iconOf(stop), QRectF(middle.x() - side / 2, middle.y() - side / 2, side, side), color);
 }
 
 /// While history is displayed, a thin line also marks the live position.

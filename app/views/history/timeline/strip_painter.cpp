@@ -17,7 +17,7 @@ constexpr double MessageWidth = 1;     ///< width of a message's line, in pixels
 constexpr double ArrowFrom = 14;       ///< least length of a line with an arrowhead, in pixels
 constexpr double MinSpanWidth = 0.6;   ///< stretches narrower than this many pixels are merged
 
-QColor colourOf(FaultKind kind, const Theme& t) {
+QColor colorOf(FaultKind kind, const Theme& t) {
     switch (kind) {
         case FaultKind::Frozen:
             return t.frozen;
@@ -56,9 +56,9 @@ Qt::PenStyle styleOf(FaultKind kind) {
     return Qt::SolidLine;
 }
 
-QColor faint(QColor colour, int alpha) {
-    colour.setAlpha(alpha);
-    return colour;
+QColor faint(QColor color, int alpha) {
+    color.setAlpha(alpha);
+    return color;
 }
 
 /// The two lines of an arrow's head.
@@ -108,18 +108,18 @@ void StripPainter::paintFault(QPainter& p, const FaultSpan& fault, double left, 
         to = std::min(to, m_axis.pixelOf(fault.endAt));
     }
     if (to < left || from > right) return;
-    const QColor colour = colourOf(fault.kind, m_theme);
+    const QColor color = colorOf(fault.kind, m_theme);
     const double y = yOf(fault.from);
     const double half = m_layout.pitch / 2 - 2;
     if (!fault.to) {
-        p.fillRect(QRectF(from, y - half, std::max(1.0, to - from), 2 * half), faint(colour, 34));
+        p.fillRect(QRectF(from, y - half, std::max(1.0, to - from), 2 * half), faint(color, 34));
         return;
     }
     // A fault of a link is a line below the sender's state strip, at one of five levels, which depends on the receiver.
     const double level = y + LaneLayout::StripHalf + 4 + 3.0 * ((fault.to.value - 1) % 5);
-    p.setPen(QPen(colour, 2, styleOf(fault.kind), Qt::FlatCap));
+    p.setPen(QPen(color, 2, styleOf(fault.kind), Qt::FlatCap));
     p.drawLine(QPointF(from, level), QPointF(std::max(to, from + 1), level));
-    p.setPen(QPen(faint(colour, 90), 1));
+    p.setPen(QPen(faint(color, 90), 1));
     p.drawLine(QPointF(from, level), QPointF(from, yOf(fault.to)));
 }
 
@@ -131,8 +131,8 @@ void StripPainter::paintStretch(QPainter& p, const Stretch& stretch, QRectF stri
         p.drawLine(QPointF(strip.left(), strip.center().y()), QPointF(strip.right(), strip.center().y()));
         return;
     }
-    const QColor colour = stretch.frozen ? m_theme.frozen : app::colourOf(stretch.role, m_theme);
-    p.fillRect(strip, faint(colour, stretch.serving || stretch.role == trace::Role::Looking ? 210 : 110));
+    const QColor color = stretch.frozen ? m_theme.frozen : app::colorOf(stretch.role, m_theme);
+    p.fillRect(strip, faint(color, stretch.serving || stretch.role == trace::Role::Looking ? 210 : 110));
     if (stretch.frozen) p.fillRect(strip, QBrush(m_theme.surface, Qt::BDiagPattern));
 }
 
@@ -206,8 +206,8 @@ std::vector<MessageLine> StripPainter::messagesIn(double left, double right) con
 
 void StripPainter::paintMessage(QPainter& p, const MessageLine& message) const {
     const auto& sent = std::get<trace::MessageSent>(m_index.records().at(message.sent).event);
-    const QColor colour = app::colourOf(shapeOf(sent.kind), m_theme);
-    p.setPen(QPen(colour, MessageWidth, message.ended && !message.dropped ? Qt::SolidLine : Qt::DashLine));
+    const QColor color = app::colorOf(shapeOf(sent.kind), m_theme);
+    p.setPen(QPen(color, MessageWidth, message.ended && !message.dropped ? Qt::SolidLine : Qt::DashLine));
     p.drawLine(message.line);
     if (message.dropped) {
         const QPointF c = message.line.p2();
@@ -232,7 +232,7 @@ void StripPainter::paintUnfinished(QPainter& p, double left, double right) const
 /// Paints a dense strip as columns. In each lane a column is a stack of bars, one for each Mark. The height of a bar
 /// grows with the logarithm of its number of records.
 void StripPainter::paintDensity(QPainter& p, double left, double right) const {
-    const std::array<QColor, 4> colours{m_theme.ack, m_theme.commit, m_theme.request, m_theme.bad};
+    const std::array<QColor, 4> colors{m_theme.ack, m_theme.commit, m_theme.request, m_theme.bad};
     const double half = m_layout.pitch / 2 - 3;
     p.setRenderHint(QPainter::Antialiasing, false);
     const double end = std::min(right, endPixel());
@@ -265,7 +265,7 @@ void StripPainter::paintDensity(QPainter& p, double left, double right) const {
     p.translate(left, 0);
     p.setPen(Qt::NoPen);
     for (std::size_t mark = 0; mark < bars.size(); ++mark) {
-        p.setBrush(faint(colours[mark], 170));
+        p.setBrush(faint(colors[mark], 170));
         p.drawRects(bars[mark].data(), static_cast<int>(bars[mark].size()));
     }
     p.translate(-left, 0);
@@ -283,9 +283,9 @@ void StripPainter::paintEvents(QPainter& p, double left, double right) const {
 
 void StripPainter::paintEvent(QPainter& p, const trace::Record& r) const {
     const QPointF at(m_axis.pixelOf(r), yOf(r.node));
-    const auto put = [&](const QColor& colour) {
+    const auto put = [&](const QColor& color) {
         p.setPen(QPen(m_theme.surface, 1));
-        p.setBrush(colour);
+        p.setBrush(color);
     };
     if (trace::as<trace::Proposed>(r)) {
         put(m_theme.proposal);
@@ -314,11 +314,11 @@ void StripPainter::paintEvent(QPainter& p, const trace::Record& r) const {
         p.drawLine(at + QPointF(0, -8), at + QPointF(0, 6));
     } else if (const std::size_t lane = m_index.laneOf(r); lane != 0) {
         const bool asks = trace::as<trace::ClientCall>(r) != nullptr;
-        const QColor colour = trace::as<trace::WatchFired>(r) ? m_theme.sync : m_theme.request;
+        const QColor color = trace::as<trace::WatchFired>(r) ? m_theme.sync : m_theme.request;
         const double y = m_layout.y[lane];
-        p.setPen(QPen(faint(colour, 120), 1, asks ? Qt::SolidLine : Qt::DotLine));
+        p.setPen(QPen(faint(color, 120), 1, asks ? Qt::SolidLine : Qt::DotLine));
         p.drawLine(at, QPointF(at.x(), y));
-        put(colour);
+        put(color);
         p.drawEllipse(QPointF(at.x(), y), 3, 3);
     }
 }

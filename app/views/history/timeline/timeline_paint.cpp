@@ -169,7 +169,7 @@ void TimelineView::paintLabels(QPainter& p) const {
             const QRectF box(toView(from) - 2, y - LaneLayout::StripHalf - 2 - metrics.height(), width + 4,
                              metrics.height());
             p.fillRect(box, chip);
-            p.setPen(it->frozen ? m_theme.frozen : colourOf(it->role, m_theme));
+            p.setPen(it->frozen ? m_theme.frozen : colorOf(it->role, m_theme));
             p.drawText(box, Qt::AlignCenter, text);
             ++drawn;
         }
@@ -199,11 +199,11 @@ void TimelineView::paintSelection(QPainter& p) const {
 
 void TimelineView::paintCursor(QPainter& p) const {
     const double x = toView(m_index.isLive() ? m_axis.length() : m_axis.pixelOf(m_index.now()));
-    const QColor colour = m_index.isLive() ? m_theme.muted : m_theme.bad;
-    p.setPen(QPen(colour, m_index.isLive() ? 1 : 1.6));
+    const QColor color = m_index.isLive() ? m_theme.muted : m_theme.bad;
+    p.setPen(QPen(color, m_index.isLive() ? 1 : 1.6));
     p.drawLine(QPointF(x, 0), QPointF(x, viewport()->height()));
     p.setPen(Qt::NoPen);
-    p.setBrush(colour);
+    p.setBrush(color);
     p.drawPolygon(QPolygonF{QPointF(x - 6, 0), QPointF(x + 6, 0), QPointF(x, 9)});
 }
 

@@ -77,7 +77,7 @@ QVariant BallotTable::mark(const Column& column) const {
     QPainter p(&out);
     p.setRenderHint(QPainter::Antialiasing);
     const int number = valueOf(column).number;
-    paintValueMark(p, number, QPointF(side, side) / 2, side * 0.36, valueColour(number, m_theme));
+    paintValueMark(p, number, QPointF(side, side) / 2, side * 0.36, valueColor(number, m_theme));
     return out;
 }
 
@@ -108,7 +108,7 @@ QVariant BallotTable::data(const QModelIndex& cell, int role) const {
         case Qt::DecorationRole:
             return hasAccepted ? mark(column) : QVariant();
         case Qt::ForegroundRole:
-            return hasAccepted ? valueColour(valueOf(column).number, m_theme) : m_theme.muted;
+            return hasAccepted ? valueColor(valueOf(column).number, m_theme) : m_theme.muted;
         case Qt::BackgroundRole:
             return hasAccepted && column.isChosen ? valueFill(valueOf(column).number, m_theme) : QVariant();
         default:

@@ -16,8 +16,8 @@ constexpr int Margin = 2;
 constexpr EntryStep AllSteps[] = {EntryStep::Written,   EntryStep::Durable, EntryStep::Acked,
                                   EntryStep::Committed, EntryStep::Applied, EntryStep::Removed};
 
-void paintTick(QPainter& p, QRectF box, const QColor& colour) {
-    p.setPen(QPen(colour, 1.8, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+void paintTick(QPainter& p, QRectF box, const QColor& color) {
+    p.setPen(QPen(color, 1.8, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
     p.setBrush(Qt::NoBrush);
     const auto at = [&](qreal x, qreal y) { return box.topLeft() + QPointF(box.width() * x, box.height() * y); };
     p.drawPolyline(QPolygonF{at(0.24, 0.54), at(0.43, 0.74), at(0.78, 0.3)});
@@ -44,19 +44,19 @@ qreal levelOf(EntryStep step) {
 }
 
 void paintBar(QPainter& p, EntryMark mark, QRectF box, const Theme& theme) {
-    const QColor colour = colourOf(mark.step, theme);
+    const QColor color = colorOf(mark.step, theme);
     const qreal height = box.height() * levelOf(mark.step);
     const QRectF bar(box.x(), box.bottom() - height, box.width(), height);
     if (mark.durable) {
-        p.fillRect(bar, colour);
+        p.fillRect(bar, color);
         return;
     }
-    p.fillRect(bar, QBrush(colour, mark.step == EntryStep::Removed ? Qt::BDiagPattern : Qt::Dense5Pattern));
+    p.fillRect(bar, QBrush(color, mark.step == EntryStep::Removed ? Qt::BDiagPattern : Qt::Dense5Pattern));
 }
 
 }  // namespace
 
-QColor colourOf(EntryStep step, const Theme& theme) {
+QColor colorOf(EntryStep step, const Theme& theme) {
     switch (step) {
         case EntryStep::Absent:
             break;
@@ -103,8 +103,8 @@ const QPixmap& CellGlyphs::glyph(EntryMark mark) {
 /// Removed: a cross. The edge is dashed if the transaction is not durable. No square has a tick: it would look like a
 /// check box.
 void CellGlyphs::paintShape(QPainter& p, EntryMark mark, QRectF box, const Theme& theme) {
-    const QColor colour = colourOf(mark.step, theme);
-    QPen rim(colour, 1.5);
+    const QColor color = colorOf(mark.step, theme);
+    QPen rim(color, 1.5);
     if (!mark.durable) rim.setDashPattern({2, 1.6});
     const QRectF square = box.adjusted(1, 1, -1, -1);
     const auto outline = [&](const QBrush& fill) {
@@ -119,28 +119,28 @@ void CellGlyphs::paintShape(QPainter& p, EntryMark mark, QRectF box, const Theme
             outline(Qt::NoBrush);
             break;
         case EntryStep::Durable:
-            p.fillRect(QRectF(square.x(), square.center().y(), square.width(), square.height() / 2), colour);
+            p.fillRect(QRectF(square.x(), square.center().y(), square.width(), square.height() / 2), color);
             outline(Qt::NoBrush);
             break;
         case EntryStep::Acked:
-            outline(mark.durable ? QBrush(colour) : QBrush(Qt::NoBrush));
+            outline(mark.durable ? QBrush(color) : QBrush(Qt::NoBrush));
             break;
         case EntryStep::Committed: {
             const QPointF c = box.center();
             const qreal r = box.width() / 2;
             p.setPen(Qt::NoPen);
-            p.setBrush(colour);
+            p.setBrush(color);
             p.drawPolygon(QPolygonF{c - QPointF(0, r), c + QPointF(r, 0), c + QPointF(0, r), c - QPointF(r, 0)});
             break;
         }
         case EntryStep::Applied:
             p.setPen(rim);
-            p.setBrush(mark.durable ? QBrush(colour) : QBrush(Qt::NoBrush));
+            p.setBrush(mark.durable ? QBrush(color) : QBrush(Qt::NoBrush));
             p.drawEllipse(box.adjusted(0.5, 0.5, -0.5, -0.5));
-            paintTick(p, square, mark.durable ? theme.surface : colour);
+            paintTick(p, square, mark.durable ? theme.surface : color);
             break;
         case EntryStep::Removed:
-            p.setPen(QPen(colour, 1.8));
+            p.setPen(QPen(color, 1.8));
             p.drawLine(square.topLeft(), square.bottomRight());
             p.drawLine(square.topRight(), square.bottomLeft());
             break;
@@ -160,7 +160,7 @@ QPixmap CellGlyphs::draw(EntryMark mark) const {
     }
     p.setRenderHint(QPainter::Antialiasing);
     const QRectF chip = cell.adjusted(1, Margin, -1, -Margin);
-    QColor tint = colourOf(mark.step, m_theme);
+    QColor tint = colorOf(mark.step, m_theme);
     tint.setAlpha(mark.step == EntryStep::Written ? 16 : 34);
     p.setPen(Qt::NoPen);
     p.setBrush(tint);

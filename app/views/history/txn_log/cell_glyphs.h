@@ -10,7 +10,7 @@
 
 namespace qs::app {
 
-QColor colourOf(EntryStep step, const Theme& theme);
+QColor colorOf(EntryStep step, const Theme& theme);
 
 class CellGlyphs {
 public:

@@ -150,7 +150,7 @@ void GridPainter::paintGutter(QPainter& p, NodeId selected) const {
         p.drawText(box.adjusted(10, 0, 0, 0), Qt::AlignVCenter, QString::number(node.id.value));
         p.setFont(m_font);
         const trace::Role role = node.alive ? node.zab.role : trace::Role::Down;
-        p.setPen(node.frozen ? m_theme.frozen : colourOf(role, m_theme));
+        p.setPen(node.frozen ? m_theme.frozen : colorOf(role, m_theme));
         p.drawText(box.adjusted(10 + p.fontMetrics().horizontalAdvance(QStringLiteral("63 ")), 0, 0, 0),
                    Qt::AlignVCenter | Qt::TextDontClip, roleText(node));
     }

@@ -16,7 +16,7 @@ class TstConnection : public QObject {
 private slots:
     void theLatestComesFirstAndNamedOnesStay() {
         const TlsFiles tls{true, u"ca.pem"_s, u"own.pem"_s, u"own.key"_s, false};
-        saveConnection({u"a:1"_s, u"Production"_s, Connection::Colour::Red, tls});
+        saveConnection({u"a:1"_s, u"Production"_s, Connection::Color::Red, tls});
         for (int i = 0; i < 20; ++i)
             saveConnection({u"host:%1"_s.arg(i + 1)});
         const QList<Connection> saved = savedConnections();
@@ -24,7 +24,7 @@ private slots:
         QCOMPARE(saved.first().address, u"host:20"_s);
         const Connection found = connectionTo(u"a:1"_s);
         QCOMPARE(found.title(), u"Production"_s);
-        QVERIFY(found.colour == Connection::Colour::Red && found.shade().isValid());
+        QVERIFY(found.color == Connection::Color::Red && found.shade().isValid());
         QVERIFY(found.tls == tls);
         saveConnection({u"a:1"_s, u"Test"_s});
         QCOMPARE(savedConnections().size(), 11);

@@ -26,9 +26,9 @@ using namespace qs::app;
 namespace {
 
 /// Relative luminance by WCAG 2.
-double luminance(const QColor& colour) {
+double luminance(const QColor& color) {
     const auto part = [](double c) { return c <= 0.03928 ? c / 12.92 : std::pow((c + 0.055) / 1.055, 2.4); };
-    return 0.2126 * part(colour.redF()) + 0.7152 * part(colour.greenF()) + 0.0722 * part(colour.blueF());
+    return 0.2126 * part(color.redF()) + 0.7152 * part(color.greenF()) + 0.0722 * part(color.blueF());
 }
 
 double contrast(const QColor& a, const QColor& b) {

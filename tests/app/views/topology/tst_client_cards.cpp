@@ -34,9 +34,9 @@ std::vector<ClientCard> cardsOf(std::vector<PlacedClient> clients, NodeId select
 /// Boxes of the nodes, with the room that a label takes beside each.
 std::vector<QRectF> boxesOf(const Layout& layout) {
     std::vector<QRectF> out;
-    for (const auto& [id, centre] : layout.centres) {
+    for (const auto& [id, center] : layout.centers) {
         const qreal r = layout.nodeRadius;
-        out.emplace_back(centre - QPointF(r, r), QSizeF(2 * r, 2 * r));
+        out.emplace_back(center - QPointF(r, r), QSizeF(2 * r, 2 * r));
     }
     return out;
 }
@@ -193,7 +193,7 @@ private slots:
     void aNarrowCardNearbyIsBetterThanAWideOneFarAway() {
         const QSizeF size(1200, 700);
         const Layout layout = layoutOf(Membership::ofSize(3, 0), {}, size);
-        const QPointF node = layout.centres.at(NodeId{1});
+        const QPointF node = layout.centers.at(NodeId{1});
         const QRectF hole(node.x() - 100, node.y() - 200, 205, 115);
         const qreal wall = 800;
         const std::vector<QRectF> taken{{0, 0, wall, hole.top()},

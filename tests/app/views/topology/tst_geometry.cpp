@@ -37,12 +37,12 @@ private slots:
         QFETCH(int, observers);
         QFETCH(QSizeF, size);
         const Layout layout = layoutOf(Membership::ofSize(voters, observers), {}, size);
-        QCOMPARE(static_cast<int>(layout.centres.size()), voters + observers);
+        QCOMPARE(static_cast<int>(layout.centers.size()), voters + observers);
         const QRectF area(QPointF(0, 0), size);
-        for (const auto& [id, c] : layout.centres) {
+        for (const auto& [id, c] : layout.centers) {
             QVERIFY(area.contains(c - QPointF(layout.nodeRadius, layout.nodeRadius)));
             QVERIFY(area.contains(c + QPointF(layout.nodeRadius, layout.nodeRadius)));
-            for (const auto& [other, d] : layout.centres) {
+            for (const auto& [other, d] : layout.centers) {
                 if (other != id) QVERIFY(distance(c, d) > 2 * layout.nodeRadius);
             }
         }
@@ -52,7 +52,7 @@ private slots:
     void linksOfObserversRunThroughNoVoter() {
         for (const int voters : {3, 4, 5}) {
             const Layout layout = layoutOf(Membership::ofSize(voters, 2), {}, QSizeF(1364, 600));
-            const auto at = [&layout](int node) { return layout.centres.at(NodeId{static_cast<std::uint8_t>(node)}); };
+            const auto at = [&layout](int node) { return layout.centers.at(NodeId{static_cast<std::uint8_t>(node)}); };
             for (const int observer : {voters + 1, voters + 2})
                 for (int a = 1; a <= voters; ++a)
                     for (int b = 1; b <= voters; ++b)
@@ -64,7 +64,7 @@ private slots:
     void nodesStandByNumber() {
         const auto at = [](int voters, int node) {
             const Layout layout = layoutOf(Membership::ofSize(voters, 0), {}, QSizeF(1280, 600));
-            return layout.centres.at(NodeId{static_cast<std::uint8_t>(node)});
+            return layout.centers.at(NodeId{static_cast<std::uint8_t>(node)});
         };
         QVERIFY(at(3, 1).x() < at(3, 2).x() && at(3, 2).x() < at(3, 3).x());
         QVERIFY(at(3, 2).y() < at(3, 1).y() && at(3, 1).y() == at(3, 3).y());
@@ -102,17 +102,17 @@ private slots:
         for (const quint64 bits : sides)
             sets.emplace_back(bits);
         const Layout layout = layoutOf(membership, sets, size);
-        QCOMPARE(layout.centres.size(), static_cast<std::size_t>(membership.all().size()));
+        QCOMPARE(layout.centers.size(), static_cast<std::size_t>(membership.all().size()));
         const qreal r = layout.nodeRadius;
         for (const SideRegion& side : layout.sides) {
             QVERIFY(QRectF({}, size).contains(side.box));
             for (const SideRegion& other : layout.sides)
                 QVERIFY(&other == &side || !other.box.intersects(side.box));
             for (const NodeId node : side.nodes.nodes()) {
-                const QPointF c = layout.centres.at(node);
+                const QPointF c = layout.centers.at(node);
                 QVERIFY(side.box.contains(QRectF(c.x() - r, c.y() - r, 2 * r, 2 * r)));
                 for (const NodeId other : side.nodes.nodes())
-                    QVERIFY(other == node || distance(c, layout.centres.at(other)) > 2 * r);
+                    QVERIFY(other == node || distance(c, layout.centers.at(other)) > 2 * r);
             }
         }
     }
@@ -132,7 +132,7 @@ private slots:
 
     void hitTestsFindWhatIsThere() {
         const Layout layout = layoutOf(Membership::ofSize(5, 0), {}, QSizeF(900, 600));
-        for (const auto& [id, c] : layout.centres)
+        for (const auto& [id, c] : layout.centers)
             QCOMPARE(nodeAt(layout, c).value().value, id.value);
         QVERIFY(!nodeAt(layout, QPointF(1, 1)));
         const DirectedLink link{NodeId{2}, NodeId{4}};

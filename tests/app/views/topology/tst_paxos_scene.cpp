@@ -31,7 +31,7 @@ sim::SimulatorConfig paxos(const PaxosRules& rules = PaxosRules::apart(2, 3, 1))
 }
 
 QRectF boxOf(const Layout& layout, NodeId node) {
-    const QPointF c = layout.centres.at(node);
+    const QPointF c = layout.centers.at(node);
     const auto size = layout.boxes.find(node);
     const QSizeF half = size == layout.boxes.end() ? QSizeF(layout.nodeRadius, layout.nodeRadius) : size->second / 2;
     return {c - QPointF(half.width(), half.height()), 2 * half};
@@ -81,7 +81,7 @@ private slots:
             for (std::size_t a = 0; a < cards.cards().size(); ++a) {
                 for (std::size_t b = 0; b < a; ++b)
                     QVERIFY(!cards.cards()[a].box.intersects(cards.cards()[b].box));
-                for (const auto& [node, centre] : layout.centres)
+                for (const auto& [node, center] : layout.centers)
                     QVERIFY(!boxOf(layout, node).contains(cards.cards()[a].box.center()));
             }
         }
@@ -189,7 +189,7 @@ private slots:
         bool isThere = false;
         for (const MessageCards::Card& card : cards.cards()) {
             const FlightView& flight = bench.index.flights().at(card.sent);
-            const QPointF way = layout.centres.at(flight.message.to) - layout.centres.at(flight.from);
+            const QPointF way = layout.centers.at(flight.message.to) - layout.centers.at(flight.from);
             QCOMPARE(std::cos(card.heading) > 0, way.x() > 0);
             isThere = isThere || card.sent == last;
         }

@@ -168,13 +168,13 @@ private slots:
             for (int leader = 1; leader <= voters; ++leader) {
                 PieItem pie;
                 pie.leader = NodeId{static_cast<std::uint16_t>(leader)};
-                for (const auto& [node, centre] : layout.centres)
+                for (const auto& [node, center] : layout.centers)
                     pie.slices.push_back({1, false, false, node});
                 const QPointF middle = piePoint(layout, {pie}, 0);
                 qreal angle = turnToNodes(pie.slices, middle, layout);
                 const qreal width = 2 * M_PI / voters;
                 for (const SliceItem& slice : pie.slices) {
-                    const QPointF way = layout.centres.at(slice.voter) - middle;
+                    const QPointF way = layout.centers.at(slice.voter) - middle;
                     const qreal off = std::remainder(std::atan2(way.x(), -way.y()) - angle - width / 2, 2 * M_PI);
                     QVERIFY2(std::abs(off) < (voters == 3 ? width / 2 : width),
                              qPrintable(

@@ -86,7 +86,7 @@ struct Fixture {
         QTest::mouseRelease(&canvas, Qt::LeftButton, {}, to);
     }
     void flush() { index.append(batches.take()); }
-    QPoint centre(int n) const { return layout.centres.at(NodeId{static_cast<std::uint8_t>(n)}).toPoint(); }
+    QPoint center(int n) const { return layout.centers.at(NodeId{static_cast<std::uint8_t>(n)}).toPoint(); }
 };
 
 }  // namespace
@@ -97,7 +97,7 @@ private slots:
     void clickSelectsAndKeyKills() {
         Fixture f;
         QSignalSpy changed(&f.state, &ViewState::changed);
-        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, f.centre(2));
+        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, f.center(2));
         QCOMPARE(f.state.selectedNode().value, 2);
         QCOMPARE(changed.size(), 1);
         QTest::keyClick(&f.canvas, Qt::Key_K, Qt::ControlModifier);
@@ -162,7 +162,7 @@ private slots:
     void menuOffersWhatIsPossible() {
         Fixture f;
         const auto openMenu = [&] {
-            QContextMenuEvent event(QContextMenuEvent::Mouse, f.centre(1), f.canvas.mapToGlobal(f.centre(1)));
+            QContextMenuEvent event(QContextMenuEvent::Mouse, f.center(1), f.canvas.mapToGlobal(f.center(1)));
             QCoreApplication::sendEvent(&f.canvas, &event);
             return f.canvas.findChildren<QMenu*>(Qt::FindDirectChildrenOnly).last();
         };
@@ -198,7 +198,7 @@ private slots:
     void theMenuLeadsToTheLog() {
         Fixture f;
         QSignalSpy asked(&f.state, &ViewState::panelRequested);
-        QContextMenuEvent event(QContextMenuEvent::Mouse, f.centre(2), f.canvas.mapToGlobal(f.centre(2)));
+        QContextMenuEvent event(QContextMenuEvent::Mouse, f.center(2), f.canvas.mapToGlobal(f.center(2)));
         QCoreApplication::sendEvent(&f.canvas, &event);
         auto* menu = f.canvas.findChild<QMenu*>();
         for (QAction* action : menu->actions())
@@ -386,7 +386,7 @@ private slots:
         QCOMPARE(paintsIn(300), 0);
         bench.executeCommand("cut 5<->all");
         const Layout split = layoutOf(bench.index.membership(), {NodeSet(0b1011110), NodeSet(0b100000)}, canvas.size());
-        QTRY_COMPARE(canvas.pointOf(NodeId{5}), split.centres.at(NodeId{5}));
+        QTRY_COMPARE(canvas.pointOf(NodeId{5}), split.centers.at(NodeId{5}));
         bench.pass(20'000);
         count.take();
         const int paints = paintsIn(300);
@@ -405,7 +405,7 @@ private slots:
         canvas.grab();
         const QPointF whole = canvas.pointOf(NodeId{5});
         const Layout split = layoutOf(bench.index.membership(), {NodeSet(0b1110), NodeSet(0b110000)}, canvas.size());
-        const QPointF there = split.centres.at(NodeId{5});
+        const QPointF there = split.centers.at(NodeId{5});
         bench.executeCommand("cut 1,2,3<->4,5");
         QCOMPARE(canvas.pointOf(NodeId{5}), whole);
         QTRY_COMPARE(canvas.pointOf(NodeId{5}), there);
@@ -445,7 +445,7 @@ private slots:
         trigger(u"copyPicture"_s);
         const QImage image = QApplication::clipboard()->image();
         QCOMPARE(image.size(), f.canvas.size());
-        QVERIFY(image.pixelColor(f.centre(1)) != image.pixelColor(3, 3));
+        QVERIFY(image.pixelColor(f.center(1)) != image.pixelColor(3, 3));
     }
 
     /// The spotlight leaves the selected node or message as bright as it was, and darkens everything else.
@@ -453,13 +453,13 @@ private slots:
         Fixture f;
         const auto sent = f.send(1, 2, trace::MessageKind::Proposal, 10, 20);
         f.canvas.setTime(VirtualTime::ofMs(15));
-        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, f.centre(2));
+        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, f.center(2));
         const auto lightness = [&](QPointF at) {
             return f.canvas.grab().toImage().pixelColor(at.toPoint()).lightness();
         };
         const QPointF beside(0, 40);
-        const QPointF two = f.centre(2) + beside;
-        const QPointF three = f.centre(3) + beside;
+        const QPointF two = f.center(2) + beside;
+        const QPointF three = f.center(3) + beside;
         const QPointF corner(3, 3);
         const int litTwo = lightness(two);
         const int litThree = lightness(three);
@@ -484,7 +484,7 @@ private slots:
 
     void wheelZoomsAroundTheMouse() {
         Fixture f;
-        const QPoint at = f.centre(2);
+        const QPoint at = f.center(2);
         QWheelEvent wheel(at, f.canvas.mapToGlobal(at), {}, {0, 120}, Qt::NoButton, Qt::NoModifier, Qt::NoScrollPhase,
                           false);
         QCoreApplication::sendEvent(&f.canvas, &wheel);
@@ -511,16 +511,16 @@ private slots:
         Fixture f;
         f.batches.add(VirtualTime::ofMs(5), 3, trace::NodeKilled{});
         f.flush();
-        const QString before = f.canvas.explain(f.centre(1));
+        const QString before = f.canvas.explain(f.center(1));
         f.canvas.setNotes({{NodeId{1}, u"12.0 % CPU"_s}, {NodeId{3}, u"1.0 % CPU"_s}});
-        QCOMPARE(f.canvas.explain(f.centre(1)), before + u"\n12.0 % CPU"_s);
-        QVERIFY(!f.canvas.explain(f.centre(3)).contains(u"CPU"_s));
+        QCOMPARE(f.canvas.explain(f.center(1)), before + u"\n12.0 % CPU"_s);
+        QVERIFY(!f.canvas.explain(f.center(3)).contains(u"CPU"_s));
         f.canvas.grab();
         f.index.seekToTime(VirtualTime::ofMs(1));
-        QVERIFY(!f.canvas.explain(f.centre(1)).contains(u"CPU"_s));
+        QVERIFY(!f.canvas.explain(f.center(1)).contains(u"CPU"_s));
         f.index.showLive();
         f.canvas.setNotes({});
-        QCOMPARE(f.canvas.explain(f.centre(1)), before);
+        QCOMPARE(f.canvas.explain(f.center(1)), before);
     }
 
     void theTipOfTheReturnKeyFollowsThePresent() {
@@ -544,7 +544,7 @@ private slots:
         const QString link = f.canvas.explain(f.canvas.pointOf({NodeId{1}, NodeId{2}}, 0.7));
         QVERIFY2(link.contains(QStringLiteral("1→2 +200 ms")), qPrintable(link));
         QVERIFY2(link.contains(QStringLiteral("clogged, 1.5 s left")), qPrintable(link));
-        const QString node = f.canvas.explain(f.centre(2));
+        const QString node = f.canvas.explain(f.center(2));
         QVERIFY2(node.contains(QStringLiteral("disk full")), qPrintable(node));
         QVERIFY2(node.contains(QStringLiteral("slow: 20 ms/event")), qPrintable(node));
     }

@@ -30,7 +30,7 @@ private slots:
     void aFileThatIsMissing() {
         ConnectDialog dialog;
         dialog.open();
-        dialog.fill({u"a:1"_s, u"Production"_s, Connection::Colour::Red, {true, u"none.pem"_s, {}, {}}});
+        dialog.fill({u"a:1"_s, u"Production"_s, Connection::Color::Red, {true, u"none.pem"_s, {}, {}}});
         dialog.accept();
         QVERIFY(dialog.isVisible() && problem(dialog).startsWith(u"none.pem"_s));
         QVERIFY(savedConnections().isEmpty());
@@ -38,7 +38,7 @@ private slots:
 
     void theNextDialogBeginsWithTheLastEnsemble() {
         ConnectDialog dialog;
-        dialog.fill({u"a:1"_s, u"Production"_s, Connection::Colour::Red});
+        dialog.fill({u"a:1"_s, u"Production"_s, Connection::Color::Red});
         dialog.accept();
         QCOMPARE(dialog.result(), int(QDialog::Accepted));
         ConnectDialog next;

@@ -37,9 +37,9 @@ private slots:
         int found = 0;
         for (std::size_t column = first; column < last; ++column) {
             for (std::size_t row = 0; row < g.rows; ++row) {
-                const QPoint centre = g.cellRect({row, column}).center();
-                if (!g.body().contains(centre)) continue;
-                QCOMPARE(g.cellAt(centre), std::optional(GridCell{row, column}));
+                const QPoint center = g.cellRect({row, column}).center();
+                if (!g.body().contains(center)) continue;
+                QCOMPARE(g.cellAt(center), std::optional(GridCell{row, column}));
                 ++found;
             }
         }

@@ -54,9 +54,9 @@ struct Fixture {
         flush();
         return last;
     }
-    QPoint centre(std::size_t row, std::size_t column) { return grid.geometryNow().cellRect({row, column}).center(); }
+    QPoint center(std::size_t row, std::size_t column) { return grid.geometryNow().cellRect({row, column}).center(); }
     void click(std::size_t row, std::size_t column) {
-        QTest::mouseClick(grid.viewport(), Qt::LeftButton, {}, centre(row, column));
+        QTest::mouseClick(grid.viewport(), Qt::LeftButton, {}, center(row, column));
     }
 };
 
@@ -78,7 +78,7 @@ private slots:
         Fixture f;
         const auto first = f.write();
         const auto second = f.write();
-        QTest::mouseDClick(f.grid.viewport(), Qt::LeftButton, {}, f.centre(1, 0));
+        QTest::mouseDClick(f.grid.viewport(), Qt::LeftButton, {}, f.center(1, 0));
         QCOMPARE(f.state.cursor(), std::optional(Cursor{f.index.records().at(first).at, first}));
         f.state.setCursor(std::nullopt);
         f.click(1, 0);
@@ -154,11 +154,11 @@ private slots:
         for (std::size_t column = 0; column < 3; ++column) {
             const QRect cell = grid.cellRect({0, column});
             const QRect head(cell.x() + 1, 0, cell.width() - 2, f.grid.fontMetrics().height());
-            std::set<QRgb> colours;
+            std::set<QRgb> colors;
             for (int x = head.left(); x <= head.right(); ++x)
                 for (int y = head.top(); y <= head.bottom(); ++y)
-                    colours.insert(image.pixel(x, y));
-            QVERIFY2(colours.size() > 1, qPrintable(QStringLiteral("epoch %1 has no heading").arg(column + 1)));
+                    colors.insert(image.pixel(x, y));
+            QVERIFY2(colors.size() > 1, qPrintable(QStringLiteral("epoch %1 has no heading").arg(column + 1)));
         }
     }
 
@@ -217,7 +217,7 @@ private slots:
             f.write();
         f.state.selectRecord(first);
         QCOMPARE(f.grid.currentCell(), std::optional(GridCell{1, 0}));
-        QVERIFY(f.grid.geometryNow().body().contains(f.centre(1, 0)));
+        QVERIFY(f.grid.geometryNow().body().contains(f.center(1, 0)));
         // The grid moves its current cell without changing the selection.
         QCOMPARE(f.state.selectedRecord(), quint64{first});
     }
@@ -232,7 +232,7 @@ private slots:
         QTest::keyClick(&f.grid, Qt::Key_Minus);
         const int narrow = f.grid.geometryNow().metrics.cellWidth;
         QVERIFY(narrow < before);
-        const QPoint at = f.centre(0, 0);
+        const QPoint at = f.center(0, 0);
         QWheelEvent wheel(at, f.grid.viewport()->mapToGlobal(at), {}, {0, 120}, Qt::NoButton, Qt::ControlModifier,
                           Qt::NoScrollPhase, false);
         QCoreApplication::sendEvent(f.grid.viewport(), &wheel);
@@ -242,7 +242,7 @@ private slots:
     void menuTellsTheStoryAndGoesThere() {
         Fixture f;
         const auto durable = f.write();
-        QContextMenuEvent event(QContextMenuEvent::Mouse, f.centre(1, 0), f.grid.mapToGlobal(f.centre(1, 0)));
+        QContextMenuEvent event(QContextMenuEvent::Mouse, f.center(1, 0), f.grid.mapToGlobal(f.center(1, 0)));
         QCoreApplication::sendEvent(f.grid.viewport(), &event);
         auto* menu = f.grid.findChild<QMenu*>();
         QVERIFY(menu);
