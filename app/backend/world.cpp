@@ -23,7 +23,7 @@ Capabilities capabilitiesOf(const World& world) {
     return std::visit([](const auto& options) { return capabilitiesOf(options); }, world);
 }
 
-trace::Setting settingOf(const World& world) {
+trace::EnsembleSettings settingOf(const World& world) {
     return std::visit([](const auto& options) { return settingOf(options); }, world);
 }
 

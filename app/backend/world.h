@@ -14,7 +14,7 @@ using World = std::variant<SimulatorBackendOptions, LocalEnsembleOptions>;
 std::unique_ptr<Backend> makeBackend(const World& world);
 Capabilities capabilitiesOf(const World& world);
 /// The members and time limits of an ensemble in this world. Checks and views need them to read its trace.
-trace::Setting settingOf(const World& world);
+trace::EnsembleSettings settingOf(const World& world);
 /// The address of this computer at which clients connect.
 QHostAddress listenOf(const World& world);
 

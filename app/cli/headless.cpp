@@ -41,7 +41,7 @@ int runHeadless(const World& world, const QString& traceFile, bool keep) {
 }
 
 int playHeadless(const std::vector<HeadlessPlay>& futures, const QString& traceFile, JunitFile& junit) {
-    std::vector<scenario::Played> played;
+    std::vector<scenario::ScenarioResult> played;
     int worst = 0;
     for (const HeadlessPlay& future : futures) {
         std::optional<scenario::Report> report;
@@ -52,7 +52,7 @@ int playHeadless(const std::vector<HeadlessPlay>& futures, const QString& traceF
         worst = std::max(worst, status);
         played.push_back({future.scenario, *report});
     }
-    const QString problem = junit.save(scenario::inJunit(played));
+    const QString problem = junit.save(scenario::toJunitXml(played));
     return problem.isEmpty() ? worst : failWith(problem.toStdString());
 }
 

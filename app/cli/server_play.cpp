@@ -15,13 +15,13 @@ constexpr VirtualTime EffectsWithin = VirtualTime::ofMs(30);
 }  // namespace
 
 /// The servers as a scenario sees them.
-class ServerPlay::Servers final : public scenario::Witness {
+class ServerPlay::Servers final : public scenario::EnsembleProbe {
 public:
     explicit Servers(const ServerPlay& play) : m_play(play) {}
 
     const trace::Tables& tables() const override { return m_play.m_tables; }
     std::vector<NodeId> nodes(const command::Selection& selection) const override {
-        command::Standing standing{m_play.m_setting.membership, leader(), {}, {}};
+        command::NodeRoles standing{m_play.m_setting.membership, leader(), {}, {}};
         for (const auto& [id, node] : m_play.m_state.nodes())
             if (node.alive && node.zab.role == trace::Role::Following) standing.following.insert(id);
         const auto found = command::select(standing, selection);
@@ -79,8 +79,8 @@ private:
     const ServerPlay& m_play;
 };
 
-ServerPlay::ServerPlay(scenario::Scenario scenario, const trace::Setting& setting, CommandDispatcher& dispatcher,
-                       Ended ended)
+ServerPlay::ServerPlay(scenario::Scenario scenario, const trace::EnsembleSettings& setting,
+                       CommandDispatcher& dispatcher, Ended ended)
     : m_scenario(std::move(scenario)),
       m_setting(setting),
       m_dispatcher(dispatcher),
@@ -121,13 +121,13 @@ void ServerPlay::take(const trace::Batch& batch) {
         m_requests.apply(record);
     }
     m_coming.insert(m_coming.end(), batch.records.begin(), batch.records.end());
-    m_heardUpTo = std::max(m_heardUpTo, batch.upTo);
-    if (!batch.checks.empty()) m_checks = batch.checks;
+    m_heardUpTo = std::max(m_heardUpTo, batch.endTime);
+    if (!batch.checkers.empty()) m_checks = batch.checkers;
     proceed();
 }
 
 void ServerPlay::take(const client::NamedResponse& response) {
-    m_evaluator.take({response});
+    m_evaluator.observe({response});
     proceed();
 }
 
@@ -140,7 +140,7 @@ bool ServerPlay::isReady() const {
 void ServerPlay::proceed() {
     while (!m_over) {
         if (isReady()) {
-            if (!m_unseen.empty()) m_evaluator.take(std::exchange(m_unseen, {}), m_tables);
+            if (!m_unseen.empty()) m_evaluator.observe(std::exchange(m_unseen, {}), m_tables);
             takeSteps();
         }
         if (m_over || (m_coming.empty() && m_now >= m_heardUpTo)) return;
@@ -150,7 +150,7 @@ void ServerPlay::proceed() {
         }
         const trace::Record record = m_coming.front();
         m_coming.pop_front();
-        if (m_unseen.empty()) m_evaluator.noteNodesBefore(nextOn(), Servers(*this));
+        if (m_unseen.empty()) m_evaluator.resolveNodesBefore(nextOn(), Servers(*this));
         m_state.apply(record);
         m_unseen.push_back(record);
         m_now = std::max(m_now, record.at);
@@ -164,7 +164,7 @@ void ServerPlay::noteDone(const trace::Record& record) {
     if (!issued || !m_executed || m_tables.text(issued->text) != *m_executed) return;
     m_executed.reset();
     m_effectsUpTo = record.at + EffectsWithin;
-    m_evaluator.take(std::exchange(m_unseen, {}), m_tables);
+    m_evaluator.observe(std::exchange(m_unseen, {}), m_tables);
 }
 
 /// The `on` step that the next record can complete.
@@ -196,12 +196,12 @@ ServerPlay::Progress ServerPlay::attempt(const scenario::Action& action) {
     }
     if (const auto* doStep = std::get_if<Do>(&action)) return execute(*doStep);
     if (const auto* by = std::get_if<By>(&action)) m_source = by->source;
-    if (!StepEvaluator::decides(action)) return Progress::Done;
+    if (!StepEvaluator::canEvaluate(action)) return Progress::Done;
     const auto done = m_evaluator.isDone(action, Servers(*this), m_checks);
     if (!done) {
         fail(done.error().text.english);
     } else if (!*done && isOver(timeoutOf(action))) {
-        fail(m_evaluator.missing(action, Servers(*this)));
+        fail(m_evaluator.timeoutMessage(action, Servers(*this)));
     }
     return done && *done ? Progress::Done : Progress::Waiting;
 }
@@ -214,7 +214,7 @@ ServerPlay::Progress ServerPlay::execute(const scenario::Do& step) {
         return Progress::Waiting;
     }
     m_awaitingResponse = true;
-    m_executed = command::recordText(*command);
+    m_executed = command::formatRedacted(*command);
     m_dispatcher.execute(*command, m_source, [this, given = *command, text = step.text](bool ok, const Text& response) {
         if (m_over) return;
         m_awaitingResponse = false;

@@ -19,7 +19,8 @@ public:
     using Ended = std::function<void(const scenario::Report&)>;
     /// `ended` is called once, when the last step is done or one has failed. Requires: problemOf(scenario) is empty,
     /// and `desk` outlives this object.
-    ServerPlay(scenario::Scenario scenario, const trace::Setting& setting, CommandDispatcher& dispatcher, Ended ended);
+    ServerPlay(scenario::Scenario scenario, const trace::EnsembleSettings& setting, CommandDispatcher& dispatcher,
+               Ended ended);
 
     /// Why server processes cannot play the scenario, as "FILE:LINE: reason"; empty: they can.
     static std::string problemOf(const scenario::Scenario& scenario);
@@ -46,7 +47,7 @@ private:
     void finish();
 
     const scenario::Scenario m_scenario;
-    const trace::Setting m_setting;
+    const trace::EnsembleSettings m_setting;
     CommandDispatcher& m_dispatcher;
     const Ended m_ended;
     scenario::StepEvaluator m_evaluator;

@@ -15,7 +15,7 @@ class TraceFile {
 public:
     /// Prepares to write the file `name`; problem() reports a failure. An existing file stays intact until the first
     /// batch has been written.
-    TraceFile(const QString& name, const trace::Setting& setting);
+    TraceFile(const QString& name, const trace::EnsembleSettings& setting);
 
     /// Appends the batch. False: the file could not be written; problem() says why.
     bool write(const trace::Batch& batch);

@@ -37,7 +37,9 @@ struct Challenge {
     std::shared_ptr<const ReplayedTry> replaced = {};
 
     /// Number of acceptors under other rules. Only an even number has a half.
-    int acceptorsUnder(ProtocolVariant rules) const { return acceptors + (rules == ProtocolVariant::Half ? 1 : 0); }
+    int acceptorsUnder(ProtocolVariant rules) const {
+        return acceptors + (rules == ProtocolVariant::HalfQuorum ? 1 : 0);
+    }
 };
 
 }  // namespace qs::app

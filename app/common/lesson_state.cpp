@@ -29,7 +29,7 @@ void LessonState::leave() {
 }
 
 bool LessonState::mayGoOn() const {
-    return m_position.stage == Stage::Explained ||
+    return m_position.stage == Stage::Explanation ||
            (m_position.stage == Stage::Question && m_guess >= 0 && page()->task.text.empty());
 }
 

@@ -32,7 +32,7 @@ void chooseFuture(const scenario::Scenario& scenario, QWidget& window,
         BranchDialogText::tr("This scenario has %n branches with the same beginning. Which one do you want to play?",
                              nullptr, static_cast<int>(scenario.branches.size())));
     column->addWidget(prompt);
-    const std::vector<scenario::Scenario> futures = scenario::futures(scenario);
+    const std::vector<scenario::Scenario> futures = scenario::expandBranches(scenario);
     for (std::size_t i = 0; i < futures.size(); ++i) {
         auto* button = new PageButton(inWindowLanguage(scenario.branches[i]), dialog);
         QObject::connect(button, &QPushButton::clicked, dialog, [dialog, play, future = futures[i]] {

@@ -314,7 +314,7 @@ void LiveSession::takeBatch() {
     m_window->feed(*batch);
     if (m_live.speedSetting().stopsAtSentences && !batch->records.empty())
         m_handle.call(&TimeControl::goOnAfter, batch->records.back().seq);
-    m_clock.batchArrived(batch->upTo, wallUs());
+    m_clock.batchArrived(batch->endTime, wallUs());
     updateDisplayTime();
 }
 

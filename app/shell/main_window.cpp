@@ -64,7 +64,7 @@ QWidget* makeTimeRow(QWidget* buttons, Qt::Alignment alignment, QWidget* view, c
 /// The moment at which the first client of the recipe holds the lock, leads or has learned something.
 RunGoal firstResultOf(command::Recipe recipe) {
     const bool isQueue = recipe == command::Recipe::Lock || recipe == command::Recipe::Election;
-    return isQueue ? next<trace::LockBelieved>() : next<trace::ClientLearned>();
+    return isQueue ? next<trace::ClientLockChanged>() : next<trace::ClientLearned>();
 }
 
 }  // namespace
@@ -236,7 +236,7 @@ void MainWindow::showSettings() {
 
 void MainWindow::feed(const trace::Batch& batch) {
     m_run.append(batch);
-    for (const trace::Saying& saying : batch.sayings)
+    for (const trace::Narration& saying : batch.narrations)
         m_live.tell(inWindowLanguage(saying.message));
 }
 

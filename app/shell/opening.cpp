@@ -12,7 +12,7 @@ SimulatorBackendOptions gameOf(const Challenge& challenge) {
     SimulatorBackendOptions out;
     out.simulator.protocol = Protocol::Paxos;
     out.simulator.variant = challenge.variant;
-    out.simulator.paxos.rules = PaxosRules::apart(2, challenge.acceptorsUnder(challenge.variant), 1);
+    out.simulator.paxos.rules = PaxosRules::withSeparateRoles(2, challenge.acceptorsUnder(challenge.variant), 1);
     out.simulator.paxos.rules.variant = challenge.variant;
     out.simulator.paxos.backoff = Backoff::None;
     out.clientPort = 0;

@@ -29,7 +29,7 @@ StillWindow::StillWindow(const PlayedScenario& played, const Setting& setting)
     QApplication::processEvents();
     if (QWidget* focused = QApplication::focusWidget()) focused->clearFocus();
     m_window->feed(played.batch);
-    m_live.setDisplayTime(info.lesson ? played.batch.upTo : setting.at);
+    m_live.setDisplayTime(info.lesson ? played.batch.endTime : setting.at);
     if (info.lesson) {
         info.lesson->setPosition({played.position.page, LessonPosition::Stage::Question});
         info.lesson->choose(setting.guess);

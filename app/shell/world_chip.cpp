@@ -17,11 +17,11 @@ QString WorldChip::bug() const {
             return {};
         case ProtocolVariant::EarlyAck:
             return tr("Injected bug: followers acknowledge a write before it is on disk.");
-        case ProtocolVariant::Notes:
+        case ProtocolVariant::IgnoreAccepted:
             return tr("Injected bug: a promise does not report the acceptor's accepted value.");
         case ProtocolVariant::Forgetful:
             return tr("Injected bug: acceptors forget their promises when they crash.");
-        case ProtocolVariant::Half:
+        case ProtocolVariant::HalfQuorum:
             return tr("Injected bug: half of the acceptors count as a quorum.");
     }
     return {};
@@ -37,8 +37,9 @@ WorldChip::WorldChip(const WindowInfo& info, const Run& run, RunFiles& files) : 
         setText(roles.proposers == roles.acceptors ? tr("Simulator: Paxos, %n node(s)", nullptr, nodes)
                                                    : tr("Simulator: Paxos, 3 roles"));
     if (run.index.live().isLeaderless())
-        setText(run.index.setting().store.isAlone() ? tr("Simulator: AP store, %n node(s)", nullptr, nodes)
-                                                    : tr("Simulator: leaderless, %n node(s)", nullptr, nodes));
+        setText(run.index.setting().store.isAlwaysAvailable()
+                    ? tr("Simulator: AP store, %n node(s)", nullptr, nodes)
+                    : tr("Simulator: leaderless, %n node(s)", nullptr, nodes));
     if (!bug().isEmpty()) setText(tr("%1 - bug enabled").arg(text()));
     setAccessibleName(text());
     setPopupMode(QToolButton::InstantPopup);

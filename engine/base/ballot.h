@@ -19,7 +19,7 @@ struct Ballot {
         return Ballot{std::uint64_t{round} << 8U | proposer.byte()};
     }
     std::uint32_t round() const { return static_cast<std::uint32_t>(value >> 8U); }
-    NodeId proposer() const { return NodeId::ofByte(static_cast<std::uint8_t>(value)); }
+    NodeId proposer() const { return NodeId::fromByte(static_cast<std::uint8_t>(value)); }
     auto operator<=>(const Ballot&) const = default;
     explicit operator bool() const { return value != 0; }
 };

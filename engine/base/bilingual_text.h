@@ -11,7 +11,7 @@ struct BilingualText {
     bool operator==(const BilingualText&) const = default;
 
     /// The text for a Chinese reader.
-    const std::string& forChinese() const { return chinese.empty() ? text : chinese; }
+    const std::string& chineseOrDefault() const { return chinese.empty() ? text : chinese; }
 };
 
 }  // namespace qs

@@ -18,8 +18,8 @@ void checkFailed(const char* condition, const char* file, int line) {
     std::string message = fmt::format("internal check failed: {} at {}:{}", condition, file, line);
     if (checkHook) {
         const CheckHook hook = std::exchange(checkHook, nullptr);  // a failing hook must not call itself
-        const std::string more = hook(message);
-        if (!more.empty()) message += "; " + more;
+        const std::string details = hook(message);
+        if (!details.empty()) message += "; " + details;
     }
     throw CheckFailed(message);
 }

@@ -4,9 +4,9 @@
 
 namespace qs::command {
 
-std::string_view toString(Spread spread) {
+std::string_view toString(LatencyDistribution distribution) {
     static constexpr std::string_view Names[] = {"exactly", "exp", "pareto"};
-    return enumName(spread, Names);
+    return enumName(distribution, Names);
 }
 
 std::string_view toString(Recipe recipe) {

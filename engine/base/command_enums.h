@@ -8,8 +8,8 @@
 namespace qs::command {
 
 /// The distribution of a latency around its mean: constant, exponential, or Pareto with shape 3/2.
-enum class Spread : std::uint8_t { None, Exponential, Pareto };
-std::string_view toString(Spread spread);  ///< "exactly", "exp", "pareto"
+enum class LatencyDistribution : std::uint8_t { None, Exponential, Pareto };
+std::string_view toString(LatencyDistribution distribution);  ///< "exactly", "exp", "pareto"
 
 /// A ZooKeeper recipe that the built-in clients can run (engine/client/recipes/member.h).
 enum class Recipe : std::uint8_t { Lock, Election, Registry, Config, Names };

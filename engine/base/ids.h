@@ -29,7 +29,7 @@ struct NodeId {
     bool canBeTraced() const { return value >= 1 && value <= MaxTraced; }
     /// The sid as one byte, with 0 for no node. Requires: no node, or canBeTraced().
     std::uint8_t byte() const { return *this ? static_cast<std::uint8_t>(value) : std::uint8_t{0}; }
-    static NodeId ofByte(std::uint8_t byte) { return byte == 0 ? NodeId{} : NodeId{byte}; }
+    static NodeId fromByte(std::uint8_t byte) { return byte == 0 ? NodeId{} : NodeId{byte}; }
 
 private:
     int rank() const { return *this ? value : -1; }

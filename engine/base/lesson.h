@@ -13,8 +13,8 @@ namespace qs {
 /// An answer that a question offers.
 struct Choice {
     BilingualText label;
-    BilingualText because = {};  ///< reason for which it is wrong; empty: it is right
-    bool isRight() const { return because.text.empty(); }
+    BilingualText feedback = {};  ///< reason for which it is wrong; empty: it is right
+    bool isCorrect() const { return feedback.text.empty(); }
     bool operator==(const Choice&) const = default;
 };
 
@@ -27,12 +27,12 @@ struct LessonPage {
 
 struct LessonPosition {
     enum class Stage : std::uint8_t {
-        Playing,    ///< time goes on, up to the next place at which the lesson waits
-        Question,   ///< waits for a guess
-        Task,       ///< waits until the task is done
-        Explained,  ///< waits until the explanation is read
-        Over,       ///< all pages are done; the run goes on freely
-        Failed,     ///< the run went another way than the lesson expects, so the lesson cannot go on
+        Playing,      ///< time goes on, up to the next place at which the lesson waits
+        Question,     ///< waits for a guess
+        Task,         ///< waits until the task is done
+        Explanation,  ///< waits until the explanation is read
+        Finished,     ///< all pages are done; the run goes on freely
+        Failed,       ///< the run went another way than the lesson expects, so the lesson cannot go on
     };
     std::size_t page = 0;  ///< number of the page, from 1; 0: the run is no lesson, or asked nothing yet
     Stage stage = Stage::Playing;

@@ -23,16 +23,16 @@ bool Membership::isMajorityOf(NodeSet group, NodeSet acks) const {
 
 bool Membership::isQuorum(NodeSet acks) const {
     if (groups.empty()) return isMajorityOf(voters, acks);
-    std::size_t counting = 0;
-    std::size_t won = 0;
+    std::size_t weightedGroups = 0;
+    std::size_t majorityGroups = 0;
     for (const NodeSet group : groups) {
-        if (weightOf(group) > 0) ++counting;
-        if (isMajorityOf(group, acks)) ++won;
+        if (weightOf(group) > 0) ++weightedGroups;
+        if (isMajorityOf(group, acks)) ++majorityGroups;
     }
-    return 2 * won > counting;
+    return 2 * majorityGroups > weightedGroups;
 }
 
-bool Membership::isBareQuorum(NodeSet acks) const {
+bool Membership::isMinimalQuorum(NodeSet acks) const {
     const NodeSet counted = acks.intersect(voters);
     if (!isQuorum(counted)) return false;
     for (const NodeId n : counted.nodes()) {
@@ -43,19 +43,19 @@ bool Membership::isBareQuorum(NodeSet acks) const {
     return true;
 }
 
-Text Membership::problem() const {
+Text Membership::validate() const {
     for (const auto& [node, weight] : weights)
-        if (!voters.contains(node)) return say<Phrase::WeightOfNoVoter>(node);
+        if (!voters.contains(node)) return makeText<Phrase::WeightForNonVoter>(node);
     NodeSet grouped;
     for (const NodeSet group : groups) {
         for (const NodeId n : group.nodes()) {
-            if (!voters.contains(n)) return say<Phrase::GroupedNoVoter>(n);
-            if (grouped.contains(n)) return say<Phrase::VoterInTwoGroups>(n);
+            if (!voters.contains(n)) return makeText<Phrase::NonVoterInGroup>(n);
+            if (grouped.contains(n)) return makeText<Phrase::VoterInTwoGroups>(n);
             grouped.insert(n);
         }
     }
-    if (!groups.empty() && !(grouped == voters)) return say<Phrase::VoterInNoGroup>();
-    return isQuorum(voters) ? Text() : say<Phrase::NoVoterHasWeight>();
+    if (!groups.empty() && !(grouped == voters)) return makeText<Phrase::VoterInNoGroup>();
+    return isQuorum(voters) ? Text() : makeText<Phrase::NoVoterHasWeight>();
 }
 
 Membership Membership::ofSize(int voterCount, int observerCount) {

@@ -25,10 +25,10 @@ struct Membership {
     /// Whether `acks` contains a quorum. Observers never count.
     bool isQuorum(NodeSet acks) const;
     /// Whether the voters in `acks` form a quorum that needs every one of them.
-    bool isBareQuorum(NodeSet acks) const;
+    bool isMinimalQuorum(NodeSet acks) const;
     NodeSet all() const { return voters.unite(observers); }
     /// Describes what is wrong with weights and groups; empty when they are valid.
-    Text problem() const;
+    Text validate() const;
     /// Ensemble of voters 1 to voterCount, with the observers numbered after them.
     static Membership ofSize(int voterCount, int observerCount);
     bool operator==(const Membership&) const = default;

@@ -47,7 +47,7 @@ enum class MessageKind : std::uint8_t {
 inline constexpr MessageKind LastMessageKind = MessageKind::List;
 
 /// Whether a message of the kind carries a transaction, and thereby tells its paths.
-constexpr bool tellsPath(MessageKind kind) {
+constexpr bool carriesPath(MessageKind kind) {
     return kind == MessageKind::Proposal || kind == MessageKind::Inform || kind == MessageKind::Write;
 }
 std::string_view toString(MessageKind v);  ///< "PROPOSAL", "ACK" ...; packets as in zookeeper-protocol.md 3.1

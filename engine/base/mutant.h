@@ -14,7 +14,7 @@ struct Mutant {
     std::string_view killedBy;     ///< id of the check that must detect it (verification.md 2)
     /// Rows of the tables in verification.md 4, separated by commas: "Z3" is a mutant of the ZAB specification, "R1" a
     /// bug that ZooKeeper had. May be empty.
-    std::string_view museum = {};
+    std::string_view references = {};
     /// Number of voters with which the mutant behaves like the healthy engine, and why; empty: there is none.
     std::string_view equivalent = {};
 };

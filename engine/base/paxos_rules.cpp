@@ -26,7 +26,7 @@ std::optional<Backoff> parseBackoff(std::string_view text) {
     return parseEnum<Backoff>(text);
 }
 
-PaxosRules PaxosRules::apart(int proposers, int acceptors, int learners) {
+PaxosRules PaxosRules::withSeparateRoles(int proposers, int acceptors, int learners) {
     PaxosRules out;
     out.proposers = nodesFrom(1, proposers);
     out.acceptors = nodesFrom(1 + proposers, acceptors);
@@ -34,14 +34,14 @@ PaxosRules PaxosRules::apart(int proposers, int acceptors, int learners) {
     return out;
 }
 
-PaxosRules PaxosRules::together(int replicas) {
+PaxosRules PaxosRules::withCombinedRoles(int replicas) {
     const NodeSet all = nodesFrom(1, replicas);
     return {all, all, all, ProtocolVariant::None};
 }
 
 bool PaxosRules::isQuorum(const NodeSet& nodes) const {
     const int count = nodes.intersect(acceptors).size();
-    return variant == ProtocolVariant::Half ? 2 * count >= acceptors.size() : 2 * count > acceptors.size();
+    return variant == ProtocolVariant::HalfQuorum ? 2 * count >= acceptors.size() : 2 * count > acceptors.size();
 }
 
 std::string PaxosRules::nameOf(NodeId node) const {
@@ -49,8 +49,8 @@ std::string PaxosRules::nameOf(NodeId node) const {
     for (const auto& [letter, role] :
          {std::pair('P', &proposers), std::pair('A', &acceptors), std::pair('L', &learners)}) {
         if (!role->contains(node)) continue;
-        const auto upTo = std::ranges::count_if(role->nodes(), [&](NodeId n) { return n <= node; });
-        return letter + std::to_string(upTo);
+        const auto ordinal = std::ranges::count_if(role->nodes(), [&](NodeId n) { return n <= node; });
+        return letter + std::to_string(ordinal);
     }
     return toString(node);
 }

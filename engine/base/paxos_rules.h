@@ -29,9 +29,9 @@ struct PaxosRules {
     ProtocolVariant variant = ProtocolVariant::None;  ///< one that hasVariant() allows for Paxos
 
     /// One role a node. Proposers have the lowest numbers, from 1 on, and learners the highest.
-    static PaxosRules apart(int proposers, int acceptors, int learners);
+    static PaxosRules withSeparateRoles(int proposers, int acceptors, int learners);
     /// All three roles on each of the nodes 1 to `replicas`.
-    static PaxosRules together(int replicas);
+    static PaxosRules withCombinedRoles(int replicas);
 
     /// Whether `nodes` contains a quorum of acceptors: more than half of them.
     bool isQuorum(const NodeSet& nodes) const;

@@ -26,11 +26,11 @@ namespace qs {
 
 template <class K, class V, class Less = std::less<>>
 class PersistentMap {
-    static constexpr bool KeyInside = std::is_same_v<K, std::string>;
+    static constexpr bool HasInlineKey = std::is_same_v<K, std::string>;
 
 public:
     /// Type in which the map hands out its keys.
-    using Key = std::conditional_t<KeyInside, std::string_view, const K&>;
+    using Key = std::conditional_t<HasInlineKey, std::string_view, const K&>;
     class Builder;
 
     std::size_t size() const { return m_size; }
@@ -54,7 +54,7 @@ public:
         bool shared = false;
         Node* found = m_root.get();
         for (const Ptr* at = &m_root; found; found = at->get()) {
-            shared = shared || !at->alone();
+            shared = shared || !at->isUnique();
             const int order = orderOf(key, found->key());
             if (order == 0) break;
             at = order < 0 ? &found->left : &found->right;
@@ -63,7 +63,7 @@ public:
         if (!shared) return &found->value;
         Ptr* slot = &m_root;
         while (true) {
-            Node& n = own(*slot);
+            Node& n = detach(*slot);
             const int order = orderOf(key, n.key());
             if (order == 0) return &n.value;
             slot = order < 0 ? &n.left : &n.right;
@@ -84,12 +84,12 @@ public:
     template <class Q>
     bool erase(const Q& key) {
         if (!find(key)) return false;
-        erasePresent(key);
+        eraseExisting(key);
         return true;
     }
     /// Requires: the map has this key.
     template <class Q>
-    void erasePresent(const Q& key) {
+    void eraseExisting(const Q& key) {
         eraseFrom(m_root, key);
         --m_size;
     }
@@ -111,25 +111,25 @@ public:
     /// other.
     template <class F>
     void forEachDifference(const PersistentMap& before, F&& f) const {
-        Walk then(before.m_root.get());
-        Walk now(m_root.get());
-        while (!then.done() || !now.done()) {
-            if (then.sharesWith(now)) {
-                then.skip();
-                now.skip();
-            } else if (then.atSubtree() && (!now.atSubtree() || then.height() >= now.height())) {
-                then.open();
-            } else if (now.atSubtree()) {
-                now.open();
+        Cursor oldCursor(before.m_root.get());
+        Cursor newCursor(m_root.get());
+        while (!oldCursor.done() || !newCursor.done()) {
+            if (oldCursor.sharesWith(newCursor)) {
+                oldCursor.skip();
+                newCursor.skip();
+            } else if (oldCursor.atSubtree() && (!newCursor.atSubtree() || oldCursor.height() >= newCursor.height())) {
+                oldCursor.open();
+            } else if (newCursor.atSubtree()) {
+                newCursor.open();
             } else {
-                const Node* a = then.entry();
-                const Node* b = now.entry();
-                const bool onlyThen = !b || (a && Less{}(a->key(), b->key()));
-                const bool onlyNow = !onlyThen && (!a || Less{}(b->key(), a->key()));
-                const Key key = onlyThen ? a->key() : b->key();
-                if (a != b && !f(key, onlyNow ? nullptr : &a->value, onlyThen ? nullptr : &b->value)) return;
-                if (!onlyNow) then.skip();
-                if (!onlyThen) now.skip();
+                const Node* a = oldCursor.entry();
+                const Node* b = newCursor.entry();
+                const bool isRemoved = !b || (a && Less{}(a->key(), b->key()));
+                const bool isAdded = !isRemoved && (!a || Less{}(b->key(), a->key()));
+                const Key key = isRemoved ? a->key() : b->key();
+                if (a != b && !f(key, isAdded ? nullptr : &a->value, isRemoved ? nullptr : &b->value)) return;
+                if (!isAdded) oldCursor.skip();
+                if (!isRemoved) newCursor.skip();
             }
         }
     }
@@ -137,26 +137,26 @@ public:
 private:
     class Ptr;
     /// A node without its key.
-    struct Links {
-        explicit Links(V v) : value(std::move(v)) {}
+    struct NodeBase {
+        explicit NodeBase(V v) : value(std::move(v)) {}
         Ptr left;
         Ptr right;
-        HolderCount holders;
+        RefCount refCount;
         std::uint32_t height : 6 = 1;
-        std::uint32_t keySize : 26 = 0;  ///< length of the key in bytes; 0 unless KeyInside
+        std::uint32_t keySize : 26 = 0;  ///< length of the key in bytes; 0 unless HasInlineKey
         V value;
     };
     struct KeyMember {
         K key;
     };
     struct NoKeyMember {};
-    using KeyBase = std::conditional_t<KeyInside, NoKeyMember, KeyMember>;
-    struct Node : Links, KeyBase {
-        Node(V v, KeyBase k) : Links(std::move(v)), KeyBase(std::move(k)) {}
-        char* behind() { return reinterpret_cast<char*>(this + 1); }
+    using KeyBase = std::conditional_t<HasInlineKey, NoKeyMember, KeyMember>;
+    struct Node : NodeBase, KeyBase {
+        Node(V v, KeyBase k) : NodeBase(std::move(v)), KeyBase(std::move(k)) {}
+        char* inlineKeyData() { return reinterpret_cast<char*>(this + 1); }
         Key key() const {
-            if constexpr (KeyInside) {
-                return {const_cast<Node*>(this)->behind(), this->keySize};
+            if constexpr (HasInlineKey) {
+                return {const_cast<Node*>(this)->inlineKeyData(), this->keySize};
             } else {
                 return KeyMember::key;
             }
@@ -167,7 +167,7 @@ private:
     public:
         Ptr() = default;
         Ptr(const Ptr& other) : m_node(other.m_node) {
-            if (m_node) m_node->holders.add();
+            if (m_node) m_node->refCount.ref();
         }
         Ptr(Ptr&& other) noexcept : m_node(std::exchange(other.m_node, nullptr)) {}
         Ptr& operator=(Ptr other) noexcept {
@@ -175,17 +175,17 @@ private:
             return *this;
         }
         ~Ptr() {
-            if (!m_node || !m_node->holders.drop()) return;
+            if (!m_node || !m_node->refCount.release()) return;
             m_node->~Node();
             ::operator delete(m_node);
         }
         static Ptr make(Key key, V value) {
             Ptr out;
-            if constexpr (KeyInside) {
+            if constexpr (HasInlineKey) {
                 QS_CHECK(key.size() < (std::size_t{1} << 26));
                 out.m_node = new (::operator new(sizeof(Node) + key.size())) Node(std::move(value), {});
                 out.m_node->keySize = static_cast<std::uint32_t>(key.size()) & 0x3ffffff;
-                if (!key.empty()) std::memcpy(out.m_node->behind(), key.data(), key.size());
+                if (!key.empty()) std::memcpy(out.m_node->inlineKeyData(), key.data(), key.size());
             } else {
                 out.m_node = new (::operator new(sizeof(Node))) Node(std::move(value), {key});
             }
@@ -199,7 +199,7 @@ private:
             out->height = m_node->height;
             return out;
         }
-        bool alone() const { return m_node->holders.alone(); }
+        bool isUnique() const { return m_node->refCount.isUnique(); }
         Node* get() const { return m_node; }
         explicit operator bool() const { return m_node != nullptr; }
         Node& operator*() const { return *m_node; }
@@ -210,16 +210,16 @@ private:
     };
 
     /// In-order traversal that stops at whole subtrees; open() descends into one.
-    class Walk {
+    class Cursor {
     public:
-        explicit Walk(const Node* root) { push(root, true); }
-        bool done() const { return m_ahead.empty(); }
-        bool atSubtree() const { return !done() && m_ahead.back().whole; }
-        bool sharesWith(const Walk& other) const { return atSubtree() && other.atSubtree() && top() == other.top(); }
+        explicit Cursor(const Node* root) { push(root, true); }
+        bool done() const { return m_stack.empty(); }
+        bool atSubtree() const { return !done() && m_stack.back().isSubtree; }
+        bool sharesWith(const Cursor& other) const { return atSubtree() && other.atSubtree() && top() == other.top(); }
         int height() const { return static_cast<int>(top()->height); }
         /// The single entry reached; null at the end. Requires: !atSubtree().
         const Node* entry() const { return done() ? nullptr : top(); }
-        void skip() { m_ahead.pop_back(); }
+        void skip() { m_stack.pop_back(); }
         void open() {
             const Node* n = top();
             skip();
@@ -229,15 +229,15 @@ private:
         }
 
     private:
-        struct Ahead {
+        struct Frame {
             const Node* node;
-            bool whole;  ///< true: the node's whole subtree is ahead; false: only its own entry
+            bool isSubtree;  ///< true: the node's whole subtree is ahead; false: only its own entry
         };
-        const Node* top() const { return m_ahead.back().node; }
-        void push(const Node* n, bool whole) {
-            if (n) m_ahead.push_back({n, whole});
+        const Node* top() const { return m_stack.back().node; }
+        void push(const Node* n, bool isSubtree) {
+            if (n) m_stack.push_back({n, isSubtree});
         }
-        std::vector<Ahead> m_ahead;
+        std::vector<Frame> m_stack;
     };
 
     /// Negative when a comes before b, 0 when they are equal.
@@ -250,47 +250,47 @@ private:
         }
     }
     static int height(const Ptr& p) { return p ? static_cast<int>(p->height) : 0; }
-    static Node& own(Ptr& p) {
-        if (!p.alone()) p = p.clone();
+    static Node& detach(Ptr& p) {
+        if (!p.isUnique()) p = p.clone();
         return *p;
     }
-    static void refresh(Node& n) {
+    static void updateHeight(Node& n) {
         n.height = static_cast<std::uint32_t>(1 + std::max(height(n.left), height(n.right))) & 0x3f;
     }
 
     static void rotateRight(Ptr& p) {
-        own(p);
-        own(p->left);
+        detach(p);
+        detach(p->left);
         Ptr l = std::move(p->left);
         p->left = std::move(l->right);
-        refresh(*p);
+        updateHeight(*p);
         l->right = std::move(p);
-        refresh(*l);
+        updateHeight(*l);
         p = std::move(l);
     }
     static void rotateLeft(Ptr& p) {
-        own(p);
-        own(p->right);
+        detach(p);
+        detach(p->right);
         Ptr r = std::move(p->right);
         p->right = std::move(r->left);
-        refresh(*p);
+        updateHeight(*p);
         r->left = std::move(p);
-        refresh(*r);
+        updateHeight(*r);
         p = std::move(r);
     }
     /// Restores the AVL balance at p. Requires: p is not shared.
     static void balance(Ptr& p) {
-        const int tilt = height(p->left) - height(p->right);
-        if (tilt > 1) {
-            own(p->left);
+        const int balanceFactor = height(p->left) - height(p->right);
+        if (balanceFactor > 1) {
+            detach(p->left);
             if (height(p->left->left) < height(p->left->right)) rotateLeft(p->left);
             rotateRight(p);
-        } else if (tilt < -1) {
-            own(p->right);
+        } else if (balanceFactor < -1) {
+            detach(p->right);
             if (height(p->right->right) < height(p->right->left)) rotateRight(p->right);
             rotateLeft(p);
         } else {
-            refresh(*p);
+            updateHeight(*p);
         }
     }
 
@@ -299,15 +299,15 @@ private:
             p = Ptr::make(key, std::move(value));
             return p->value;
         }
-        Node& n = own(p);
-        V& made = insert(Less{}(key, n.key()) ? n.left : n.right, key, value);
+        Node& n = detach(p);
+        V& inserted = insert(Less{}(key, n.key()) ? n.left : n.right, key, value);
         balance(p);
-        return made;
+        return inserted;
     }
 
     template <class Q>
     static void eraseFrom(Ptr& p, const Q& key) {
-        Node& n = own(p);
+        Node& n = detach(p);
         if (const int order = orderOf(key, n.key()); order != 0) {
             eraseFrom(order < 0 ? n.left : n.right, key);
         } else if (!n.left || !n.right) {
@@ -324,7 +324,7 @@ private:
     }
     /// Removes and returns the node with the least key. Requires: p is not null.
     static Ptr takeFirst(Ptr& p) {
-        Node& n = own(p);
+        Node& n = detach(p);
         Ptr first;
         if (n.left) {
             first = takeFirst(n.left);
@@ -372,7 +372,7 @@ public:
     /// one.
     template <class F>
     PersistentMap build(F&& f) && {
-        if (!m_ascending) dropTwice(f);
+        if (!m_ascending) removeDuplicates(f);
         PersistentMap out;
         out.m_size = m_nodes.size();
         out.m_root = link(0, m_nodes.size());
@@ -381,15 +381,15 @@ public:
 
 private:
     template <class F>
-    void dropTwice(F& f) {
+    void removeDuplicates(F& f) {
         std::stable_sort(m_nodes.begin(), m_nodes.end(),
                          [](const Ptr& a, const Ptr& b) { return Less{}(a->key(), b->key()); });
-        const auto again = [&f](const Ptr& a, const Ptr& b) {
+        const auto isDuplicate = [&f](const Ptr& a, const Ptr& b) {
             if (Less{}(a->key(), b->key())) return false;
             f(b->key());
             return true;
         };
-        m_nodes.erase(std::unique(m_nodes.begin(), m_nodes.end(), again), m_nodes.end());
+        m_nodes.erase(std::unique(m_nodes.begin(), m_nodes.end(), isDuplicate), m_nodes.end());
     }
     /// Links the nodes in [begin, end) to a balanced subtree.
     Ptr link(std::size_t begin, std::size_t end) {
@@ -398,7 +398,7 @@ private:
         Ptr out = std::move(m_nodes[middle]);
         out->left = link(begin, middle);
         out->right = link(middle + 1, end);
-        refresh(*out);
+        updateHeight(*out);
         return out;
     }
 

@@ -21,18 +21,18 @@ public:
     /// Requires: index < size().
     const T& operator[](std::size_t index) const {
         QS_CHECK(index < m_size);
-        const std::size_t at = m_before + index;
+        const std::size_t at = m_offset + index;
         return (*(*m_chunks)[at / ChunkSize])[at % ChunkSize];
     }
     const T& back() const { return (*this)[m_size - 1]; }
 
     void push_back(T value) {
-        Chunks& list = ownList();
-        if ((m_before + m_size) % ChunkSize == 0) {
+        Chunks& list = detachChunkList();
+        if ((m_offset + m_size) % ChunkSize == 0) {
             list.push_back(std::make_shared<Chunk>());
             if (m_size > 0) list.back()->reserve(ChunkSize);  // a short sequence stays small
         }
-        own(list.back()).push_back(std::move(value));
+        detach(list.back()).push_back(std::move(value));
         ++m_size;
     }
 
@@ -41,11 +41,11 @@ public:
         QS_CHECK(count <= m_size);
         if (count == m_size) return;
         if (count == 0) return clear();
-        const std::size_t end = m_before + count;
-        Chunks& list = ownList();
+        const std::size_t end = m_offset + count;
+        Chunks& list = detachChunkList();
         list.resize((end + ChunkSize - 1) / ChunkSize);
         if (end % ChunkSize != 0) {
-            Chunk& last = own(list.back());
+            Chunk& last = detach(list.back());
             last.erase(last.begin() + static_cast<std::ptrdiff_t>(end % ChunkSize), last.end());
         }
         m_size = count;
@@ -55,17 +55,17 @@ public:
     void dropFront(std::size_t count) {
         QS_CHECK(count <= m_size);
         if (count == m_size) return clear();
-        m_before += count;
+        m_offset += count;
         m_size -= count;
-        if (m_before < ChunkSize) return;
-        Chunks& list = ownList();
-        list.erase(list.begin(), list.begin() + static_cast<std::ptrdiff_t>(m_before / ChunkSize));
-        m_before %= ChunkSize;
+        if (m_offset < ChunkSize) return;
+        Chunks& list = detachChunkList();
+        list.erase(list.begin(), list.begin() + static_cast<std::ptrdiff_t>(m_offset / ChunkSize));
+        m_offset %= ChunkSize;
     }
 
     void clear() {
         m_chunks.reset();
-        m_before = 0;
+        m_offset = 0;
         m_size = 0;
     }
 
@@ -74,7 +74,7 @@ private:
     using Chunk = std::vector<T>;
     using Chunks = std::vector<std::shared_ptr<Chunk>>;
 
-    Chunks& ownList() {
+    Chunks& detachChunkList() {
         if (!m_chunks) {
             m_chunks = std::make_shared<Chunks>();
         } else if (m_chunks.use_count() > 1) {
@@ -82,7 +82,7 @@ private:
         }
         return *m_chunks;
     }
-    static Chunk& own(std::shared_ptr<Chunk>& chunk) {
+    static Chunk& detach(std::shared_ptr<Chunk>& chunk) {
         if (chunk.use_count() > 1) {
             auto copy = std::make_shared<Chunk>();
             copy->reserve(std::min(ChunkSize, 2 * chunk->size()));
@@ -93,7 +93,7 @@ private:
     }
 
     std::shared_ptr<Chunks> m_chunks;
-    std::size_t m_before = 0;  ///< removed elements that the first chunk still holds
+    std::size_t m_offset = 0;  ///< removed elements that the first chunk still holds
     std::size_t m_size = 0;
 };
 

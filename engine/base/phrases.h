@@ -38,7 +38,7 @@ inline constexpr PhraseEntry Phrases[] = {
 #undef PHRASE
 };
 
-constexpr const char* englishOf(Phrase phrase) {
+constexpr const char* englishTemplate(Phrase phrase) {
     return Phrases[static_cast<std::size_t>(phrase)].english;
 }
 
@@ -49,17 +49,17 @@ constexpr const char* nameOf(Phrase phrase) {
 /// The number of places in the phrase.
 constexpr std::size_t placeholderCount(Phrase phrase) {
     std::size_t out = 0;
-    for (const char* c = englishOf(phrase); *c != 0; ++c)
+    for (const char* c = englishTemplate(phrase); *c != 0; ++c)
         out += *c == '%' ? 1 : 0;
     return out;
 }
 
 /// The phrase with that name; nullopt: this build has none.
-std::optional<Phrase> phraseNamed(std::string_view name);
+std::optional<Phrase> phraseFromName(std::string_view name);
 
 /// A part of a text: a text as it is, or the words that toString() has for a value.
 template <class T>
-Text partOf(T&& value) {
+Text toTextArgument(T&& value) {
     if constexpr (std::is_convertible_v<T, Text>) {
         return std::forward<T>(value);
     } else if constexpr (std::is_integral_v<std::remove_reference_t<T>>) {
@@ -71,7 +71,8 @@ Text partOf(T&& value) {
 
 namespace detail {
 
-/// A type-erased reference to an argument of say(). It keeps the code of the many instantiations of say() small.
+/// A type-erased reference to an argument of makeText(). It keeps the code of the many instantiations of makeText()
+/// small.
 struct PhraseArgument {
     const void* value;
     Text (*toText)(const void* value);
@@ -79,16 +80,16 @@ struct PhraseArgument {
 
 template <class T>
 Text argumentToText(const void* value) {
-    return partOf(*static_cast<const T*>(value));
+    return toTextArgument(*static_cast<const T*>(value));
 }
 
 Text composeText(Phrase phrase, std::initializer_list<PhraseArgument> arguments);
 
 }  // namespace detail
 
-/// Composes a text, as in say<Phrase::NodeIsDead>(node).
+/// Composes a text, as in say<Phrase::NodeIsDown>(node).
 template <Phrase P, class... Parts>
-Text say(const Parts&... parts) {
+Text makeText(const Parts&... parts) {
     static_assert(placeholderCount(P) == sizeof...(Parts), "the phrase needs exactly one argument per placeholder");
     return detail::composeText(P, {detail::PhraseArgument{&parts, detail::argumentToText<Parts>}...});
 }

@@ -12,7 +12,7 @@ std::size_t printableLength(std::string_view text) {
     const auto lead = static_cast<unsigned char>(text.front());
     if (lead < 0x80) return lead >= 0x20 && lead != 0x7f ? 1 : 0;
     const std::string_view character = text.substr(0, lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : 4);
-    if (firstBadUtf8(character)) return 0;
+    if (findInvalidUtf8(character)) return 0;
     const bool isC1 = lead == 0xc2 && static_cast<unsigned char>(character[1]) < 0xa0;
     return isC1 || character == "\xef\xbf\xbe" || character == "\xef\xbf\xbf" ? 0 : character.size();
 }

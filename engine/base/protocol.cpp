@@ -31,9 +31,9 @@ bool hasVariant(Protocol protocol, ProtocolVariant variant) {
             return true;
         case ProtocolVariant::EarlyAck:
             return protocol == Protocol::Zab;
-        case ProtocolVariant::Notes:
+        case ProtocolVariant::IgnoreAccepted:
         case ProtocolVariant::Forgetful:
-        case ProtocolVariant::Half:
+        case ProtocolVariant::HalfQuorum:
             return protocol == Protocol::Paxos;
     }
     return false;

@@ -23,9 +23,9 @@ enum class ProtocolVariant : std::uint8_t {
     None,      ///< the protocol as it should be
     EarlyAck,  ///< ZAB: a follower acknowledges a proposal before its disk holds it
     /// Paxos: a promise does not tell what its acceptor has accepted, so every proposer proposes its own value.
-    Notes,
-    Forgetful,  ///< Paxos: acceptors keep their promises in memory only
-    Half,       ///< Paxos: half of the acceptors count as a quorum
+    IgnoreAccepted,
+    Forgetful,   ///< Paxos: acceptors keep their promises in memory only
+    HalfQuorum,  ///< Paxos: half of the acceptors count as a quorum
 };
 
 std::string_view toString(ProtocolVariant v);  ///< "none", "early-ack" ...

@@ -9,16 +9,16 @@
 namespace qs {
 
 /// Reference count inside the object that it belongs to.
-class HolderCount {
+class RefCount {
 public:
-    HolderCount() = default;
-    HolderCount(const HolderCount&) {}  // a copied object starts with a count of its own
-    HolderCount& operator=(const HolderCount&) { return *this; }
-    void add() { m_count.fetch_add(1, std::memory_order_relaxed); }
+    RefCount() = default;
+    RefCount(const RefCount&) {}  // a copied object starts with a count of its own
+    RefCount& operator=(const RefCount&) { return *this; }
+    void ref() { m_count.fetch_add(1, std::memory_order_relaxed); }
     /// Returns true when the caller was the last holder.
-    bool drop() { return m_count.fetch_sub(1, std::memory_order_acq_rel) == 1; }
+    bool release() { return m_count.fetch_sub(1, std::memory_order_acq_rel) == 1; }
     /// Whether the caller is the only holder. The object may be changed only if this is true.
-    bool alone() const { return m_count.load(std::memory_order_acquire) == 1; }
+    bool isUnique() const { return m_count.load(std::memory_order_acquire) == 1; }
 
 private:
     std::atomic<std::uint32_t> m_count{1};
@@ -32,7 +32,7 @@ public:
     Shared(std::nullptr_t) {}
     explicit Shared(T value) : m_block(new Block{std::move(value), {}}) {}
     Shared(const Shared& other) : m_block(other.m_block) {
-        if (m_block) m_block->holders.add();
+        if (m_block) m_block->refCount.ref();
     }
     Shared(Shared&& other) noexcept : m_block(std::exchange(other.m_block, nullptr)) {}
     Shared& operator=(Shared other) noexcept {
@@ -40,7 +40,7 @@ public:
         return *this;
     }
     ~Shared() {
-        if (m_block && m_block->holders.drop()) delete m_block;
+        if (m_block && m_block->refCount.release()) delete m_block;
     }
 
     explicit operator bool() const { return m_block != nullptr; }
@@ -51,7 +51,7 @@ public:
 private:
     struct Block {
         T value;
-        HolderCount holders;
+        RefCount refCount;
     };
     Block* m_block = nullptr;
 };

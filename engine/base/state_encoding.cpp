@@ -8,7 +8,7 @@ namespace {
 
 /// The 128-bit product, folded to 64 bits by XOR of its halves. The fingerprint's constants are odd, with about half of
 /// their bits set, so that a multiplication mixes well.
-std::uint64_t folded(std::uint64_t a, std::uint64_t b) {
+std::uint64_t foldedMultiply(std::uint64_t a, std::uint64_t b) {
     __extension__ using Wide = unsigned __int128;
     const Wide product = static_cast<Wide>(a) * b;
     return static_cast<std::uint64_t>(product) ^ static_cast<std::uint64_t>(product >> 64U);
@@ -30,10 +30,10 @@ void StateEncoding::addText(std::string_view text) {
 Fingerprint fingerprintOf(std::span<const std::uint64_t> words) {
     Fingerprint out{0x9e3779b97f4a7c15ULL ^ words.size(), 0xc2b2ae3d27d4eb4fULL + words.size()};
     for (const std::uint64_t word : words) {
-        out.high = folded(out.high ^ word, 0xd6e8feb86659fd93ULL) + 0x589965cc75374cc3ULL;
-        out.low = folded(out.low + word, 0xa0761d6478bd642fULL) ^ (out.low >> 7U);
+        out.high = foldedMultiply(out.high ^ word, 0xd6e8feb86659fd93ULL) + 0x589965cc75374cc3ULL;
+        out.low = foldedMultiply(out.low + word, 0xa0761d6478bd642fULL) ^ (out.low >> 7U);
     }
-    out.high = folded(out.high ^ out.low, 0xe7037ed1a0b428dbULL) ^ out.high;
+    out.high = foldedMultiply(out.high ^ out.low, 0xe7037ed1a0b428dbULL) ^ out.high;
     return out;
 }
 

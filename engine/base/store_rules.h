@@ -5,11 +5,11 @@
 namespace qs {
 
 struct StoreRules {
-    int reads = 1;               ///< a read shows the newest version of so many servers, that of the client included
-    int writes = 1;              ///< a write is answered once so many servers have it on disk
+    int readQuorum = 1;          ///< a read shows the newest version of so many servers, that of the client included
+    int writeQuorum = 1;         ///< a write is answered once so many servers have it on disk
     bool keepsSiblings = false;  ///< concurrent writes of a znode stand beside each other; else the newest wins
     /// Whether each server answers alone. Only then is it an AP store: available whatever is cut.
-    bool isAlone() const { return reads == 1 && writes == 1; }
+    bool isAlwaysAvailable() const { return readQuorum == 1 && writeQuorum == 1; }
     bool operator==(const StoreRules&) const = default;
 };
 

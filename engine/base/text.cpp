@@ -14,7 +14,7 @@ namespace {
 /// parts.
 constexpr bool hasOrderedPlaceholders(Phrase phrase) {
     char next = '1';
-    for (const char* c = englishOf(phrase); *c != 0; ++c)
+    for (const char* c = englishTemplate(phrase); *c != 0; ++c)
         if (*c == '%' && *++c != next++) return false;
     return true;
 }
@@ -27,9 +27,9 @@ static_assert(allPlaceholdersOrdered());
 
 }  // namespace
 
-Text::Text(Phrase ofPhrase, std::vector<Text> ofParts) : phrase(ofPhrase), parts(std::move(ofParts)) {
+Text::Text(Phrase phraseId, std::vector<Text> arguments) : phrase(phraseId), parts(std::move(arguments)) {
     QS_CHECK(parts.size() == placeholderCount(phrase));
-    std::string_view remaining = englishOf(phrase);
+    std::string_view remaining = englishTemplate(phrase);
     for (const Text& part : parts) {
         const std::size_t position = remaining.find('%');
         english.append(remaining.substr(0, position)).append(part.english);
@@ -61,7 +61,7 @@ Text detail::composeText(Phrase phrase, std::initializer_list<PhraseArgument> ar
     return Text(phrase, std::move(parts));
 }
 
-std::optional<Phrase> phraseNamed(std::string_view name) {
+std::optional<Phrase> phraseFromName(std::string_view name) {
     const auto* found = std::ranges::find(Phrases, name, &PhraseEntry::name);
     if (name.empty() || found == std::end(Phrases)) return std::nullopt;
     return static_cast<Phrase>(found - std::begin(Phrases));

@@ -23,7 +23,7 @@ struct Text {
     Text(std::string_view literal);
     Text(const char* literal);
     /// Composes the English words. phrases.h has a shorter form, say(). Requires: a part for each place of the phrase.
-    Text(Phrase ofPhrase, std::vector<Text> ofParts);
+    Text(Phrase phraseId, std::vector<Text> arguments);
 
     // These are recursive, so inlining them would add much code wherever a Text or an Error is used.
     Text(const Text& other);

@@ -5,7 +5,7 @@ namespace qs {
 namespace {
 
 /// Length in bytes of the character outside ASCII that begins with the byte `lead`; 0 if no character does.
-std::size_t lengthOf(unsigned char lead) {
+std::size_t sequenceLength(unsigned char lead) {
     if (lead >= 0xc2 && lead <= 0xdf) return 2;
     if (lead >= 0xe0 && lead <= 0xef) return 3;
     if (lead >= 0xf0 && lead <= 0xf4) return 4;
@@ -13,7 +13,7 @@ std::size_t lengthOf(unsigned char lead) {
 }
 
 /// Whether the second byte fits the first one. This excludes overlong forms, surrogates and values above U+10FFFF.
-bool secondFits(unsigned char lead, unsigned char second) {
+bool isValidSecondByte(unsigned char lead, unsigned char second) {
     switch (lead) {
         case 0xe0:
             return second >= 0xa0;
@@ -30,18 +30,18 @@ bool secondFits(unsigned char lead, unsigned char second) {
 
 }  // namespace
 
-std::optional<std::size_t> firstBadUtf8(std::string_view text) {
+std::optional<std::size_t> findInvalidUtf8(std::string_view text) {
     for (std::size_t i = 0; i < text.size();) {
         const auto lead = static_cast<unsigned char>(text[i]);
         if (lead < 0x80) {  // nearly all of a saved run
             ++i;
             continue;
         }
-        const std::size_t length = lengthOf(lead);
+        const std::size_t length = sequenceLength(lead);
         if (length == 0 || i + length > text.size()) return i;
         for (std::size_t k = 1; k < length; ++k) {
             const auto byte = static_cast<unsigned char>(text[i + k]);
-            if (byte < 0x80 || byte > 0xbf || (k == 1 && !secondFits(lead, byte))) return i;
+            if (byte < 0x80 || byte > 0xbf || (k == 1 && !isValidSecondByte(lead, byte))) return i;
         }
         i += length;
     }

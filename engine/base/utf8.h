@@ -8,6 +8,6 @@
 namespace qs {
 
 /// Offset of the first invalid byte sequence; nullopt if the whole text is well-formed UTF-8.
-std::optional<std::size_t> firstBadUtf8(std::string_view text);
+std::optional<std::size_t> findInvalidUtf8(std::string_view text);
 
 }  // namespace qs

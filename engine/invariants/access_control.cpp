@@ -24,20 +24,21 @@ using tree::Perm;
 class AccessControl : public TreeChecker {
 public:
     explicit AccessControl(SharedTree tree)
-        : TreeChecker("S-18", "Access control",
-                      "A read or write succeeds only if the znode's ACL permits it, and fails with NoAuth only if it "
-                      "does not. Password hashes are visible only with ADMIN permission.",
-                      std::move(tree),
-                      ReadOnlyServers::kinds() | ConnectionIdentities::kinds() |
-                          trace::Kinds::of<trace::ClientCall, trace::ClientReturn, trace::ClientDisconnected>()) {}
+        : TreeChecker(
+              "S-18", "Access control",
+              "A read or write succeeds only if the znode's ACL permits it, and fails with NoAuth only if it does not. "
+              "Password hashes are visible only with ADMIN permission.",
+              std::move(tree),
+              ReadOnlyServers::kinds() | ConnectionIdentities::kinds() |
+                  trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn, trace::ClientDisconnected>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
-        m_readOnly.fold(r);
-        m_identities.fold(r);
-        forEachFresh(r, [&](const CommittedTree::Step& step) { checkWrite(r, *tables.txn(step.txn)); });
+        m_readOnly.update(r);
+        m_identities.update(r);
+        forEachNewCommit(r, [&](const CommittedTree::Step& step) { checkWrite(r, *tables.txn(step.txn)); });
         if (const auto* call = trace::as<trace::ClientCall>(r)) {
-            called(*call, tables.text(call->path));
+            onCall(*call, tables.text(call->path));
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
             const auto read = m_reads.find({response->connection, response->xid});
             if (read == m_reads.end()) return;
@@ -54,14 +55,14 @@ private:
         /// Opcode. 0: the client used the xid again before the earlier write was committed, so neither write is judged.
         std::int32_t code = 0;
         std::string path;
-        Proved who;
+        IdentityHashes identities;
     };
-    struct Need {
+    struct RequiredPermission {
         std::string path;
         Perm perm;
     };
 
-    void called(const trace::ClientCall& call, const std::string& path) {
+    void onCall(const trace::ClientCall& call, const std::string& path) {
         const std::int32_t code = call.opcode;
         const bool reads = code == opcode::Exists || code == opcode::GetData || code == opcode::GetAcl ||
                            code == opcode::GetChildren || code == opcode::GetChildren2;
@@ -80,55 +81,58 @@ private:
         m_writes.erase(it);
         if (call.code == 0) return;
         if (const auto* refused = std::get_if<tree::ErrorTxn>(&txn.body)) {
-            const auto need = needOf(call.code, call.path);
-            if (refused->code == ErrorCode::NoAuth && need) verify(r, txn, *need, call.who, false);
+            const auto required = requiredPermission(call.code, call.path);
+            if (refused->code == ErrorCode::NoAuth && required) verify(r, txn, *required, call.identities, false);
         } else if (const auto* multi = std::get_if<tree::MultiTxn>(&txn.body)) {
-            if (!multi->failed()) checkParts(r, txn, *multi, call.who);
-        } else if (const auto need = needOf(call.code, std::string(tree::pathOf(txn.body)))) {
-            verify(r, txn, *need, call.who, true);
+            if (!multi->failed()) checkParts(r, txn, *multi, call.identities);
+        } else if (const auto required = requiredPermission(call.code, std::string(tree::pathOf(txn.body)))) {
+            verify(r, txn, *required, call.identities, true);
         }
     }
 
-    static std::optional<Need> needOf(std::int32_t code, const std::string& path) {
+    static std::optional<RequiredPermission> requiredPermission(std::int32_t code, const std::string& path) {
         const auto parent = [&] { return std::string(tree::parentPath(path)); };
         if (path.size() < 2 && code != opcode::SetData && code != opcode::SetAcl) return std::nullopt;
-        if (opcode::creates(code)) return Need{parent(), Perm::Create};
-        if (code == opcode::Delete) return Need{parent(), Perm::Delete};
-        if (code == opcode::SetData) return Need{path, Perm::Write};
-        if (code == opcode::SetAcl) return Need{path, Perm::Admin};
+        if (opcode::creates(code)) return RequiredPermission{parent(), Perm::Create};
+        if (code == opcode::Delete) return RequiredPermission{parent(), Perm::Delete};
+        if (code == opcode::SetData) return RequiredPermission{path, Perm::Write};
+        if (code == opcode::SetAcl) return RequiredPermission{path, Perm::Admin};
         return std::nullopt;
     }
 
     /// Judges the parts of a multi, except those that depend on the ACL of a znode created earlier in the same multi.
-    void checkParts(const trace::Record& r, const tree::Txn& txn, const tree::MultiTxn& multi, const Proved& who) {
-        std::set<std::string> made;
+    void checkParts(const trace::Record& r, const tree::Txn& txn, const tree::MultiTxn& multi,
+                    const IdentityHashes& identities) {
+        std::set<std::string> created;
         for (const tree::TxnPart& part : multi.parts) {
-            const auto need = std::visit(overload{
-                                             [](const tree::CreateTxn& p) { return needOf(opcode::Create, p.path); },
-                                             [](const tree::DeleteTxn& p) { return needOf(opcode::Delete, p.path); },
-                                             [](const tree::SetDataTxn& p) { return needOf(opcode::SetData, p.path); },
-                                             [](const tree::CheckTxn& p) {
-                                                 return std::optional(Need{p.path, Perm::Read});
-                                             },
-                                             [](const tree::ErrorTxn&) { return std::optional<Need>(); },
-                                         },
-                                         part);
-            if (need && !made.contains(need->path)) verify(r, txn, *need, who, true);
-            if (const auto* create = std::get_if<tree::CreateTxn>(&part)) made.insert(create->path);
+            const auto required =
+                std::visit(overload{
+                               [](const tree::CreateTxn& p) { return requiredPermission(opcode::Create, p.path); },
+                               [](const tree::DeleteTxn& p) { return requiredPermission(opcode::Delete, p.path); },
+                               [](const tree::SetDataTxn& p) { return requiredPermission(opcode::SetData, p.path); },
+                               [](const tree::CheckTxn& p) {
+                                   return std::optional(RequiredPermission{p.path, Perm::Read});
+                               },
+                               [](const tree::ErrorTxn&) { return std::optional<RequiredPermission>(); },
+                           },
+                           part);
+            if (required && !created.contains(required->path)) verify(r, txn, *required, identities, true);
+            if (const auto* create = std::get_if<tree::CreateTxn>(&part)) created.insert(create->path);
         }
     }
 
     /// `done`: true if the write took effect, false if it was refused with NoAuth.
-    void verify(const trace::Record& r, const tree::Txn& txn, const Need& need, const Proved& who, bool done) {
-        const CommittedTree::Node* node = m_tree->find(need.path, CommittedTree::before(txn.zxid));
+    void verify(const trace::Record& r, const tree::Txn& txn, const RequiredPermission& required,
+                const IdentityHashes& identities, bool succeeded) {
+        const CommittedTree::Node* node = m_tree->find(required.path, CommittedTree::before(txn.zxid));
         if (!node) return;
-        const std::optional<bool> permitted = permits(node->znode.acl, need.perm, who);
+        const std::optional<bool> permitted = permits(node->znode.acl, required.perm, identities);
         if (!permitted) return;
-        evaluated(isGuarded(node->znode.acl));
-        if (*permitted == done) return;
+        evaluated(isRestricted(node->znode.acl));
+        if (*permitted == succeeded) return;
         const std::string what = txnName(txn.body);
-        violated(r, done ? say<Phrase::WriteNotPermitted>(txn.zxid, what, txn.session, need.path)
-                         : say<Phrase::WriteRefused>(txn.zxid, what, txn.session, need.path));
+        violated(r, succeeded ? makeText<Phrase::WriteNotPermitted>(txn.zxid, what, txn.session, required.path)
+                              : makeText<Phrase::WriteRefused>(txn.zxid, what, txn.session, required.path));
     }
 
     // --- Reads -----------------------------------------------------------------------------------------------------
@@ -138,21 +142,21 @@ private:
         if (response.error != ErrorCode::Ok && !refused) return;
         const CommittedTree::Node* node = m_tree->find(path, response.zxid);
         if (!node) return;
-        const Proved& who = m_identities.of(response.connection);
+        const IdentityHashes& identities = m_identities.of(response.connection);
         const tree::AclList& acl = node->znode.acl;
         const std::optional<bool> administers =
-            response.opcode == opcode::GetAcl ? permits(acl, Perm::Admin, who) : std::optional(false);
-        const std::optional<bool> reads = permits(acl, Perm::Read, who);
+            response.opcode == opcode::GetAcl ? permits(acl, Perm::Admin, identities) : std::optional(false);
+        const std::optional<bool> reads = permits(acl, Perm::Read, identities);
         if (!administers || !reads) return;
         const bool admin = *administers;
-        evaluated(isGuarded(acl));
+        evaluated(isRestricted(acl));
         if ((admin || *reads) == refused) {
             const std::string what = trace::opcodeName(response.opcode);
-            violated(r, refused ? say<Phrase::ReadRefused>(what, path, response.session)
-                                : say<Phrase::ReadNotPermitted>(what, path, response.session));
+            violated(r, refused ? makeText<Phrase::ReadRefused>(what, path, response.session)
+                                : makeText<Phrase::ReadNotPermitted>(what, path, response.session));
         } else if (!refused && response.opcode == opcode::GetAcl && response.content != aclContent(*node, admin)) {
-            violated(r, admin ? say<Phrase::AclWrong>(path, response.session)
-                              : say<Phrase::AclWithHashes>(path, response.session));
+            violated(r, admin ? makeText<Phrase::AclWrong>(path, response.session)
+                              : makeText<Phrase::AclNotRedacted>(path, response.session));
         }
     }
 

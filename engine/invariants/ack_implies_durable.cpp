@@ -13,12 +13,12 @@ public:
     explicit AckImpliesDurable(const Membership& membership)
         : LogChecker("Z-12", "ACK implies durable",
                      "A voter acknowledges a proposal or a new leader's history only after writing it to disk.",
-                     trace::Kinds::of<trace::MessageSent, trace::ProposalAcked>()),
+                     trace::EventTypeSet::of<trace::MessageSent, trace::ProposalAcked>()),
           m_membership(membership) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (!r.node || !m_membership.voters.contains(r.node)) return;
-        if (trace::as<trace::DiskLost>(r)) m_robbed.insert(r.node);
+        if (trace::as<trace::DiskLost>(r)) m_diskLost.insert(r.node);
         if (m_disks->observe(r, tables)) {
             if (const auto* persisted = trace::as<trace::Persisted>(r)) onPersisted(r, *persisted);
             return;
@@ -34,34 +34,34 @@ private:
     /// Reports a transaction of an earlier epoch that becomes durable after currentEpoch: until then the node could
     /// have won an election by currentEpoch without the whole history with which that epoch began (ZOOKEEPER-4643). Two
     /// cases are legal: acceptedEpoch is above currentEpoch, so a leader of a later epoch may send older transactions
-    /// that the node lacks; or the node is in m_robbed.
+    /// that the node lacks; or the node is in m_diskLost.
     void onPersisted(const trace::Record& r, const trace::Persisted& e) {
         if (e.what != trace::DurableKind::Txn) return;
         const DurableLogs::Log& disk = m_disks->of(r.node);
         const Epoch current = disk.currentEpoch;
-        const bool joined = current > Epoch{} && current == disk.acceptedEpoch && !m_robbed.contains(r.node);
+        const bool joined = current > Epoch{} && current == disk.acceptedEpoch && !m_diskLost.contains(r.node);
         evaluated(joined);
         if (joined && e.zxid.epoch() < current) {
-            violated(r, say<Phrase::WritesAfterEpoch>(r.node, e.zxid, current));
+            violated(r, makeText<Phrase::HistoryPersistedAfterEpoch>(r.node, e.zxid, current));
         }
     }
     void onAck(const trace::Record& r, Zxid zxid, const trace::Tables& tables) {
         evaluated(true);
         if (zxid.counter() == 0) {
-            m_robbed.erase(r.node);
+            m_diskLost.erase(r.node);
             const Epoch current = m_disks->of(r.node).currentEpoch;
             if (current < zxid.epoch()) {
-                violated(r, say<Phrase::AcksEpochNotOnDisk>(r.node, zxid.epoch(), current));
+                violated(r, makeText<Phrase::AcksEpochNotOnDisk>(r.node, zxid.epoch(), current));
             }
         } else if (!m_disks->find(r.node, zxid, tables)) {
-            violated(r, say<Phrase::AcksNotOnDisk>(r.node, zxid));
+            violated(r, makeText<Phrase::AcksNotOnDisk>(r.node, zxid));
         }
     }
 
     Membership m_membership;
     /// Nodes whose disk lost its history in a fault outside the model, until they have synchronised with a leader
     /// again.
-    NodeSet m_robbed;
+    NodeSet m_diskLost;
 };
 
 }  // namespace

@@ -16,8 +16,8 @@ public:
     Agreement()
         : Checker("Z-03", "Agreement",
                   "For any two nodes, the sequence of transactions delivered by one is a prefix of the other's.",
-                  trace::Kinds::of<trace::Applied, trace::TreeReset, trace::ServingStarted, trace::ServingStopped,
-                                   trace::NodeKilled>()) {}
+                  trace::EventTypeSet::of<trace::Applied, trace::TreeReset, trace::ServingStarted,
+                                          trace::ServingStopped, trace::NodeKilled>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* applied = trace::as<trace::Applied>(r)) {
@@ -36,8 +36,8 @@ public:
 
 private:
     struct Delivered {
-        TxnList list;            ///< applied transactions, in order
-        std::size_t judged = 0;  ///< number of transactions at the start of `list` that were compared with m_order
+        TxnList list;             ///< applied transactions, in order
+        std::size_t checked = 0;  ///< number of transactions at the start of `list` that were compared with m_order
         bool serving = false;
         bool diverged = false;  ///< a difference was reported; nothing more is reported for this list
     };
@@ -45,20 +45,20 @@ private:
     /// Makes the history that ends with `end` the list of the node.
     static void replace(Delivered& d, trace::TxnRef end, const trace::Tables& tables) {
         d.list = TxnList::historyOf(end, tables);
-        d.judged = 0;
+        d.checked = 0;
         d.diverged = false;
     }
 
     void verify(const trace::Record& r, Delivered& d, const trace::Tables& tables) {
-        for (; d.judged < d.list.size() && !d.diverged; ++d.judged) {
-            const trace::TxnRef mine = d.list[d.judged];
-            evaluated(d.judged < m_order.size());
-            if (d.judged == m_order.size()) {
+        for (; d.checked < d.list.size() && !d.diverged; ++d.checked) {
+            const trace::TxnRef mine = d.list[d.checked];
+            evaluated(d.checked < m_order.size());
+            if (d.checked == m_order.size()) {
                 m_order.push_back(mine);
-            } else if (m_order[d.judged] != mine) {
+            } else if (m_order[d.checked] != mine) {
                 d.diverged = true;
-                violated(r, say<Phrase::DeliversAnother>(r.node, text(mine, tables), d.judged + 1,
-                                                         text(m_order[d.judged], tables)));
+                violated(r, makeText<Phrase::DeliveryOrderDiffers>(r.node, text(mine, tables), d.checked + 1,
+                                                                   text(m_order[d.checked], tables)));
             }
         }
     }

@@ -18,14 +18,14 @@ public:
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
         const CommittedTree::Step* step = nullptr;
-        const auto found = m_digests.fold(r, tables, *m_tree, step);
-        if (found == ReplicaDigests::Found::Nothing) return;
+        const auto found = m_digests.update(r, tables, *m_tree, step);
+        if (found == ReplicaDigests::Comparison::Skipped) return;
         const auto* multi = std::get_if<tree::MultiTxn>(&tables.txn(step->txn)->body);
         if (!multi) return;
         evaluated(multi->parts.size() > 1);
-        if (found != ReplicaDigests::Found::Parts) return;
-        violated(r, multi->failed() ? say<Phrase::RefusedMultiApplied>(r.node, step->zxid)
-                                    : say<Phrase::MultiInParts>(r.node, step->zxid));
+        if (found != ReplicaDigests::Comparison::Diverged) return;
+        violated(r, multi->failed() ? makeText<Phrase::FailedMultiApplied>(r.node, step->zxid)
+                                    : makeText<Phrase::MultiPartiallyApplied>(r.node, step->zxid));
     }
 
 private:

@@ -20,17 +20,18 @@ std::string txnName(trace::TxnRef txn, const trace::Tables& tables) {
     return known ? txnName(known->body) : "txn";
 }
 
-Shared::Shared(const trace::Setting& setting)
-    : tree(ownTree(setting.firstSequence)), logs(std::make_shared<DurableLogs>()) {}
+SharedState::SharedState(const trace::EnsembleSettings& setting)
+    : tree(makeCommittedTree(setting.firstSequence)), logs(std::make_shared<DurableLogs>()) {}
 
-Shared Shared::copy() const {
-    Shared out = *this;
+SharedState SharedState::copy() const {
+    SharedState out = *this;
     out.tree = std::make_shared<CommittedTree>(*tree);
     out.logs = std::make_shared<DurableLogs>(*logs);
     return out;
 }
 
-Checker::Checker(std::string_view id, std::string_view name, std::string_view description, const trace::Kinds& kinds)
+Checker::Checker(std::string_view id, std::string_view name, std::string_view description,
+                 const trace::EventTypeSet& kinds)
     : m_status{id, name, description}, m_kinds(kinds) {}
 
 void Checker::evaluated(bool premise) {
@@ -49,9 +50,9 @@ std::vector<trace::Violation> Checker::takeViolations() {
 
 namespace {
 
-using Checks = std::vector<std::unique_ptr<Checker>>;
+using Checkers = std::vector<std::unique_ptr<Checker>>;
 
-void addZabChecks(const trace::Setting& setting, Checks& out) {
+void addZabCheckers(const trace::EnsembleSettings& setting, Checkers& out) {
     const Membership& membership = setting.membership;
     const TimeLimits& limits = setting.limits;
     out.push_back(singleLeaderPerEpoch());
@@ -65,12 +66,12 @@ void addZabChecks(const trace::Setting& setting, Checks& out) {
     out.push_back(historyConsistency(membership));
     out.push_back(commitIsQuorumDurable(membership));
     out.push_back(ackImpliesDurable(membership));
-    out.push_back(durablePromises());
-    out.push_back(acceptedCoversCommit(membership));
-    out.push_back(committedStays(membership));
+    out.push_back(durableEpochs());
+    out.push_back(logBeforeApply(membership));
+    out.push_back(commitDurability(membership));
     out.push_back(zxidDiscipline(setting.startCounter));
-    out.push_back(noHole());
-    out.push_back(memoryIsDisk());
+    out.push_back(noLogGaps());
+    out.push_back(memoryMatchesLog());
     out.push_back(serveAfterQuorum(membership));
     out.push_back(elections(membership, limits));
     out.push_back(messageLegality(membership));
@@ -78,37 +79,37 @@ void addZabChecks(const trace::Setting& setting, Checks& out) {
     out.push_back(liveness(membership, limits));
 }
 
-void addPaxosChecks(const trace::Setting& setting, Checks& out) {
-    out.push_back(oneValue(setting.paxos));
-    out.push_back(chosenWasProposed(setting.paxos));
-    out.push_back(promisesRise(setting.paxos));
-    out.push_back(acceptsNothingLower(setting.paxos));
-    out.push_back(oneValueABallot());
+void addPaxosCheckers(const trace::EnsembleSettings& setting, Checkers& out) {
+    out.push_back(singleChosenValue(setting.paxos));
+    out.push_back(validity(setting.paxos));
+    out.push_back(monotonicPromises(setting.paxos));
+    out.push_back(promisesHonored(setting.paxos));
+    out.push_back(oneValuePerBallot());
     out.push_back(proposalsAreSafe(setting));
-    out.push_back(promisesTellAll(setting.paxos));
-    out.push_back(learnsTheChosen(setting.paxos));
-    out.push_back(lostVotesAreTold(setting.paxos));
-    out.push_back(aloneItDecides(setting));
+    out.push_back(accuratePromises(setting.paxos));
+    out.push_back(learnerSafety(setting.paxos));
+    out.push_back(lostStateReported(setting.paxos));
+    out.push_back(soleProposerProgress(setting));
 }
 
-void addStoreChecks(const trace::Setting& setting, Checks& out) {
-    out.push_back(newestWins());
-    out.push_back(serversAgreeLater(setting));
-    out.push_back(deletedStaysDeleted());
+void addStoreCheckers(const trace::EnsembleSettings& setting, Checkers& out) {
+    out.push_back(lastWriterWins());
+    out.push_back(convergence(setting));
+    out.push_back(noResurrection());
     out.push_back(durableWrites());
-    out.push_back(readsTheNewest());
-    if (setting.store.isAlone()) out.push_back(availability(setting));
-    out.push_back(enoughTakePart(setting));
-    out.push_back(unreadStays(setting));
+    out.push_back(latestLocalRead());
+    if (setting.store.isAlwaysAvailable()) out.push_back(availability(setting));
+    out.push_back(readWriteQuorums(setting));
+    out.push_back(noLostUpdates(setting));
 }
 
-void addServiceChecks(const SharedTree& tree, Checks& out) {
+void addServiceCheckers(const SharedTree& tree, Checkers& out) {
     out.push_back(linearizableWrites(tree));
     out.push_back(singleSystemImage());
-    out.push_back(readsOfAPrefix(tree));
+    out.push_back(consistentPrefixReads(tree));
     out.push_back(atomicMulti(tree));
     out.push_back(reliability(tree));
-    out.push_back(countersOfZnodes(tree));
+    out.push_back(znodeVersions(tree));
     out.push_back(sequentialNames(tree));
     out.push_back(sessionLifetime());
     out.push_back(ephemeralsEndWithSession(tree));
@@ -123,33 +124,33 @@ void addServiceChecks(const SharedTree& tree, Checks& out) {
 
 }  // namespace
 
-std::vector<std::unique_ptr<Checker>> checksFor(const trace::Setting& setting, const Shared& shared) {
-    Checks out;
+std::vector<std::unique_ptr<Checker>> makeCheckers(const trace::EnsembleSettings& setting, const SharedState& shared) {
+    Checkers out;
     switch (setting.protocol) {
         case Protocol::Zab:
-            addZabChecks(setting, out);
+            addZabCheckers(setting, out);
             break;
         case Protocol::Paxos:
-            addPaxosChecks(setting, out);
+            addPaxosCheckers(setting, out);
             return out;  // without clients of ZooKeeper
         case Protocol::Eventual:
-            addStoreChecks(setting, out);
+            addStoreCheckers(setting, out);
             return out;  // its clients are not promised what ZooKeeper promises
     }
-    addServiceChecks(shared.tree, out);
+    addServiceCheckers(shared.tree, out);
     for (const auto& check : out)
-        check->share(shared);
+        check->setSharedState(shared);
     return out;
 }
 
-std::vector<trace::CheckerStatus> checksOf(Protocol protocol) {
-    trace::Setting setting{Membership::ofSize(3, 0)};
+std::vector<trace::CheckerStatus> initialStatuses(Protocol protocol) {
+    trace::EnsembleSettings setting{Membership::ofSize(3, 0)};
     setting.protocol = protocol;
     return Suite(setting).statuses();
 }
 
-Suite::Suite(const trace::Setting& setting) : m_shared(setting) {
-    for (auto& check : checksFor(setting, m_shared))
+Suite::Suite(const trace::EnsembleSettings& setting) : m_shared(setting) {
+    for (auto& check : makeCheckers(setting, m_shared))
         add(std::move(check));
 }
 
@@ -159,59 +160,59 @@ Suite::Suite(const Suite& other)
       m_partial(other.m_partial),
       m_outOfModelFault(other.m_outOfModelFault),
       m_outOfModelSeq(other.m_outOfModelSeq) {
-    for (const auto& check : other.m_checks) {
+    for (const auto& check : other.m_checkers) {
         add(check->clone());
-        m_checks.back()->share(m_shared);
+        m_checkers.back()->setSharedState(m_shared);
     }
 }
 
 void Suite::add(std::unique_ptr<Checker> check) {
-    for (std::size_t kind = 0; kind < trace::Kinds::Count; ++kind)
-        if (check->kinds().contains(kind)) m_wanting[kind].push_back(m_checks.size());
-    m_checks.push_back(std::move(check));
+    for (std::size_t kind = 0; kind < trace::EventTypeSet::Count; ++kind)
+        if (check->kinds().contains(kind)) m_observers[kind].push_back(m_checkers.size());
+    m_checkers.push_back(std::move(check));
 }
 
-void Suite::noteFault(const trace::Record& r, const trace::Tables& tables) {
+void Suite::trackOutOfModelFault(const trace::Record& r, const trace::Tables& tables) {
     if (!m_outOfModelFault.empty()) return;
     if (const auto* lost = trace::as<trace::DiskLost>(r)) {
-        m_outOfModelFault = say<Phrase::FaultAtNode>(tables.said(lost->reason), tables.nameOf(r.node));
+        m_outOfModelFault = makeText<Phrase::FaultAtNode>(tables.translatableText(lost->reason), tables.nameOf(r.node));
     } else if (const auto* dropped = trace::as<trace::MessageDropped>(r)) {
-        if (dropped->reason == trace::DropReason::Lost && !trace::losesMessages(dropped->channel))
-            m_outOfModelFault = say<Phrase::MessagesLost>();
-    } else if (const auto* repeated = trace::as<trace::MessageRepeated>(r)) {
-        if (!trace::losesMessages(repeated->channel)) m_outOfModelFault = say<Phrase::MessagesRepeated>();
+        if (dropped->reason == trace::DropReason::Lost && !trace::isLossy(dropped->channel))
+            m_outOfModelFault = makeText<Phrase::MessagesLost>();
+    } else if (const auto* repeated = trace::as<trace::MessageDuplicated>(r)) {
+        if (!trace::isLossy(repeated->channel)) m_outOfModelFault = makeText<Phrase::MessagesDuplicated>();
     }
     m_outOfModelSeq = r.seq;
 }
 
 void Suite::observe(trace::Batch& batch, const trace::Tables& tables) {
-    static const trace::Kinds ofServers = OldestServed::kinds();
+    static const trace::EventTypeSet servingKinds = OldestServed::kinds();
     for (const trace::TxnEntry& entry : batch.txns)
         m_partial = m_partial || entry.state;
     for (const trace::Record& record : batch.records) {
         if (m_partial) break;
-        noteFault(record, tables);
-        if (ofServers.contains(record.event.index())) m_served.observe(record);
-        for (const std::size_t check : m_wanting[record.event.index()])
-            m_checks[check]->observe(record, tables);
+        trackOutOfModelFault(record, tables);
+        if (servingKinds.contains(record.event.index())) m_served.observe(record);
+        for (const std::size_t check : m_observers[record.event.index()])
+            m_checkers[check]->observe(record, tables);
     }
-    m_shared.tree->forgetBefore(m_served.zxid());
-    for (const auto& check : m_checks) {
+    m_shared.tree->pruneBefore(m_served.zxid());
+    for (const auto& check : m_checkers) {
         for (auto& violation : check->takeViolations()) {
             if (!m_outOfModelFault.empty() && violation.record > m_outOfModelSeq)
-                violation.text = say<Phrase::AfterFault>(violation.text, m_outOfModelFault);
+                violation.text = makeText<Phrase::AfterFault>(violation.text, m_outOfModelFault);
             batch.violations.push_back(std::move(violation));
         }
     }
     // The earliest violation comes first. Findings of the same record stay in the order of the checks.
     std::stable_sort(batch.violations.begin(), batch.violations.end(),
                      [](const trace::Violation& a, const trace::Violation& b) { return a.record < b.record; });
-    batch.checks = statuses();
+    batch.checkers = statuses();
 }
 
 std::vector<trace::CheckerStatus> Suite::statuses() const {
     std::vector<trace::CheckerStatus> out;
-    for (const auto& check : m_checks) {
+    for (const auto& check : m_checkers) {
         out.push_back(check->status());
         if (m_partial) out.back().evaluated = out.back().premiseTrue = 0;
     }
@@ -220,7 +221,7 @@ std::vector<trace::CheckerStatus> Suite::statuses() const {
 
 std::uint64_t Suite::violations() const {
     std::uint64_t out = 0;
-    for (const auto& check : m_checks)
+    for (const auto& check : m_checkers)
         out += check->status().violations;
     return out;
 }

@@ -10,8 +10,8 @@
 
 #include "engine/invariants/oldest_served.h"
 #include "engine/trace/record/batch.h"
-#include "engine/trace/record/kinds.h"
-#include "engine/trace/record/setting.h"
+#include "engine/trace/record/ensemble_settings.h"
+#include "engine/trace/record/event_type_set.h"
 
 namespace qs::check {
 
@@ -19,10 +19,10 @@ class CommittedTree;
 class DurableLogs;
 
 /// Ghost state that the checks of one Suite share, because building it is most of their work.
-struct Shared {
+struct SharedState {
     /// The state before the first record.
-    explicit Shared(const trace::Setting& setting);
-    Shared copy() const;
+    explicit SharedState(const trace::EnsembleSettings& setting);
+    SharedState copy() const;
 
     std::shared_ptr<CommittedTree> tree;
     std::shared_ptr<DurableLogs> logs;
@@ -43,9 +43,9 @@ public:
     virtual std::unique_ptr<Checker> clone() const = 0;
     /// Sets the ghost state that this check shares with other checks of its Suite; does nothing in a check that uses
     /// none of it. Every clone needs this call: until then the clone shares the state of its original.
-    virtual void share(const Shared&) {}
+    virtual void setSharedState(const SharedState&) {}
     const trace::CheckerStatus& status() const { return m_status; }
-    const trace::Kinds& kinds() const { return m_kinds; }
+    const trace::EventTypeSet& kinds() const { return m_kinds; }
     /// Findings since the last call.
     std::vector<trace::Violation> takeViolations();
 
@@ -53,13 +53,13 @@ protected:
     /// Requires: the texts are literals in the call, because CheckerStatus keeps only views of them, and
     /// tests/tidy/translations.py reads them there.
     Checker(std::string_view id, std::string_view name, std::string_view description,
-            const trace::Kinds& kinds = trace::Kinds::all());
+            const trace::EventTypeSet& kinds = trace::EventTypeSet::all());
     void evaluated(bool premise);
     void violated(const trace::Record& record, Text text);
 
 private:
     trace::CheckerStatus m_status;
-    trace::Kinds m_kinds;
+    trace::EventTypeSet m_kinds;
     std::vector<trace::Violation> m_violations;
 };
 
@@ -75,16 +75,16 @@ std::unique_ptr<Checker> makeChecker(Arguments&&... arguments) {
 
 /// The checks for an ensemble with this setting, in the order of their ids: those of its protocol, then those of the
 /// service, which judge every protocol that tells Committed, Applied, and the calls and answers of clients.
-std::vector<std::unique_ptr<Checker>> checksFor(const trace::Setting& setting, const Shared& shared);
+std::vector<std::unique_ptr<Checker>> makeCheckers(const trace::EnsembleSettings& setting, const SharedState& shared);
 
 /// The checks of a protocol in an ensemble of three, before they have judged anything.
-std::vector<trace::CheckerStatus> checksOf(Protocol protocol);
+std::vector<trace::CheckerStatus> initialStatuses(Protocol protocol);
 
 /// Several checks, applied to the trace of one ensemble.
 class Suite {
 public:
-    /// With the checks of checksFor().
-    explicit Suite(const trace::Setting& setting);
+    /// With the checks of makeCheckers().
+    explicit Suite(const trace::EnsembleSettings& setting);
     Suite(const Suite& other);
     Suite(Suite&&) = default;
     Suite& operator=(Suite&&) = default;
@@ -103,14 +103,14 @@ public:
 
 private:
     void add(std::unique_ptr<Checker> check);
-    void noteFault(const trace::Record& record, const trace::Tables& tables);
+    void trackOutOfModelFault(const trace::Record& record, const trace::Tables& tables);
 
-    Shared m_shared;
+    SharedState m_shared;
     OldestServed m_served;
-    std::vector<std::unique_ptr<Checker>> m_checks;
-    /// The checks that read each event type, as indices in m_checks. The array index is that of the type in
+    std::vector<std::unique_ptr<Checker>> m_checkers;
+    /// The checks that read each event type, as indices in m_checkers. The array index is that of the type in
     /// trace::Event.
-    std::array<std::vector<std::size_t>, trace::Kinds::Count> m_wanting;
+    std::array<std::vector<std::size_t>, trace::EventTypeSet::Count> m_observers;
     bool m_partial = false;             ///< see isPartial()
     Text m_outOfModelFault;             ///< description of the first fault outside the model; empty: none so far
     std::uint64_t m_outOfModelSeq = 0;  ///< seq of the record of the first fault outside the model; unused before it

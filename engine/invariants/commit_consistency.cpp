@@ -13,7 +13,7 @@ public:
     CommitConsistency()
         : Checker("Z-09", "Commit consistency",
                   "A node that serves in an epoch has delivered that epoch's entire initial history.",
-                  trace::Kinds::of<trace::EpochEstablished, trace::ServingStarted>()) {}
+                  trace::EventTypeSet::of<trace::EpochEstablished, trace::ServingStarted>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* established = trace::as<trace::EpochEstablished>(r)) {
@@ -23,8 +23,8 @@ public:
             if (initial == m_initial.end()) return;  // Z-19 reports service in an epoch that is not established
             evaluated(static_cast<bool>(initial->second));
             if (isPrefix(initial->second, serving->txn, tables)) return;
-            violated(r, say<Phrase::ServesWithoutHistory>(r.node, serving->epoch, serving->zxid,
-                                                          tables.zxid(initial->second)));
+            violated(r, makeText<Phrase::ServesWithoutHistory>(r.node, serving->epoch, serving->zxid,
+                                                               tables.zxid(initial->second)));
         }
     }
 

@@ -5,21 +5,21 @@
 namespace qs::check {
 
 const std::vector<trace::TxnRef>& CommittedOrder::advance(const trace::Record& record, const trace::Tables& tables) {
-    m_fresh.clear();
+    m_newlyCommitted.clear();
     trace::TxnRef end;
     if (const auto* committed = trace::as<trace::Committed>(record)) end = committed->txn;
     if (const auto* established = trace::as<trace::EpochEstablished>(record)) end = established->txn;
-    if (!end) return m_fresh;
+    if (!end) return m_newlyCommitted;
     for (trace::TxnRef at = end; at != m_tail; at = tables.previous(at)) {
         if (!at) {  // the history does not continue the committed order
-            m_fresh.clear();
-            return m_fresh;
+            m_newlyCommitted.clear();
+            return m_newlyCommitted;
         }
-        m_fresh.push_back(at);
+        m_newlyCommitted.push_back(at);
     }
-    std::reverse(m_fresh.begin(), m_fresh.end());
+    std::reverse(m_newlyCommitted.begin(), m_newlyCommitted.end());
     m_tail = end;
-    return m_fresh;
+    return m_newlyCommitted;
 }
 
 }  // namespace qs::check

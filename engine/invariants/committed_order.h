@@ -5,20 +5,20 @@
 
 #include <vector>
 
-#include "engine/trace/record/kinds.h"
+#include "engine/trace/record/event_type_set.h"
 #include "engine/trace/record/tables.h"
 
 namespace qs::check {
 
 class CommittedOrder {
 public:
-    static trace::Kinds kinds() { return trace::Kinds::of<trace::Committed, trace::EpochEstablished>(); }
+    static trace::EventTypeSet kinds() { return trace::EventTypeSet::of<trace::Committed, trace::EpochEstablished>(); }
     /// The transactions that `record` commits for the first time, oldest first; empty for most records.
     const std::vector<trace::TxnRef>& advance(const trace::Record& record, const trace::Tables& tables);
 
 private:
     trace::TxnRef m_tail;
-    std::vector<trace::TxnRef> m_fresh;
+    std::vector<trace::TxnRef> m_newlyCommitted;
 };
 
 }  // namespace qs::check

@@ -11,7 +11,7 @@ namespace qs::check {
 
 namespace {
 
-std::int32_t oneMore(std::int32_t counter) {
+std::int32_t increment(std::int32_t counter) {
     return static_cast<std::int32_t>(static_cast<std::uint32_t>(counter) + 1U);
 }
 
@@ -38,7 +38,7 @@ CommittedTree::CommittedTree(std::int32_t firstSequence) {
     fresh.znode.acl = tree::openAcl();
     storeVersion("/zookeeper/quota", {}, fresh);
     Node config = fresh;
-    config.znode.acl = tree::readAcl();
+    config.znode.acl = tree::readOnlyAcl();
     config.znode.aversion = -1;
     storeVersion("/zookeeper/config", {}, config);
     Node system = fresh;
@@ -86,13 +86,13 @@ const CommittedTree::Step* CommittedTree::step(trace::TxnRef txn, const trace::T
     return found && found->txn == txn ? found : nullptr;
 }
 
-void CommittedTree::forgetBefore(Zxid served) {
-    constexpr std::size_t AtOnce = 1'024;
-    if (m_steps.size() < MinSteps + AtOnce) return;
+void CommittedTree::pruneBefore(Zxid served) {
+    constexpr std::size_t PruneBatchSize = 1'024;
+    if (m_steps.size() < MinSteps + PruneBatchSize) return;
     const std::size_t count = std::min(m_steps.size() - MinSteps, stepsBefore(served));
-    if (count < AtOnce) return;
+    if (count < PruneBatchSize) return;
     m_oldest = m_steps[count - 1].zxid;
-    m_stepsGone += count;
+    m_prunedSteps += count;
     m_steps.dropFront(count);
     for (; !m_removed.empty() && m_removed[0].first <= m_oldest; m_removed.dropFront(1)) {
         const std::string& path = m_removed[0].second;
@@ -169,8 +169,8 @@ void CommittedTree::create(const tree::Txn& txn, const tree::CreateTxn& b, Step&
     const std::string parentPath(tree::parentPath(b.path));
     if (const Node* parent = current(parentPath)) {
         Node next = *parent;
-        next.znode.cversion = oneMore(next.znode.cversion);
-        if (b.parentCversion != next.znode.cversion) step.countersRight = false;
+        next.znode.cversion = increment(next.znode.cversion);
+        if (b.parentCversion != next.znode.cversion) step.versionsValid = false;
         next.znode.cversion = b.parentCversion;  // so that a wrong version is reported only once
         next.znode.pzxid = txn.zxid;
         if (!current(b.path)) {
@@ -211,7 +211,7 @@ void CommittedTree::setData(const tree::Txn& txn, const tree::SetDataTxn& b, Ste
     const Node* node = current(b.path);
     if (!node) return;
     Node next = *node;
-    if (b.version != oneMore(next.znode.version)) step.countersRight = false;
+    if (b.version != increment(next.znode.version)) step.versionsValid = false;
     next.znode.version = b.version;
     next.znode.data = b.data;
     next.znode.mzxid = txn.zxid;
@@ -223,7 +223,7 @@ void CommittedTree::setAcl(const tree::Txn& txn, const tree::SetAclTxn& b, Step&
     const Node* node = current(b.path);
     if (!node) return;
     Node next = *node;
-    if (b.version != oneMore(next.znode.aversion)) step.countersRight = false;
+    if (b.version != increment(next.znode.aversion)) step.versionsValid = false;
     next.znode.aversion = b.version;
     next.znode.acl = b.acl;
     put(b.path, txn.zxid, std::move(next));

@@ -32,10 +32,10 @@ public:
         std::uint64_t record = 0;   ///< seq of the record that committed the transaction
         std::uint64_t digest = 0;   ///< digest of the tree after the transaction
         std::uint64_t results = 0;  ///< hash of the results of a multi's parts; 0: no multi
-        bool countersRight = true;  ///< each version that the transaction carries is one above the znode's last version
+        bool versionsValid = true;  ///< each version that the transaction carries is one above the znode's last version
     };
 
-    static trace::Kinds kinds() { return CommittedOrder::kinds(); }
+    static trace::EventTypeSet kinds() { return CommittedOrder::kinds(); }
 
     /// `firstSequence`: number of the first sequential znode under "/".
     explicit CommittedTree(std::int32_t firstSequence);
@@ -45,7 +45,7 @@ public:
 
     /// Forgets states that no server can show any more: those before the transaction `served`, unless one of the newest
     /// MinSteps transactions led to them. `served`: the lowest zxid at which a server stands that has clients.
-    void forgetBefore(Zxid served);
+    void pruneBefore(Zxid served);
     static constexpr std::size_t MinSteps = 4'096;
 
     /// Calls f(step) for each committed transaction from number `from` on, in their order, until f returns false.
@@ -53,8 +53,8 @@ public:
     /// forgotten are left out.
     template <class F>
     std::size_t forEachFrom(std::size_t from, F&& f) const {
-        for (from = std::max(from, m_stepsGone); from < m_stepsGone + m_steps.size(); ++from)
-            if (!f(m_steps[from - m_stepsGone])) break;
+        for (from = std::max(from, m_prunedSteps); from < m_prunedSteps + m_steps.size(); ++from)
+            if (!f(m_steps[from - m_prunedSteps])) break;
         return from;
     }
     /// The step with exactly that zxid; null: no transaction with that zxid is committed.
@@ -93,8 +93,8 @@ private:
     CommittedOrder m_order;
     std::uint64_t m_seen = 0;  ///< seq of the last record passed to advance()
     PersistentVector<Step> m_steps;
-    std::size_t m_stepsGone = 0;  ///< number of transactions that forgetBefore() has forgotten
-    Zxid m_oldest;                ///< the last of them; states from there on are known
+    std::size_t m_prunedSteps = 0;  ///< number of transactions that pruneBefore() has forgotten
+    Zxid m_oldest;                  ///< the last of them; states from there on are known
     /// Deleted znodes whose versions are still known, each with the zxid of its deletion.
     PersistentVector<std::pair<Zxid, std::string>> m_removed;
     PersistentMap<std::string, Versions> m_paths;
@@ -103,7 +103,7 @@ private:
 };
 
 using SharedTree = std::shared_ptr<CommittedTree>;
-inline SharedTree ownTree(std::int32_t firstSequence = 0) {
+inline SharedTree makeCommittedTree(std::int32_t firstSequence = 0) {
     return std::make_shared<CommittedTree>(firstSequence);
 }
 

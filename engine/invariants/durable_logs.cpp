@@ -11,7 +11,7 @@ bool DurableLogs::observe(const trace::Record& record, const trace::Tables& tabl
     m_seen = record.seq;
     Log& log = m_logs[record.node];
     auto& txns = log.txns;
-    m_before = {txns.size(), log.sound, log.acceptedEpoch, log.currentEpoch, {}};
+    m_before = {txns.size(), log.validLength, log.acceptedEpoch, log.currentEpoch, {}};
     if (!e) {
         log = {};
         return true;
@@ -19,7 +19,7 @@ bool DurableLogs::observe(const trace::Record& record, const trace::Tables& tabl
     switch (e->what) {
         case trace::DurableKind::Txn: {
             const bool follows = tables.previous(e->txn) == (txns.empty() ? trace::TxnRef{} : txns.back());
-            if (follows && log.sound == txns.size()) ++log.sound;
+            if (follows && log.validLength == txns.size()) ++log.validLength;
             txns.push_back(e->txn);
             break;
         }
@@ -27,11 +27,11 @@ bool DurableLogs::observe(const trace::Record& record, const trace::Tables& tabl
             m_before.txns = txns;
             while (!txns.empty() && tables.zxid(txns.back()) > e->zxid)
                 txns.truncate(txns.size() - 1);
-            log.sound = std::min(log.sound, txns.size());
+            log.validLength = std::min(log.validLength, txns.size());
             break;
         case trace::DurableKind::Snapshot:
             m_before.txns = std::exchange(txns, TxnList::historyOf(e->txn, tables));
-            log.sound = txns.size();
+            log.validLength = txns.size();
             break;
         case trace::DurableKind::AcceptedEpoch:
             log.acceptedEpoch = e->epoch;
@@ -52,8 +52,8 @@ const DurableLogs::Log& DurableLogs::of(NodeId node) const {
 trace::TxnRef DurableLogs::find(NodeId node, Zxid zxid, const trace::Tables& tables) const {
     const Log& log = of(node);
     const std::size_t index =
-        log.txns.countWhile(log.sound, [&](trace::TxnRef each) { return tables.zxid(each) < zxid; });
-    if (index == log.sound) return {};
+        log.txns.countWhile(log.validLength, [&](trace::TxnRef each) { return tables.zxid(each) < zxid; });
+    if (index == log.validLength) return {};
     const trace::TxnRef found = log.txns[index];
     return tables.zxid(found) == zxid ? found : trace::TxnRef{};
 }

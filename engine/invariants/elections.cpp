@@ -19,31 +19,31 @@ public:
         : LogChecker("Z-20", "Elections",
                      "A node votes for itself with its persisted epoch and zxid, and leads only with a quorum of "
                      "matching votes. Rounds increase, and no node follows a non-leader for longer than initLimit.",
-                     trace::Kinds::all()),
+                     trace::EventTypeSet::all()),
           m_membership(membership),
           m_limits(limits) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (!r.node || m_disks->observe(r, tables)) return;
         Node& node = m_nodes[r.node];
-        if (r.at > node.followsUntil) followsTooLong(r, node);
+        if (r.at > node.leaderDeadline) reportLeaderTimeout(r, node);
         if (const auto* sent = trace::as<trace::MessageSent>(r)) {
-            if (sent->vote()) m_underWay.emplace(r.seq, heardOf(*sent->vote()));
+            if (sent->vote()) m_inFlight.emplace(r.seq, toReceivedVote(*sent->vote()));
         } else if (const auto* received = trace::as<trace::MessageReceived>(r)) {
-            if (received->kind == trace::MessageKind::Notification) onHeard(node, *received);
+            if (received->kind == trace::MessageKind::Notification) onVoteReceived(node, *received);
         } else if (const auto* dropped = trace::as<trace::MessageDropped>(r)) {
-            m_underWay.erase(dropped->sent);
+            m_inFlight.erase(dropped->sent);
         } else if (const auto* vote = trace::as<trace::VoteChanged>(r)) {
             onVote(r, node, *vote, tables);
         } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
             onRole(r, node, *role);
         } else {
-            onMachine(r, node);
+            trackFaults(r, node);
         }
     }
 
 private:
-    struct Heard {
+    struct ReceivedVote {
         NodeId voteFor;
         Epoch peerEpoch;
         std::uint32_t round = 0;
@@ -51,34 +51,35 @@ private:
     };
     struct Node {
         /// Newest vote of each peer while it was LOOKING, received in this election. A peer may also be in `settled`.
-        std::map<NodeId, Heard> looking;
-        std::map<NodeId, Heard> settled;   ///< last vote of each peer while it had a leader, received in this election
+        std::map<NodeId, ReceivedVote> looking;
+        std::map<NodeId, ReceivedVote>
+            settled;                       ///< last vote of each peer while it had a leader, received in this election
         std::set<std::uint32_t> joinable;  ///< rounds in votes of peers with a leader, received in this election
         std::set<std::uint32_t> joinableBefore;  ///< `joinable` of the previous election
-        Heard own;
+        ReceivedVote own;
         std::uint32_t round = 0;
-        bool hasVoted = false;                            ///< the node has voted in this election
-        VirtualTime followsUntil = VirtualTime::never();  ///< time limit for the elected node to lead; never(): none
+        bool hasVoted = false;                              ///< the node has voted in this election
+        VirtualTime leaderDeadline = VirtualTime::never();  ///< time limit for the elected node to lead; never(): none
         bool frozen = false;
         bool slow = false;
         bool wrongClock = false;
         bool timersHeld = false;
-        bool keepsTime() const { return !frozen && !slow && !wrongClock && !timersHeld; }
+        bool isTimely() const { return !frozen && !slow && !wrongClock && !timersHeld; }
     };
 
-    static Heard heardOf(const trace::SentVote& v) { return {v.voteFor, v.epoch, v.round, v.senderRole}; }
+    static ReceivedVote toReceivedVote(const trace::SentVote& v) { return {v.voteFor, v.epoch, v.round, v.senderRole}; }
 
-    void onHeard(Node& node, const trace::MessageReceived& e) {
-        const auto sent = m_underWay.find(e.sent);
-        if (sent == m_underWay.end()) return;
-        const Heard heard = sent->second;
-        m_underWay.erase(sent);
-        if (heard.state == Role::Looking) {
-            const auto [it, isNew] = node.looking.try_emplace(e.from, heard);
-            if (!isNew && heard.round >= it->second.round) it->second = heard;
+    void onVoteReceived(Node& node, const trace::MessageReceived& e) {
+        const auto sent = m_inFlight.find(e.sent);
+        if (sent == m_inFlight.end()) return;
+        const ReceivedVote incoming = sent->second;
+        m_inFlight.erase(sent);
+        if (incoming.state == Role::Looking) {
+            const auto [it, isNew] = node.looking.try_emplace(e.from, incoming);
+            if (!isNew && incoming.round >= it->second.round) it->second = incoming;
         } else {
-            node.settled.insert_or_assign(e.from, heard);
-            node.joinable.insert(heard.round);
+            node.settled.insert_or_assign(e.from, incoming);
+            node.joinable.insert(incoming.round);
         }
     }
 
@@ -88,7 +89,7 @@ private:
         const bool grows = node.hasVoted ? e.round >= node.round : e.round > node.round || joined;
         evaluated(node.round > 0);
         if (!grows) {
-            violated(r, say<Phrase::RoundGoesBack>(r.node, e.round, node.round));
+            violated(r, makeText<Phrase::RoundDecreased>(r.node, e.round, node.round));
         }
         node.round = e.round;
         node.hasVoted = true;
@@ -100,12 +101,12 @@ private:
         const Zxid last = log.txns.empty() ? Zxid{} : tables.zxid(log.txns.back());
         evaluated(log.currentEpoch > Epoch{});
         if (vote.peerEpoch == log.currentEpoch && vote.zxid == last) return;
-        violated(r, say<Phrase::VoteIsNotDisk>(r.node, vote.peerEpoch, vote.zxid, log.currentEpoch, last));
+        violated(r, makeText<Phrase::VoteDiffersFromDisk>(r.node, vote.peerEpoch, vote.zxid, log.currentEpoch, last));
     }
 
     void onRole(const trace::Record& r, Node& node, const trace::RoleChanged& e) {
         const bool follows = e.role == Role::Following || e.role == Role::Observing;
-        node.followsUntil = VirtualTime::never();
+        node.leaderDeadline = VirtualTime::never();
         if (e.role == Role::Looking) {
             node.looking.clear();
             node.settled.clear();
@@ -114,8 +115,8 @@ private:
         } else if (e.role == Role::Leading && e.phase == Phase::Discovery) {
             onWon(r, node);
         } else if (follows && e.phase == Phase::Discovery) {
-            evaluated(node.keepsTime());
-            if (node.keepsTime()) node.followsUntil = r.at + m_limits.initTimeout();
+            evaluated(node.isTimely());
+            if (node.isTimely()) node.leaderDeadline = r.at + m_limits.initTimeout();
         }
     }
 
@@ -134,7 +135,7 @@ private:
             if (m_membership.isQuorum(agree)) return;
             if (agree.size() > best.size()) best = agree;
         }
-        violated(r, say<Phrase::LeadsWithoutVotes>(r.node, best.size(), m_membership.voters.size()));
+        violated(r, makeText<Phrase::LeaderWithoutVoteQuorum>(r.node, best.size(), m_membership.voters.size()));
     }
     static std::set<Epoch> epochsFor(NodeId leader, const Node& node) {
         std::set<Epoch> out;
@@ -146,20 +147,20 @@ private:
         return out;
     }
 
-    void followsTooLong(const trace::Record& r, Node& node) {
-        node.followsUntil = VirtualTime::never();
-        violated(r, say<Phrase::WaitsForLeaderTooLong>(r.node, m_limits.initTimeout()));
+    void reportLeaderTimeout(const trace::Record& r, Node& node) {
+        node.leaderDeadline = VirtualTime::never();
+        violated(r, makeText<Phrase::WaitsForLeaderTooLong>(r.node, m_limits.initTimeout()));
     }
 
     /// Notes faults that exempt a node from the time limit initLimit: the node is frozen or slow, has a wrong clock, or
     /// its timers are held. When the node is killed, its votes and a freeze are forgotten; the other faults stay.
-    void onMachine(const trace::Record& r, Node& node) {
+    void trackFaults(const trace::Record& r, Node& node) {
         if (trace::as<trace::NodeFrozen>(r)) node.frozen = true;
         if (trace::as<trace::NodeThawed>(r)) node.frozen = false;
         if (const auto* slowed = trace::as<trace::NodeSlowed>(r)) node.slow = slowed->cost.us > 0;
         if (const auto* clock = trace::as<trace::ClockChanged>(r)) node.wrongClock = clock->perMille != 1000;
         if (const auto* held = trace::as<trace::TimersHeld>(r)) node.timersHeld = held->on;
-        if (!node.keepsTime()) node.followsUntil = VirtualTime::never();
+        if (!node.isTimely()) node.leaderDeadline = VirtualTime::never();
         if (!trace::as<trace::NodeKilled>(r)) return;
         Node next;
         next.slow = node.slow;
@@ -171,7 +172,7 @@ private:
     Membership m_membership;
     TimeLimits m_limits;
     std::map<NodeId, Node> m_nodes;
-    std::map<std::uint64_t, Heard> m_underWay;  ///< votes in flight, by the seq of their MessageSent record
+    std::map<std::uint64_t, ReceivedVote> m_inFlight;  ///< votes in flight, by the seq of their MessageSent record
 };
 
 }  // namespace

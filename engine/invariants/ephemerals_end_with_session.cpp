@@ -21,40 +21,40 @@ public:
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
-        forEachFresh(r, [&](const CommittedTree::Step& step) {
+        forEachNewCommit(r, [&](const CommittedTree::Step& step) {
             const tree::Txn& txn = *tables.txn(step.txn);
             if (const auto* close = std::get_if<tree::CloseSessionTxn>(&txn.body)) {
                 verify(r, txn, *close);
             } else {
-                note(txn);
+                trackEphemerals(txn);
             }
         });
         const CommittedTree::Step* step = nullptr;
-        const auto found = m_digests.fold(r, tables, *m_tree, step);
-        if (found != ReplicaDigests::Found::Parts) return;
+        const auto found = m_digests.update(r, tables, *m_tree, step);
+        if (found != ReplicaDigests::Comparison::Diverged) return;
         const tree::Txn& txn = *tables.txn(step->txn);
         if (!std::holds_alternative<tree::CloseSessionTxn>(txn.body)) return;
-        violated(r, say<Phrase::CloseLeavesOtherTree>(txn.session, txn.zxid, r.node));
+        violated(r, makeText<Phrase::WrongTreeAfterClose>(txn.session, txn.zxid, r.node));
     }
 
 private:
     using Paths = std::set<std::string>;
 
-    void created(const tree::Txn& txn, const tree::CreateTxn& b) {
+    void onCreated(const tree::Txn& txn, const tree::CreateTxn& b) {
         if (b.kind == tree::ZnodeKind::Ephemeral) m_owned[txn.session].insert(b.path);
     }
-    void deleted(const std::string& path) {
+    void onDeleted(const std::string& path) {
         for (auto& [session, paths] : m_owned)
             paths.erase(path);
     }
-    void note(const tree::Txn& txn) {
-        if (const auto* create = std::get_if<tree::CreateTxn>(&txn.body)) created(txn, *create);
-        if (const auto* remove = std::get_if<tree::DeleteTxn>(&txn.body)) deleted(remove->path);
+    void trackEphemerals(const tree::Txn& txn) {
+        if (const auto* create = std::get_if<tree::CreateTxn>(&txn.body)) onCreated(txn, *create);
+        if (const auto* remove = std::get_if<tree::DeleteTxn>(&txn.body)) onDeleted(remove->path);
         const auto* multi = std::get_if<tree::MultiTxn>(&txn.body);
         if (!multi || multi->failed()) return;
         for (const tree::TxnPart& part : multi->parts) {
-            if (const auto* create = std::get_if<tree::CreateTxn>(&part)) created(txn, *create);
-            if (const auto* remove = std::get_if<tree::DeleteTxn>(&part)) deleted(remove->path);
+            if (const auto* create = std::get_if<tree::CreateTxn>(&part)) onCreated(txn, *create);
+            if (const auto* remove = std::get_if<tree::DeleteTxn>(&part)) onDeleted(remove->path);
         }
     }
 
@@ -64,10 +64,11 @@ private:
         const Paths named(close.paths.begin(), close.paths.end());
         evaluated(!own.empty());
         for (const std::string& path : own) {
-            if (!named.contains(path)) violated(r, say<Phrase::CloseLeavesEphemeral>(txn.session, txn.zxid, path));
+            if (!named.contains(path)) violated(r, makeText<Phrase::CloseLeavesEphemeral>(txn.session, txn.zxid, path));
         }
         for (const std::string& path : named) {
-            if (!own.contains(path)) violated(r, say<Phrase::CloseDeletesAnother>(txn.session, txn.zxid, path));
+            if (!own.contains(path))
+                violated(r, makeText<Phrase::CloseDeletesUnownedZnode>(txn.session, txn.zxid, path));
         }
     }
 

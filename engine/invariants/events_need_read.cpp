@@ -23,16 +23,16 @@ public:
                       "after reconnecting.",
                       std::move(tree),
                       ReadOnlyServers::kinds() | ConnectionIdentities::kinds() |
-                          trace::Kinds::of<trace::Applied, trace::TreeReset, trace::WatchFired>()) {}
+                          trace::EventTypeSet::of<trace::Applied, trace::TreeReset, trace::WatchFired>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
-        m_readOnly.fold(r);
-        m_identities.fold(r);
+        m_readOnly.update(r);
+        m_identities.update(r);
         if (const auto* applied = trace::as<trace::Applied>(r)) {
-            m_standsAt[r.node] = applied->zxid;
+            m_lastApplied[r.node] = applied->zxid;
         } else if (const auto* reset = trace::as<trace::TreeReset>(r)) {
-            m_standsAt[r.node] = reset->zxid;
+            m_lastApplied[r.node] = reset->zxid;
         } else if (const auto* fired = trace::as<trace::WatchFired>(r)) {
             if (!m_readOnly.contains(r.node)) verify(r, *fired, tables.text(fired->path));
         }
@@ -40,24 +40,24 @@ public:
 
 private:
     void verify(const trace::Record& r, const trace::WatchFired& fired, const std::string& path) {
-        const Zxid at = m_standsAt[r.node];
+        const Zxid at = m_lastApplied[r.node];
         std::vector<const CommittedTree::Node*> states = m_tree->between(path, CommittedTree::before(at), at);
         states.push_back(m_tree->find(path, CommittedTree::before(at)));
         std::erase_if(states, [](const CommittedTree::Node* n) { return !n || !n->exists; });
         if (states.empty()) return;
-        const Proved& who = m_identities.of(fired.connection);
-        const auto guarded = [](const CommittedTree::Node* n) { return isGuarded(n->znode.acl); };
+        const IdentityHashes& identities = m_identities.of(fired.connection);
+        const auto guarded = [](const CommittedTree::Node* n) { return isRestricted(n->znode.acl); };
         const auto readable = [&](const CommittedTree::Node* n) {
-            return permits(n->znode.acl, tree::Perm::Read, who).value_or(true);
+            return permits(n->znode.acl, tree::Perm::Read, identities).value_or(true);
         };
         evaluated(std::ranges::any_of(states, guarded));
         if (!std::ranges::any_of(states, readable)) {
-            violated(r, say<Phrase::HearsUnreadable>(fired.session, path));
+            violated(r, makeText<Phrase::EventWithoutReadPermission>(fired.session, path));
         }
     }
 
     ConnectionIdentities m_identities;
-    std::map<NodeId, Zxid> m_standsAt;  ///< zxid of the last transaction in the tree of each node
+    std::map<NodeId, Zxid> m_lastApplied;  ///< zxid of the last transaction in the tree of each node
     ReadOnlyServers m_readOnly;
 };
 

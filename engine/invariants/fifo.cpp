@@ -18,50 +18,52 @@ public:
         : Checker("Z-22", "FIFO channels",
                   "The messages received on a connection are a prefix of those sent, in order. Nothing is received "
                   "after the connection closes.",
-                  trace::Kinds::of<trace::MessageSent, trace::MessageReceived, trace::MessageDropped,
-                                   trace::MessageRepeated, trace::ConnectionClosed>()) {}
+                  trace::EventTypeSet::of<trace::MessageSent, trace::MessageReceived, trace::MessageDropped,
+                                          trace::MessageDuplicated, trace::ConnectionClosed>()) {}
 
     void observe(const trace::Record& r, const trace::Tables&) override {
         if (const auto* sent = trace::as<trace::MessageSent>(r)) {
             if (sent->channel != trace::Channel::Quorum) return;
-            m_lanes[{sent->connection, r.node}].push_back(r.seq);
+            m_directions[{sent->connection, r.node}].push_back(r.seq);
             m_connections.emplace(r.seq, sent->connection);
         } else if (const auto* received = trace::as<trace::MessageReceived>(r)) {
             if (received->channel == trace::Channel::Quorum) onReceived(r, *received);
         } else if (const auto* dropped = trace::as<trace::MessageDropped>(r)) {
             onDropped(r, *dropped);
-        } else if (const auto* repeated = trace::as<trace::MessageRepeated>(r)) {
+        } else if (const auto* repeated = trace::as<trace::MessageDuplicated>(r)) {
             if (m_connections.contains(repeated->copy)) m_copies.insert(repeated->copy);
         } else if (const auto* closed = trace::as<trace::ConnectionClosed>(r)) {
             if (closed->channel != trace::Channel::Quorum) return;
-            m_ended.insert({closed->connection, r.node});
+            m_closed.insert({closed->connection, r.node});
         }
     }
 
 private:
-    using Lane = std::pair<std::uint32_t, NodeId>;  ///< one direction of a connection: the connection and the sender
+    using Direction =
+        std::pair<std::uint32_t, NodeId>;  ///< one direction of a connection: the connection and the sender
 
     void onReceived(const trace::Record& r, const trace::MessageReceived& e) {
         evaluated(true);
         const auto known = m_connections.find(e.sent);
         if (known == m_connections.end()) {
-            violated(r, say<Phrase::ArrivesTwice>(e.kind, e.from, r.node));
+            violated(r, makeText<Phrase::ArrivesTwice>(e.kind, e.from, r.node));
             return;
         }
-        const Lane lane{known->second, e.from};
+        const Direction direction{known->second, e.from};
         m_connections.erase(known);
-        if (m_ended.contains({lane.first, r.node})) violated(r, say<Phrase::ArrivesAfterEnd>(e.kind, e.from, r.node));
-        if (m_copies.erase(e.sent) > 0) violated(r, say<Phrase::ArrivesTwice>(e.kind, e.from, r.node));
-        if (m_lost.contains(lane)) {
-            violated(r, say<Phrase::ArrivesAfterLoss>(e.kind, e.from, r.node));
+        if (m_closed.contains({direction.first, r.node}))
+            violated(r, makeText<Phrase::ArrivesAfterClose>(e.kind, e.from, r.node));
+        if (m_copies.erase(e.sent) > 0) violated(r, makeText<Phrase::ArrivesTwice>(e.kind, e.from, r.node));
+        if (m_lost.contains(direction)) {
+            violated(r, makeText<Phrase::ArrivesAfterLoss>(e.kind, e.from, r.node));
         }
-        const std::deque<std::uint64_t>& waiting = m_lanes[lane];
+        const std::deque<std::uint64_t>& waiting = m_directions[direction];
         if (std::find(waiting.begin(), waiting.end(), e.sent) == waiting.end()) {
-            violated(r, say<Phrase::ArrivesUnsent>(e.kind, r.node, e.from));
+            violated(r, makeText<Phrase::ReceivedUnsentMessage>(e.kind, r.node, e.from));
         } else if (waiting.front() != e.sent) {
-            violated(r, say<Phrase::Overtakes>(e.kind, e.from, r.node, waiting.front()));
+            violated(r, makeText<Phrase::MessageReordered>(e.kind, e.from, r.node, waiting.front()));
         }
-        takeOut(lane, e.sent);
+        removeMessage(direction, e.sent);
     }
 
     void onDropped(const trace::Record& r, const trace::MessageDropped& e) {
@@ -70,19 +72,19 @@ private:
         // The record's node is the sender only for Lost. Otherwise the sender is unknown, and both lanes are searched.
         if (e.reason == trace::DropReason::Lost) {
             m_lost.insert({known->second, r.node});
-            takeOut({known->second, r.node}, e.sent);
+            removeMessage({known->second, r.node}, e.sent);
         } else {
-            for (auto lane = m_lanes.lower_bound({known->second, NodeId{}});
-                 lane != m_lanes.end() && lane->first.first == known->second; ++lane) {
-                std::erase(lane->second, e.sent);
+            for (auto direction = m_directions.lower_bound({known->second, NodeId{}});
+                 direction != m_directions.end() && direction->first.first == known->second; ++direction) {
+                std::erase(direction->second, e.sent);
             }
         }
         m_connections.erase(known);
     }
 
-    void takeOut(const Lane& lane, std::uint64_t sent) {
-        const auto it = m_lanes.find(lane);
-        if (it == m_lanes.end()) return;
+    void removeMessage(const Direction& direction, std::uint64_t sent) {
+        const auto it = m_directions.find(direction);
+        if (it == m_directions.end()) return;
         if (!it->second.empty() && it->second.front() == sent) {
             it->second.pop_front();
         } else {
@@ -90,11 +92,11 @@ private:
         }
     }
 
-    std::map<Lane, std::deque<std::uint64_t>> m_lanes;     ///< messages in flight, in the order of sending
-    std::map<std::uint64_t, std::uint32_t> m_connections;  ///< connection of each message in flight
-    std::set<std::pair<std::uint32_t, NodeId>> m_ended;    ///< closed ends of connections, by connection and node
-    std::set<Lane> m_lost;                                 ///< lanes that lost a message
-    std::set<std::uint64_t> m_copies;                      ///< messages that repeat an earlier one and have not arrived
+    std::map<Direction, std::deque<std::uint64_t>> m_directions;  ///< messages in flight, in the order of sending
+    std::map<std::uint64_t, std::uint32_t> m_connections;         ///< connection of each message in flight
+    std::set<std::pair<std::uint32_t, NodeId>> m_closed;  ///< closed ends of connections, by connection and node
+    std::set<Direction> m_lost;                           ///< lanes that lost a message
+    std::set<std::uint64_t> m_copies;                     ///< messages that repeat an earlier one and have not arrived
 };
 
 }  // namespace

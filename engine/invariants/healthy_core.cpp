@@ -5,14 +5,14 @@
 namespace qs::check {
 
 bool HealthyCore::observe(const trace::Record& r, const trace::Tables& tables) {
-    bool disturbs = false;
+    bool isFault = false;
     if (const auto* command = trace::as<trace::CommandIssued>(r)) {
-        disturbs = onCommand(*command, tables);
+        isFault = onCommand(*command, tables);
     } else {
-        disturbs = r.node ? onNode(r) : onLink(r);
+        isFault = r.node ? onNode(r) : onLink(r);
     }
-    if (disturbs) m_quietSince = std::max(m_quietSince, r.at);
-    return disturbs;
+    if (isFault) m_quietSince = std::max(m_quietSince, r.at);
+    return isFault;
 }
 
 /// True if the command disturbs the ensemble. All commands do, except those of outside clients and `client ...`.
@@ -71,7 +71,7 @@ const HealthyCore::Node& HealthyCore::of(NodeId node) const {
     return it == m_nodes.end() ? unknown : it->second;
 }
 
-bool HealthyCore::isClean(NodeId a, NodeId b) const {
+bool HealthyCore::isLinkHealthy(NodeId a, NodeId b) const {
     const auto clean = [this](const Link& link) {
         const auto holds = m_holds.find(link);
         return !m_cut.contains(link) && !m_delayed.contains(link) && (holds == m_holds.end() || holds->second == 0);
@@ -79,17 +79,17 @@ bool HealthyCore::isClean(NodeId a, NodeId b) const {
     return clean({a, b}) && clean({b, a});
 }
 
-NodeSet HealthyCore::cleanWith(NodeId node) const {
+NodeSet HealthyCore::reachableFrom(NodeId node) const {
     NodeSet out;
     for (const NodeId other : m_membership.all().nodes())
-        if (of(other).isHealthy() && (other == node || isClean(node, other))) out.insert(other);
+        if (of(other).isHealthy() && (other == node || isLinkHealthy(node, other))) out.insert(other);
     return out;
 }
 
 /// True if all nodes of `core` reach each other and no other node can send to any of them.
 bool HealthyCore::isClosed(NodeSet core) const {
     for (const NodeId inside : core.nodes()) {
-        if (core.intersect(cleanWith(inside)) != core) return false;
+        if (core.intersect(reachableFrom(inside)) != core) return false;
         for (const NodeId other : m_membership.all().nodes()) {
             if (core.contains(other) || of(other).isSilent()) continue;
             if (!m_cut.contains({other, inside})) return false;
@@ -101,7 +101,7 @@ bool HealthyCore::isClosed(NodeSet core) const {
 NodeSet HealthyCore::nodes() const {
     for (const NodeId voter : m_membership.voters.nodes()) {
         if (!of(voter).isHealthy()) continue;
-        const NodeSet core = cleanWith(voter);
+        const NodeSet core = reachableFrom(voter);
         if (m_membership.isQuorum(core) && isClosed(core)) return core;
     }
     return {};

@@ -43,8 +43,8 @@ private:
     bool onCommand(const trace::CommandIssued& command, const trace::Tables& tables);
     bool onNode(const trace::Record& record);
     bool onLink(const trace::Record& record);
-    bool isClean(NodeId a, NodeId b) const;
-    NodeSet cleanWith(NodeId node) const;
+    bool isLinkHealthy(NodeId a, NodeId b) const;
+    NodeSet reachableFrom(NodeId node) const;
     bool isClosed(NodeSet core) const;
     const Node& of(NodeId node) const;
 

@@ -18,7 +18,7 @@ public:
         : LogChecker(
               "Z-10", "History consistency",
               "If two voters are synchronized with the same leader, the durable log of one is a prefix of the other's.",
-              trace::Kinds::of<trace::RoleChanged, trace::MessageSent, trace::NodeKilled>()),
+              trace::EventTypeSet::of<trace::RoleChanged, trace::MessageSent, trace::NodeKilled>()),
           m_membership(membership) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
@@ -28,8 +28,8 @@ public:
         } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
             onRole(r, *role, tables);
         } else if (const auto* sent = trace::as<trace::MessageSent>(r)) {
-            const bool ofNewLeader = sent->kind == trace::MessageKind::Ack && sent->zxid().counter() == 0;
-            if (!ofNewLeader) return;
+            const bool isNewLeaderAck = sent->kind == trace::MessageKind::Ack && sent->zxid().counter() == 0;
+            if (!isNewLeaderAck) return;
             m_synced.insert_or_assign(r.node, std::pair(sent->zxid().epoch(), sent->to));
             verify(r, tables);
         } else if (trace::as<trace::NodeKilled>(r)) {
@@ -54,11 +54,12 @@ private:
             const DurableLogs::Log& b = m_disks->of(other);
             const std::size_t common = std::min(a.txns.size(), b.txns.size());
             evaluated(common > 0);
-            const bool related =
-                common == 0 || (a.sound >= common && b.sound >= common && a.txns[common - 1] == b.txns[common - 1]);
+            const bool related = common == 0 || (a.validLength >= common && b.validLength >= common &&
+                                                 a.txns[common - 1] == b.txns[common - 1]);
             if (related) continue;
-            violated(r, say<Phrase::DisksDiffer>(r.node, other, with.second, with.first, common,
-                                                 tables.zxid(a.txns[common - 1]), tables.zxid(b.txns[common - 1])));
+            violated(r,
+                     makeText<Phrase::DisksDiffer>(r.node, other, with.second, with.first, common,
+                                                   tables.zxid(a.txns[common - 1]), tables.zxid(b.txns[common - 1])));
             return;
         }
     }

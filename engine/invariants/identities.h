@@ -6,29 +6,31 @@
 #include <optional>
 #include <vector>
 
-#include "engine/trace/record/kinds.h"
+#include "engine/trace/record/event_type_set.h"
 #include "engine/trace/record/tables.h"
 #include "engine/zookeeper/tree/acl.h"
 
 namespace qs::check {
 
-using Proved = std::vector<std::uint64_t>;  ///< tree::identityHash of each proved identity
+using IdentityHashes = std::vector<std::uint64_t>;  ///< tree::identityHash of each proved identity
 
 class ConnectionIdentities {
 public:
-    static trace::Kinds kinds() { return trace::Kinds::of<trace::Authenticated, trace::ClientDisconnected>(); }
-    void fold(const trace::Record& record);
-    const Proved& of(ConnectionId connection) const;
+    static trace::EventTypeSet kinds() {
+        return trace::EventTypeSet::of<trace::Authenticated, trace::ClientDisconnected>();
+    }
+    void update(const trace::Record& record);
+    const IdentityHashes& of(ConnectionId connection) const;
 
 private:
-    std::map<ConnectionId, Proved> m_proved;
+    std::map<ConnectionId, IdentityHashes> m_hashes;
 };
 
 /// Whether `acl` grants `perm` to a client with the identities `who`. nullopt: that depends on the address of the
 /// client, which the trace does not hold. An empty ACL grants everything.
-std::optional<bool> permits(const tree::AclList& acl, tree::Perm perm, const Proved& who);
+std::optional<bool> permits(const tree::AclList& acl, tree::Perm perm, const IdentityHashes& identities);
 /// True if a client may lack a permission: `acl` is not the open ACL, which grants everything to everyone.
-inline bool isGuarded(const tree::AclList& acl) {
+inline bool isRestricted(const tree::AclList& acl) {
     return acl != tree::openAcl() && *acl != *tree::openAcl();
 }
 

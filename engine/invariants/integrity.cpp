@@ -1,5 +1,5 @@
 #include "engine/base/phrases.h"
-#include "engine/invariants/first_read.h"
+#include "engine/invariants/preexisting_txns.h"
 #include "engine/invariants/properties.h"
 #include "engine/invariants/txn_list.h"
 
@@ -13,23 +13,23 @@ class Integrity : public Checker {
 public:
     Integrity()
         : Checker("Z-02", "Integrity", "A node delivers a transaction only if the leader of its epoch proposed it.",
-                  trace::Kinds::of<trace::Proposed, trace::Applied>() | FirstRead::kinds()) {}
+                  trace::EventTypeSet::of<trace::Proposed, trace::Applied>() | PreexistingTxns::kinds()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* proposed = trace::as<trace::Proposed>(r)) {
             m_proposed.insert(proposed->txn);
-        } else if (const trace::TxnRef before = m_past.found(r)) {
+        } else if (const trace::TxnRef before = m_initialDisk.observe(r)) {
             m_proposed.insert(before);
         } else if (const auto* applied = trace::as<trace::Applied>(r)) {
             evaluated(true);
             if (m_proposed.contains(applied->txn)) return;
-            violated(r, say<Phrase::AppliesUnproposed>(r.node, applied->zxid, txnName(applied->txn, tables)));
+            violated(r, makeText<Phrase::AppliedUnproposedTxn>(r.node, applied->zxid, txnName(applied->txn, tables)));
         }
     }
 
 private:
     TxnSet m_proposed;
-    FirstRead m_past;
+    PreexistingTxns m_initialDisk;
 };
 
 }  // namespace

@@ -15,7 +15,7 @@ public:
         : Checker("Z-08", "Leader completeness",
                   "Every transaction committed in an epoch is in the initial history of all later epochs, even if it "
                   "is committed late.",
-                  trace::Kinds::of<trace::EpochEstablished, trace::Committed>()) {}
+                  trace::EventTypeSet::of<trace::EpochEstablished, trace::Committed>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* established = trace::as<trace::EpochEstablished>(r)) {
@@ -41,11 +41,12 @@ private:
         if (later != m_initial.end()) verify(r, e.txn, *later, tables);
         m_committed[e.zxid.epoch()] = e.txn;
     }
-    void verify(const trace::Record& r, trace::TxnRef must, const std::pair<Epoch, trace::TxnRef>& initial,
+    void verify(const trace::Record& r, trace::TxnRef required, const std::pair<Epoch, trace::TxnRef>& initial,
                 const trace::Tables& tables) {
-        evaluated(static_cast<bool>(must));
-        if (isPrefix(must, initial.second, tables)) return;
-        violated(r, say<Phrase::EpochWithoutCommitted>(initial.first, tables.zxid(must), txnName(must, tables)));
+        evaluated(static_cast<bool>(required));
+        if (isPrefix(required, initial.second, tables)) return;
+        violated(r, makeText<Phrase::EpochMissingCommittedTxn>(initial.first, tables.zxid(required),
+                                                               txnName(required, tables)));
     }
 
     std::map<Epoch, trace::TxnRef> m_initial;    ///< last transaction of the initial history of each epoch

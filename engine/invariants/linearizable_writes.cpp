@@ -18,16 +18,17 @@ namespace {
 class LinearizableWrites : public TreeChecker {
 public:
     explicit LinearizableWrites(SharedTree tree)
-        : TreeChecker("S-01", "Linearizable writes",
-                      "Every write response matches a committed transaction. A write that starts after another has "
-                      "completed gets a higher zxid.",
-                      std::move(tree),
-                      ReadOnlyServers::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn,
-                                                                  trace::ClientDisconnected, trace::Proposed>()) {}
+        : TreeChecker(
+              "S-01", "Linearizable writes",
+              "Every write response matches a committed transaction. A write that starts after another has completed "
+              "gets a higher zxid.",
+              std::move(tree),
+              ReadOnlyServers::kinds() | trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn,
+                                                                 trace::ClientDisconnected, trace::Proposed>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
-        m_readOnly.fold(r);
+        m_readOnly.update(r);
         if (const auto* call = trace::as<trace::ClientCall>(r)) {
             if (opcode::writes(call->opcode)) m_calls[{call->connection, call->xid}] = {m_completed, m_proposed};
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
@@ -54,24 +55,24 @@ private:
         evaluated(before.completed > Zxid{});
         const std::string what = trace::opcodeName(response.opcode);
         if (response.zxid <= before.completed) {
-            violated(r,
-                     say<Phrase::WriteOrderedBeforeCompleted>(what, response.session, response.zxid, before.completed));
+            violated(r, makeText<Phrase::WriteOrderedBeforeCompleted>(what, response.session, response.zxid,
+                                                                      before.completed));
         }
         // A later leader may have proposed already what a server that follows an earlier one does not know.
         if (response.zxid <= before.proposed && response.zxid.epoch() == before.proposed.epoch())
-            violated(r, say<Phrase::WriteBeforeCalled>(what, response.session, response.zxid));
+            violated(r, makeText<Phrase::WriteProposedBeforeInvoked>(what, response.session, response.zxid));
         m_completed = std::max(m_completed, response.zxid);
         const CommittedTree::Step* step = m_tree->step(response.zxid);
         if (!step || step->record > r.seq) {
-            violated(r, say<Phrase::WriteNotCommitted>(what, response.session, response.zxid));
+            violated(r, makeText<Phrase::WriteNotCommitted>(what, response.session, response.zxid));
             return;
         }
         const tree::Txn& txn = *tables.txn(step->txn);
         if (txn.session != response.session || txn.cxid != response.xid) {
-            violated(r, say<Phrase::WriteOfAnother>(what, response.session, response.zxid));
+            violated(r, makeText<Phrase::WriteZxidMismatch>(what, response.session, response.zxid));
         } else if (!matches(response, txn, *step)) {
-            violated(r, say<Phrase::WriteResultWrong>(what, response.session, response.error, response.zxid,
-                                                      txnName(txn.body)));
+            violated(r, makeText<Phrase::WriteResultWrong>(what, response.session, response.error, response.zxid,
+                                                           txnName(txn.body)));
         }
     }
 

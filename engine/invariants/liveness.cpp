@@ -30,12 +30,12 @@ public:
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (r.at > m_due) verify(r, tables);
         const bool disturbed = m_faults.observe(r, tables);
-        measure(r);
+        measureLatency(r);
         measureDisk(r);
-        const bool moved = r.node && fold(r);
+        const bool moved = r.node && update(r);
         if (disturbed) {
             m_core = m_faults.nodes();
-            m_second = false;
+            m_pastFirstDeadline = false;
             m_maxLatency = m_maxWriteLatency = {};
             m_measured = 0;
             m_due = m_faults.quietSince() + m_limits.electionBound();
@@ -56,7 +56,7 @@ private:
     };
 
     /// Updates the state of the record's node. Returns false if the record cannot have made isSettled() true.
-    bool fold(const trace::Record& r) {
+    bool update(const trace::Record& r) {
         if (const auto* applied = trace::as<trace::Applied>(r)) {
             m_nodes[r.node].applied = applied->txn;
         } else if (const auto* reset = trace::as<trace::TreeReset>(r)) {
@@ -68,7 +68,7 @@ private:
             m_nodes[r.node].epoch = serving->epoch;
         } else if (trace::as<trace::ServingStopped>(r)) {
             m_nodes[r.node].serving = false;
-            m_left.insert(r.node);
+            m_stoppedServing.insert(r.node);
             return false;
         } else if (trace::as<trace::NodeKilled>(r)) {
             m_nodes[r.node] = {};
@@ -79,14 +79,14 @@ private:
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
             onResponse(m_nodes[r.node].pending, response->connection);
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
-            onGone(r, m_nodes[r.node].pending, gone->connection);
+            onDisconnected(r, m_nodes[r.node].pending, gone->connection);
         } else {
             return false;
         }
         return true;
     }
     /// Measures how long one message at a time is under way within the core.
-    void measure(const trace::Record& r) {
+    void measureLatency(const trace::Record& r) {
         if (const auto* sent = trace::as<trace::MessageSent>(r)) {
             if (m_measured != 0 || sent->channel != trace::Channel::Quorum || r.at < m_faults.quietSince()) return;
             if (!m_core.contains(r.node) || !m_core.contains(sent->to)) return;
@@ -103,21 +103,21 @@ private:
     /// Measures how long the disks of the core take, from the record that caused a write until the write is durable.
     /// For a cause that is no longer remembered, the oldest time that is takes its place.
     void measureDisk(const trace::Record& r) {
-        m_times.resize(Remembered);
-        m_times[r.seq % Remembered] = r.at;
+        m_times.resize(TimeBufferSize);
+        m_times[r.seq % TimeBufferSize] = r.at;
         if (!trace::as<trace::Persisted>(r) || r.cause == 0 || !m_core.contains(r.node)) return;
-        const VirtualTime begun = m_times[(r.seq - r.cause < Remembered ? r.cause : r.seq + 1) % Remembered];
+        const VirtualTime begun = m_times[(r.seq - r.cause < TimeBufferSize ? r.cause : r.seq + 1) % TimeBufferSize];
         if (begun >= m_faults.quietSince()) m_maxWriteLatency = std::max(m_maxWriteLatency, r.at - begun);
     }
     /// Whether the time limits leave room for the messages and writes that they are for. A follower needs eight
     /// messages, one after the other, to join a leader, and both write twice meanwhile. A ping waits for up to half a
     /// tick, and then it and its answer are under way. A request needs four messages and a write.
     bool canKeepLeader() const {
-        const auto takes = [this](std::int64_t ways, std::int64_t writes) {
-            return VirtualTime{m_maxLatency.us * ways + m_maxWriteLatency.us * writes};
+        const auto duration = [this](std::int64_t hops, std::int64_t writes) {
+            return VirtualTime{m_maxLatency.us * hops + m_maxWriteLatency.us * writes};
         };
-        return takes(8, 4) < m_limits.initTimeout() && takes(2, 0) + m_limits.tick < m_limits.syncTimeout() &&
-               takes(4, 1) < m_limits.syncTimeout();
+        return duration(8, 4) < m_limits.initTimeout() && duration(2, 0) + m_limits.tick < m_limits.syncTimeout() &&
+               duration(4, 1) < m_limits.syncTimeout();
     }
 
     static void onResponse(std::map<ConnectionId, std::deque<VirtualTime>>& pending, ConnectionId connection) {
@@ -128,8 +128,8 @@ private:
     }
 
     /// A client that disconnects after waiting longer than syncLimit for a reply counts as not answered.
-    void onGone(const trace::Record& r, std::map<ConnectionId, std::deque<VirtualTime>>& pending,
-                ConnectionId connection) {
+    void onDisconnected(const trace::Record& r, std::map<ConnectionId, std::deque<VirtualTime>>& pending,
+                        ConnectionId connection) {
         const auto it = pending.find(connection);
         if (it == pending.end()) return;
         if (it->second.front() + m_limits.syncTimeout() < r.at) m_gaveUp.insert(r.node);
@@ -160,7 +160,7 @@ private:
         return leader;
     }
 
-    std::string core() const {
+    std::string coreText() const {
         std::string out;
         for (const NodeId n : m_core.nodes())
             out += (out.empty() ? "" : ",") + toString(n);
@@ -172,44 +172,45 @@ private:
             evaluated(false);
             m_done = true;
             m_due = VirtualTime::never();
-        } else if (m_second) {
+        } else if (m_pastFirstDeadline) {
             checkProgress(r, tables);
-            begin(leaderOfCore());
+            startPeriod(leaderOfCore());
         } else {
             checkElected(r);
         }
     }
     /// Begins the period up to the next deadline. Without a leader there is no next deadline: the violation is already
     /// reported.
-    void begin(const Node* leader) {
-        m_first = m_due;
+    void startPeriod(const Node* leader) {
+        m_previousDeadline = m_due;
         m_due = leader ? m_due + m_limits.syncTimeout() : VirtualTime::never();
         m_common = leader ? leader->applied : trace::TxnRef{};
-        m_left.clear();
+        m_stoppedServing.clear();
         m_gaveUp.clear();
     }
     void checkElected(const trace::Record& r) {
         evaluated(true);
         m_done = true;
-        m_second = true;
+        m_pastFirstDeadline = true;
         const Node* leader = leaderOfCore();
         if (!leader) {
-            violated(r, say<Phrase::NoCommonEpoch>(core(), m_faults.quietSince(), m_limits.electionBound()));
+            violated(r, makeText<Phrase::NoCommonEpoch>(coreText(), m_faults.quietSince(), m_limits.electionBound()));
         }
-        begin(leader);
+        startPeriod(leader);
     }
     void checkProgress(const trace::Record& r, const trace::Tables& tables) {
         evaluated(true);
         const VirtualTime since = m_faults.quietSince();
         for (const NodeId n : m_core.nodes()) {
             const Node& node = m_nodes[n];
-            if (m_left.contains(n)) return violated(r, say<Phrase::StopsServing>(core(), since, n, m_first));
+            if (m_stoppedServing.contains(n))
+                return violated(r, makeText<Phrase::StopsServing>(coreText(), since, n, m_previousDeadline));
             if (!isPrefix(m_common, node.applied, tables))
-                return violated(r, say<Phrase::LacksCommitted>(core(), since, n, m_first));
-            if (m_gaveUp.contains(n)) return violated(r, say<Phrase::LetsClientWait>(core(), since, n));
+                return violated(r, makeText<Phrase::MissingCommittedTxns>(coreText(), since, n, m_previousDeadline));
+            if (m_gaveUp.contains(n)) return violated(r, makeText<Phrase::ClientTimedOut>(coreText(), since, n));
             for (const auto& [connection, pending] : node.pending) {
-                if (pending.front() <= m_first)
-                    return violated(r, say<Phrase::RequestStillPending>(core(), since, n, pending.front()));
+                if (pending.front() <= m_previousDeadline)
+                    return violated(r, makeText<Phrase::RequestStillPending>(coreText(), since, n, pending.front()));
             }
         }
     }
@@ -220,17 +221,17 @@ private:
     VirtualTime m_sentAt;           ///< time at which that message was sent
     VirtualTime m_maxLatency;       ///< longest measured way of a message since the last disturbance
     VirtualTime m_maxWriteLatency;  ///< longest measured time of a write since the last disturbance
-    static constexpr std::size_t Remembered = 4096;
+    static constexpr std::size_t TimeBufferSize = 4096;
     std::vector<VirtualTime> m_times;  ///< times of the newest records, by seq modulo Remembered
     std::map<NodeId, Node> m_nodes;
     NodeSet m_core;
     bool m_done = true;
-    bool m_second = false;                     ///< the first deadline has passed
+    bool m_pastFirstDeadline = false;          ///< the first deadline has passed
     VirtualTime m_due = VirtualTime::never();  ///< next deadline
-    VirtualTime m_first;                       ///< previous deadline
-    trace::TxnRef m_common;                    ///< last transaction that the leader had applied at m_first
-    NodeSet m_left;                            ///< nodes that stopped serving since m_first
-    /// Nodes where a client has disconnected since m_first, after waiting longer than syncLimit for a reply.
+    VirtualTime m_previousDeadline;            ///< previous deadline
+    trace::TxnRef m_common;                    ///< last transaction that the leader had applied at m_previousDeadline
+    NodeSet m_stoppedServing;                  ///< nodes that stopped serving since m_previousDeadline
+    /// Nodes where a client has disconnected since m_previousDeadline, after waiting longer than syncLimit for a reply.
     NodeSet m_gaveUp;
 };
 

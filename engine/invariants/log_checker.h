@@ -8,11 +8,12 @@ namespace qs::check {
 
 class LogChecker : public Checker {
 public:
-    void share(const Shared& shared) override { m_disks = shared.logs; }
+    void setSharedState(const SharedState& shared) override { m_disks = shared.logs; }
 
 protected:
     /// `kinds`: the event types that the check reads in addition to those of the durable logs.
-    LogChecker(std::string_view id, std::string_view name, std::string_view description, const trace::Kinds& kinds)
+    LogChecker(std::string_view id, std::string_view name, std::string_view description,
+               const trace::EventTypeSet& kinds)
         : Checker(id, name, description, kinds | DurableLogs::kinds()) {}
 
     std::shared_ptr<DurableLogs> m_disks = std::make_shared<DurableLogs>();

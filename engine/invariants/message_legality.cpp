@@ -13,7 +13,7 @@ namespace qs::check {
 namespace {
 
 using trace::MessageKind;
-using trace::Refusal;
+using trace::RejectReason;
 using trace::Role;
 
 /// One end of a quorum connection. The kinds of packets that it has sent and received determine which may arrive next.
@@ -21,26 +21,26 @@ using trace::Role;
 class ConnectionEnd {
 public:
     void add(MessageKind kind, Zxid zxid) { m_seen |= isNewLeaderAck(kind, zxid) ? NewLeaderAck : bit(kind); }
-    void isLearner() { m_learner = true; }
+    void markAsLearner() { m_learner = true; }
 
     /// True if the protocol allows this packet to arrive at this point.
     bool expects(MessageKind kind, Zxid zxid) const {
         switch (kind) {
             case MessageKind::FollowerInfo:
             case MessageKind::ObserverInfo:
-                return !m_learner && !informed();
+                return !m_learner && !sawLearnerInfo();
             case MessageKind::LeaderInfo:
-                return m_learner && informed() && !saw(MessageKind::LeaderInfo);
+                return m_learner && sawLearnerInfo() && !saw(MessageKind::LeaderInfo);
             case MessageKind::AckEpoch:
                 return !m_learner && saw(MessageKind::LeaderInfo) && !saw(MessageKind::AckEpoch);
             case MessageKind::Diff:
             case MessageKind::Trunc:
             case MessageKind::Snap:
-                return m_learner && saw(MessageKind::AckEpoch) && !syncs();
+                return m_learner && saw(MessageKind::AckEpoch) && !syncStarted();
             case MessageKind::SnapData:
                 return m_learner && saw(MessageKind::Snap) && !saw(MessageKind::NewLeader);
             case MessageKind::NewLeader:
-                return m_learner && syncs() && !saw(MessageKind::NewLeader);
+                return m_learner && syncStarted() && !saw(MessageKind::NewLeader);
             case MessageKind::Ack:
                 if (m_learner) return false;
                 if (!isNewLeaderAck(kind, zxid)) return (m_seen & NewLeaderAck) != 0;
@@ -51,7 +51,7 @@ public:
             case MessageKind::Proposal:
             case MessageKind::Commit:
             case MessageKind::Inform:
-                return m_learner && syncs();
+                return m_learner && syncStarted();
             case MessageKind::Request:
                 return !m_learner && saw(MessageKind::UpToDate);
             case MessageKind::Sync:
@@ -83,8 +83,8 @@ private:
     static std::uint64_t bit(MessageKind kind) { return 1ULL << static_cast<unsigned>(kind); }
     static bool isNewLeaderAck(MessageKind kind, Zxid zxid) { return kind == MessageKind::Ack && zxid.counter() == 0; }
     bool saw(MessageKind kind) const { return (m_seen & bit(kind)) != 0; }
-    bool informed() const { return saw(MessageKind::FollowerInfo) || saw(MessageKind::ObserverInfo); }
-    bool syncs() const { return saw(MessageKind::Diff) || saw(MessageKind::Trunc) || saw(MessageKind::Snap); }
+    bool sawLearnerInfo() const { return saw(MessageKind::FollowerInfo) || saw(MessageKind::ObserverInfo); }
+    bool syncStarted() const { return saw(MessageKind::Diff) || saw(MessageKind::Trunc) || saw(MessageKind::Snap); }
 
     std::uint64_t m_seen = 0;
     bool m_learner = false;
@@ -105,16 +105,16 @@ public:
     void observe(const trace::Record& r, const trace::Tables&) override {
         if (!r.node) return;
         Node& node = m_nodes[r.node.value];
-        if (node.handling != 0 && r.cause != node.handling) settle(r, node);
+        if (node.handling != 0 && r.cause != node.handling) checkHandled(r, node);
         if (const auto* sent = trace::as<trace::MessageSent>(r)) {
             onSent(r, *sent);
         } else if (const auto* received = trace::as<trace::MessageReceived>(r)) {
             onReceived(r, *received);
-        } else if (const auto* refused = trace::as<trace::PacketRefused>(r)) {
+        } else if (const auto* refused = trace::as<trace::PacketRejected>(r)) {
             if (r.cause == node.handling) node.refusal = refused->reason;
         } else if (const auto* dropped = trace::as<trace::MessageDropped>(r)) {
             onDropped(*dropped);
-        } else if (const auto* repeated = trace::as<trace::MessageRepeated>(r)) {
+        } else if (const auto* repeated = trace::as<trace::MessageDuplicated>(r)) {
             onRepeated(*repeated);
         } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
             node.role = role->role;
@@ -129,9 +129,9 @@ private:
     enum class Outcome {
         Handled,
         Refused,
-        NotSent,  ///< no correct sender sends the packet, so its arrival is a violation even if it is refused
+        Illegal,  ///< no correct sender sends the packet, so its arrival is a violation even if it is refused
         Replied,
-        Either,  ///< the message is not judged
+        Unchecked,  ///< the message is not judged
     };
     struct Sent {
         std::uint32_t connection = 0;
@@ -145,7 +145,7 @@ private:
         NodeId from;
         MessageKind kind{};
         Outcome expected = Outcome::Handled;
-        std::optional<Refusal> refusal;
+        std::optional<RejectReason> refusal;
         bool replied = false;
     };
 
@@ -158,7 +158,7 @@ private:
             return;
         }
         ConnectionEnd& end = m_ends[{e.connection, r.node}];
-        if (e.kind == MessageKind::FollowerInfo || e.kind == MessageKind::ObserverInfo) end.isLearner();
+        if (e.kind == MessageKind::FollowerInfo || e.kind == MessageKind::ObserverInfo) end.markAsLearner();
         end.add(e.kind, e.zxid());
     }
 
@@ -185,11 +185,11 @@ private:
     }
 
     Outcome outcomeOf(NodeId node, const trace::MessageReceived& e, const Sent& sent) {
-        if (m_lossy.contains(sent.connection)) return Outcome::Either;
+        if (m_lossy.contains(sent.connection)) return Outcome::Unchecked;
         ConnectionEnd& end = m_ends[{sent.connection, node}];
-        const bool inTurn = end.expects(e.kind, sent.zxid);
+        const bool isExpected = end.expects(e.kind, sent.zxid);
         end.add(e.kind, sent.zxid);
-        return inTurn ? Outcome::Handled : Outcome::NotSent;
+        return isExpected ? Outcome::Handled : Outcome::Illegal;
     }
 
     /// Stops judging a connection that lost a message while it was open: such a loss is outside the fault model.
@@ -202,42 +202,43 @@ private:
     }
 
     /// Stops judging a connection that repeated a message: this is outside the fault model, as a loss is.
-    void onRepeated(const trace::MessageRepeated& e) {
+    void onRepeated(const trace::MessageDuplicated& e) {
         const auto copy = m_sent.find(e.copy);
         if (copy != m_sent.end() && copy->second.connection != 0) m_lossy.insert(copy->second.connection);
     }
 
     /// Whether the content of a message can be impossible although it is in turn: a TRUNC below the receiver's
     /// snapshot, or a message that tells the id of another ensemble (zab/ensemble_id.h).
-    static bool mayNotFit(MessageKind kind) {
+    static bool mayBeInvalid(MessageKind kind) {
         constexpr std::array Kinds{MessageKind::Trunc,        MessageKind::Diff,         MessageKind::Snap,
                                    MessageKind::Notification, MessageKind::FollowerInfo, MessageKind::ObserverInfo};
         return std::ranges::find(Kinds, kind) != Kinds.end();
     }
 
     /// Judges the message that the node has finished handling.
-    void settle(const trace::Record& r, Node& node) {
+    void checkHandled(const trace::Record& r, Node& node) {
         node.handling = 0;
-        evaluated(node.expected != Outcome::Either);
-        const bool byContents =
-            node.refusal == Refusal::LowEpoch || (node.refusal == Refusal::Impossible && mayNotFit(node.kind));
+        evaluated(node.expected != Outcome::Unchecked);
+        const bool byContents = node.refusal == RejectReason::LowEpoch ||
+                                (node.refusal == RejectReason::Inconsistent && mayBeInvalid(node.kind));
         switch (node.expected) {
             case Outcome::Handled:
                 if (node.refusal && !byContents)
-                    violated(
-                        r, say<Phrase::RefusesInTurn>(r.node, node.kind, node.from, Text(phraseOf(*node.refusal), {})));
+                    violated(r, makeText<Phrase::RejectedValidMessage>(r.node, node.kind, node.from,
+                                                                       Text(phraseOf(*node.refusal), {})));
                 break;
             case Outcome::Refused:
-                if (!node.refusal) violated(r, say<Phrase::TakesOutOfTurn>(r.node, node.kind, node.from));
+                if (!node.refusal)
+                    violated(r, makeText<Phrase::AcceptedUnexpectedMessage>(r.node, node.kind, node.from));
                 break;
-            case Outcome::NotSent:
-                violated(r, node.refusal ? say<Phrase::GetsOutOfTurn>(r.node, node.kind, node.from)
-                                         : say<Phrase::TakesOutOfTurn>(r.node, node.kind, node.from));
+            case Outcome::Illegal:
+                violated(r, node.refusal ? makeText<Phrase::ReceivedUnexpectedMessage>(r.node, node.kind, node.from)
+                                         : makeText<Phrase::AcceptedUnexpectedMessage>(r.node, node.kind, node.from));
                 break;
             case Outcome::Replied:
-                if (!node.replied) violated(r, say<Phrase::LeavesUnanswered>(r.node, node.kind, node.from));
+                if (!node.replied) violated(r, makeText<Phrase::NoReplyToLookingPeer>(r.node, node.kind, node.from));
                 break;
-            case Outcome::Either:
+            case Outcome::Unchecked:
                 break;
         }
     }

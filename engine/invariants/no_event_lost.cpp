@@ -24,19 +24,19 @@ public:
                       "change, and is set again otherwise.",
                       std::move(tree),
                       ReadOnlyServers::kinds() | ConnectionIdentities::kinds() |
-                          trace::Kinds::of<trace::WatchRestored, trace::WatchSet, trace::WatchFired,
-                                           trace::ClientReturn, trace::ClientDisconnected>()) {}
+                          trace::EventTypeSet::of<trace::WatchRestored, trace::WatchSet, trace::WatchFired,
+                                                  trace::ClientReturn, trace::ClientDisconnected>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
-        m_readOnly.fold(r);
-        m_identities.fold(r);
-        if (const auto* named = trace::as<trace::WatchRestored>(r)) {
-            m_replays[named->connection].push_back({*named, std::nullopt});
+        m_readOnly.update(r);
+        m_identities.update(r);
+        if (const auto* restored = trace::as<trace::WatchRestored>(r)) {
+            m_replays[restored->connection].push_back({*restored, std::nullopt});
         } else if (const auto* set = trace::as<trace::WatchSet>(r)) {
-            settle(set->connection, set->path, Outcome::Set);
+            recordOutcome(set->connection, set->path, Outcome::Set);
         } else if (const auto* fired = trace::as<trace::WatchFired>(r)) {
-            settle(fired->connection, fired->path, Outcome::Fired);
+            recordOutcome(fired->connection, fired->path, Outcome::Fired);
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
             if (opcode::setsWatches(response->opcode) && !m_readOnly.contains(r.node)) verify(r, *response, tables);
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
@@ -46,44 +46,44 @@ public:
 
 private:
     enum class Outcome : std::uint8_t { Set, Fired };
-    struct Named {
+    struct RestoredWatch {
         trace::WatchRestored watch;
         std::optional<Outcome> outcome;
     };
 
-    void settle(ConnectionId connection, trace::TextRef path, Outcome outcome) {
+    void recordOutcome(ConnectionId connection, trace::TextRef path, Outcome outcome) {
         const auto it = m_replays.find(connection);
         if (it == m_replays.end()) return;
-        Named& last = it->second.back();
+        RestoredWatch& last = it->second.back();
         if (last.watch.path == path && !last.outcome) last.outcome = outcome;
     }
 
     void verify(const trace::Record& r, const trace::ClientReturn& response, const trace::Tables& tables) {
         const auto it = m_replays.find(response.connection);
         if (it == m_replays.end()) return;
-        for (const Named& named : it->second)
-            checkOne(r, response, named, tables.text(named.watch.path));
+        for (const RestoredWatch& restored : it->second)
+            checkOne(r, response, restored, tables.text(restored.watch.path));
         m_replays.erase(it);
     }
 
-    void checkOne(const trace::Record& r, const trace::ClientReturn& response, const Named& named,
+    void checkOne(const trace::Record& r, const trace::ClientReturn& response, const RestoredWatch& restored,
                   const std::string& path) {
         if (isSystem(path)) return;
         const CommittedTree::Node* node = m_tree->find(path, response.zxid);
-        const bool owed = isOwed(named.watch, node);
-        evaluated(owed);
-        if (!named.outcome) {
-            const bool mayHear =
+        const bool due = mustFire(restored.watch, node);
+        evaluated(due);
+        if (!restored.outcome) {
+            const bool mayRead =
                 !node ||
                 permits(node->znode.acl, tree::Perm::Read, m_identities.of(response.connection)).value_or(false);
-            if (mayHear) violated(r, say<Phrase::WatchForgotten>(response.session, named.watch.zxid, path));
-        } else if (*named.outcome == Outcome::Set && owed) {
-            violated(r, say<Phrase::ChangeNotTold>(response.session, named.watch.zxid, path));
+            if (mayRead) violated(r, makeText<Phrase::WatchNotRestored>(response.session, restored.watch.zxid, path));
+        } else if (*restored.outcome == Outcome::Set && due) {
+            violated(r, makeText<Phrase::ChangeNotNotified>(response.session, restored.watch.zxid, path));
         }
     }
 
     /// True if the watch must fire at once. `node`: current state of the znode; null: it does not exist.
-    static bool isOwed(const trace::WatchRestored& watch, const CommittedTree::Node* node) {
+    static bool mustFire(const trace::WatchRestored& watch, const CommittedTree::Node* node) {
         switch (watch.kind) {
             case tree::WatchKind::DataWatch:
                 return !node || node->znode.mzxid > watch.zxid;
@@ -99,7 +99,7 @@ private:
     }
 
     ConnectionIdentities m_identities;
-    std::map<ConnectionId, std::vector<Named>> m_replays;
+    std::map<ConnectionId, std::vector<RestoredWatch>> m_replays;
     ReadOnlyServers m_readOnly;
 };
 

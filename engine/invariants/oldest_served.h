@@ -6,15 +6,15 @@
 #include <map>
 #include <optional>
 
-#include "engine/trace/record/kinds.h"
+#include "engine/trace/record/event_type_set.h"
 
 namespace qs::check {
 
 class OldestServed {
 public:
-    static trace::Kinds kinds() {
-        return trace::Kinds::of<trace::Applied, trace::TreeReset, trace::ServingStarted, trace::ServingStopped,
-                                trace::NodeKilled>();
+    static trace::EventTypeSet kinds() {
+        return trace::EventTypeSet::of<trace::Applied, trace::TreeReset, trace::ServingStarted, trace::ServingStopped,
+                                       trace::NodeKilled>();
     }
     void observe(const trace::Record& r) {
         if (const auto* applied = trace::as<trace::Applied>(r)) {

@@ -10,16 +10,16 @@ namespace {
 class AcceptorChecker : public Checker {
 protected:
     AcceptorChecker(std::string_view id, std::string_view name, std::string_view description, const PaxosRules& rules)
-        : Checker(id, name, description, PaxosVotes::kinds() | trace::Kinds::of<trace::MessageSent>()),
+        : Checker(id, name, description, PaxosVotes::kinds() | trace::EventTypeSet::of<trace::MessageSent>()),
           m_rules(rules) {}
 
     PaxosRules m_rules;
     PaxosVotes m_votes;
 };
 
-class PromisesRise : public AcceptorChecker {
+class MonotonicPromises : public AcceptorChecker {
 public:
-    explicit PromisesRise(const PaxosRules& rules)
+    explicit MonotonicPromises(const PaxosRules& rules)
         : AcceptorChecker("P-03", "Monotonic promises",
                           "An acceptor's promised ballot never decreases, even across restarts. It sends a promise "
                           "only after persisting it.",
@@ -29,20 +29,20 @@ public:
         const Ballot before = m_votes.of(r.node).promised;
         const auto* promised = trace::as<trace::BallotPromised>(r);
         const auto* sent = trace::as<trace::MessageSent>(r);
-        const bool tells = sent && sent->kind == trace::MessageKind::Promise;
-        const Ballot holds = std::max(before, m_votes.of(r.node).lastAccepted());  // an acceptance is a promise, too
-        if (promised || tells) evaluated(static_cast<bool>(before));
+        const bool sendsPromise = sent && sent->kind == trace::MessageKind::Promise;
+        const Ballot durable = std::max(before, m_votes.of(r.node).lastAccepted());  // an acceptance is a promise, too
+        if (promised || sendsPromise) evaluated(static_cast<bool>(before));
         if (promised && promised->ballot < before)
-            violated(r, say<Phrase::PromisesLower>(m_rules.nameOf(r.node), promised->ballot, before));
-        if (tells && sent->ballot()->ballot > holds)
-            violated(r, say<Phrase::TellsUnwritten>(m_rules.nameOf(r.node), sent->ballot()->ballot));
+            violated(r, makeText<Phrase::PromisedLowerBallot>(m_rules.nameOf(r.node), promised->ballot, before));
+        if (sendsPromise && sent->ballot()->ballot > durable)
+            violated(r, makeText<Phrase::BallotNotPersisted>(m_rules.nameOf(r.node), sent->ballot()->ballot));
         m_votes.observe(r);
     }
 };
 
-class AcceptsNothingLower : public AcceptorChecker {
+class PromisesHonored : public AcceptorChecker {
 public:
-    explicit AcceptsNothingLower(const PaxosRules& rules)
+    explicit PromisesHonored(const PaxosRules& rules)
         : AcceptorChecker("P-04", "Promises are honored",
                           "An acceptor never accepts a ballot lower than one it has promised or accepted. It reports "
                           "an acceptance only after persisting it.",
@@ -54,17 +54,17 @@ public:
         if (const auto* accepted = trace::as<trace::ValueAccepted>(r)) {
             evaluated(static_cast<bool>(minBallot));
             if (accepted->ballot < minBallot)
-                violated(r, say<Phrase::AcceptsLower>(m_rules.nameOf(r.node), accepted->ballot, minBallot));
+                violated(r, makeText<Phrase::AcceptedLowerBallot>(m_rules.nameOf(r.node), accepted->ballot, minBallot));
         } else if (const auto* promised = trace::as<trace::BallotPromised>(r)) {
             evaluated(static_cast<bool>(before.lastAccepted()));
             if (promised->ballot < before.lastAccepted())
-                violated(r,
-                         say<Phrase::PromisesLower>(m_rules.nameOf(r.node), promised->ballot, before.lastAccepted()));
+                violated(r, makeText<Phrase::PromisedLowerBallot>(m_rules.nameOf(r.node), promised->ballot,
+                                                                  before.lastAccepted()));
         } else if (const auto* sent = trace::as<trace::MessageSent>(r); sent && sent->kind == MessageKind::Accepted) {
             const Ballot ballot = sent->ballot()->ballot;
             evaluated(static_cast<bool>(ballot));
             if (ballot > before.lastAccepted())
-                violated(r, say<Phrase::TellsUnwritten>(m_rules.nameOf(r.node), ballot));
+                violated(r, makeText<Phrase::BallotNotPersisted>(m_rules.nameOf(r.node), ballot));
         }
         m_votes.observe(r);
     }
@@ -72,9 +72,9 @@ public:
 
 /// A promise may be under way while its acceptor accepts in the same ballot or in a higher one, so only proposals below
 /// the ballot count.
-class PromisesTellAll : public AcceptorChecker {
+class AccuratePromises : public AcceptorChecker {
 public:
-    explicit PromisesTellAll(const PaxosRules& rules)
+    explicit AccuratePromises(const PaxosRules& rules)
         : AcceptorChecker("P-07", "Accurate promises",
                           "A promise reports the highest-numbered proposal that the acceptor has accepted below that "
                           "ballot, and never one it has not accepted.",
@@ -90,20 +90,21 @@ public:
         evaluated(report || promise.other);
         if (promise.other && !acceptor.hasAccepted(promise.other, promise.value)) {
             const std::string& value = tables.text(promise.value);
-            violated(r, say<Phrase::ReportsInvented>(m_rules.nameOf(r.node), value, promise.other));
+            violated(r, makeText<Phrase::PromiseReportsUnaccepted>(m_rules.nameOf(r.node), value, promise.other));
         } else if (report && !promise.other) {
             const std::string& value = tables.text(report->second);
-            violated(r, say<Phrase::ReportsNothing>(m_rules.nameOf(r.node), value, report->first));
+            violated(r, makeText<Phrase::PromiseOmitsAccepted>(m_rules.nameOf(r.node), value, report->first));
         } else if (report && report->first != promise.other) {
-            violated(r, say<Phrase::ReportsLess>(m_rules.nameOf(r.node), promise.other, report->first));
+            violated(r,
+                     makeText<Phrase::PromiseReportsOlderBallot>(m_rules.nameOf(r.node), promise.other, report->first));
         }
     }
 };
 
 /// Promises from before the start that found the damage may still be repeated; those of higher ballots are new.
-class LostVotesAreTold : public AcceptorChecker {
+class LostStateReported : public AcceptorChecker {
 public:
-    explicit LostVotesAreTold(const PaxosRules& rules)
+    explicit LostStateReported(const PaxosRules& rules)
         : AcceptorChecker("P-12", "Lost state is reported",
                           "An acceptor that cannot read its accepted proposal reports this, rather than claiming to "
                           "have accepted nothing.",
@@ -118,23 +119,23 @@ public:
         const bool cannotKnow = acceptor.isFaulty && ballot > acceptor.promisedBefore;
         evaluated(cannotKnow);
         if (cannotKnow && !sent->ballot()->isFaulty)
-            violated(r, say<Phrase::HidesLostVote>(m_rules.nameOf(r.node), ballot));
+            violated(r, makeText<Phrase::PromisedWithCorruptVote>(m_rules.nameOf(r.node), ballot));
     }
 };
 
 }  // namespace
 
-std::unique_ptr<Checker> promisesRise(const PaxosRules& rules) {
-    return makeChecker<PromisesRise>(rules);
+std::unique_ptr<Checker> monotonicPromises(const PaxosRules& rules) {
+    return makeChecker<MonotonicPromises>(rules);
 }
-std::unique_ptr<Checker> acceptsNothingLower(const PaxosRules& rules) {
-    return makeChecker<AcceptsNothingLower>(rules);
+std::unique_ptr<Checker> promisesHonored(const PaxosRules& rules) {
+    return makeChecker<PromisesHonored>(rules);
 }
-std::unique_ptr<Checker> promisesTellAll(const PaxosRules& rules) {
-    return makeChecker<PromisesTellAll>(rules);
+std::unique_ptr<Checker> accuratePromises(const PaxosRules& rules) {
+    return makeChecker<AccuratePromises>(rules);
 }
-std::unique_ptr<Checker> lostVotesAreTold(const PaxosRules& rules) {
-    return makeChecker<LostVotesAreTold>(rules);
+std::unique_ptr<Checker> lostStateReported(const PaxosRules& rules) {
+    return makeChecker<LostStateReported>(rules);
 }
 
 }  // namespace qs::check

@@ -15,7 +15,7 @@ public:
     explicit ChosenValues(const PaxosRules& rules) : m_rules(rules) {}
 
     /// Returns true if the proposal is chosen by this acceptance.
-    bool completes(NodeId acceptor, const trace::ValueAccepted& accepted) {
+    bool recordAcceptance(NodeId acceptor, const trace::ValueAccepted& accepted) {
         NodeSet& acceptors = m_acceptors[accepted.ballot];
         const bool before = m_rules.isQuorum(acceptors);
         acceptors.insert(acceptor);
@@ -31,21 +31,21 @@ private:
     std::set<Value> m_values;
 };
 
-class OneValue : public Checker {
+class SingleChosenValue : public Checker {
 public:
-    explicit OneValue(const PaxosRules& rules)
+    explicit SingleChosenValue(const PaxosRules& rules)
         : Checker("P-01", "Single value", "At most one value is ever chosen.",
-                  trace::Kinds::of<trace::ValueAccepted>()),
+                  trace::EventTypeSet::of<trace::ValueAccepted>()),
           m_chosen(rules) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         const auto* accepted = trace::as<trace::ValueAccepted>(r);
-        if (!accepted || !m_chosen.completes(r.node, *accepted)) return;
+        if (!accepted || !m_chosen.recordAcceptance(r.node, *accepted)) return;
         evaluated(true);
         if (!m_first) m_first = accepted->value;
         if (*m_first == accepted->value) return;
-        violated(r,
-                 say<Phrase::TwoValuesChosen>(tables.text(accepted->value), accepted->ballot, tables.text(*m_first)));
+        violated(r, makeText<Phrase::TwoValuesChosen>(tables.text(accepted->value), accepted->ballot,
+                                                      tables.text(*m_first)));
     }
 
 private:
@@ -53,20 +53,20 @@ private:
     std::optional<Value> m_first;
 };
 
-class ChosenWasProposed : public Checker {
+class Validity : public Checker {
 public:
-    explicit ChosenWasProposed(const PaxosRules& rules)
+    explicit Validity(const PaxosRules& rules)
         : Checker("P-02", "Validity", "Only a value that a client has submitted to a proposer can be chosen.",
-                  trace::Kinds::of<trace::ValueOffered, trace::ValueAccepted>()),
+                  trace::EventTypeSet::of<trace::ValueSubmitted, trace::ValueAccepted>()),
           m_chosen(rules) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
-        if (const auto* offered = trace::as<trace::ValueOffered>(r)) m_offered.insert(offered->value);
+        if (const auto* offered = trace::as<trace::ValueSubmitted>(r)) m_offered.insert(offered->value);
         const auto* accepted = trace::as<trace::ValueAccepted>(r);
-        if (!accepted || !m_chosen.completes(r.node, *accepted)) return;
+        if (!accepted || !m_chosen.recordAcceptance(r.node, *accepted)) return;
         evaluated(true);
         if (!m_offered.contains(accepted->value))
-            violated(r, say<Phrase::ChosenUnproposed>(tables.text(accepted->value)));
+            violated(r, makeText<Phrase::ChosenUnproposed>(tables.text(accepted->value)));
     }
 
 private:
@@ -75,27 +75,27 @@ private:
 };
 
 /// A node may forget what it has learned, and learn it again.
-class LearnsTheChosen : public Checker {
+class LearnerSafety : public Checker {
 public:
-    explicit LearnsTheChosen(const PaxosRules& rules)
+    explicit LearnerSafety(const PaxosRules& rules)
         : Checker("P-08", "Learner safety",
                   "A node learns a value only after it has been chosen, and never learns a different one, even after a "
                   "restart.",
-                  trace::Kinds::of<trace::ValueAccepted, trace::ValueLearned>()),
+                  trace::EventTypeSet::of<trace::ValueAccepted, trace::ValueLearned>()),
           m_rules(rules),
           m_chosen(rules) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
-        if (const auto* accepted = trace::as<trace::ValueAccepted>(r)) m_chosen.completes(r.node, *accepted);
+        if (const auto* accepted = trace::as<trace::ValueAccepted>(r)) m_chosen.recordAcceptance(r.node, *accepted);
         const auto* learned = trace::as<trace::ValueLearned>(r);
         if (!learned) return;
         evaluated(true);
         const std::string& value = tables.text(learned->value);
         const auto [first, isNew] = m_learned.try_emplace(r.node, learned->value);
         if (!m_chosen.values().contains(learned->value)) {
-            violated(r, say<Phrase::LearnsUnchosen>(m_rules.nameOf(r.node), value));
+            violated(r, makeText<Phrase::LearnedUnchosenValue>(m_rules.nameOf(r.node), value));
         } else if (first->second != learned->value) {
-            violated(r, say<Phrase::LearnsAnother>(m_rules.nameOf(r.node), value, tables.text(first->second)));
+            violated(r, makeText<Phrase::LearnedTwoValues>(m_rules.nameOf(r.node), value, tables.text(first->second)));
         }
     }
 
@@ -107,14 +107,14 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> oneValue(const PaxosRules& rules) {
-    return makeChecker<OneValue>(rules);
+std::unique_ptr<Checker> singleChosenValue(const PaxosRules& rules) {
+    return makeChecker<SingleChosenValue>(rules);
 }
-std::unique_ptr<Checker> chosenWasProposed(const PaxosRules& rules) {
-    return makeChecker<ChosenWasProposed>(rules);
+std::unique_ptr<Checker> validity(const PaxosRules& rules) {
+    return makeChecker<Validity>(rules);
 }
-std::unique_ptr<Checker> learnsTheChosen(const PaxosRules& rules) {
-    return makeChecker<LearnsTheChosen>(rules);
+std::unique_ptr<Checker> learnerSafety(const PaxosRules& rules) {
+    return makeChecker<LearnerSafety>(rules);
 }
 
 }  // namespace qs::check

@@ -10,11 +10,11 @@ namespace qs::check {
 
 namespace {
 
-class OneValueABallot : public Checker {
+class OneValuePerBallot : public Checker {
 public:
-    OneValueABallot()
+    OneValuePerBallot()
         : Checker("P-05", "One value per ballot", "All proposals with the same ballot have the same value.",
-                  trace::Kinds::of<trace::ValueProposed, trace::ValueAccepted>()) {}
+                  trace::EventTypeSet::of<trace::ValueProposed, trace::ValueAccepted>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* proposed = trace::as<trace::ValueProposed>(r))
@@ -28,7 +28,7 @@ private:
         const auto [first, isNew] = m_values.try_emplace(ballot, value);
         evaluated(!isNew);
         if (first->second != value)
-            violated(r, say<Phrase::BallotOfTwoValues>(ballot, tables.text(first->second), tables.text(value)));
+            violated(r, makeText<Phrase::BallotHasTwoValues>(ballot, tables.text(first->second), tables.text(value)));
     }
 
     std::map<Ballot, trace::TextRef> m_values;
@@ -37,11 +37,11 @@ private:
 /// A real majority counts, also where the variant `half` is on.
 class ProposalsAreSafe : public Checker {
 public:
-    explicit ProposalsAreSafe(const trace::Setting& setting)
+    explicit ProposalsAreSafe(const trace::EnsembleSettings& setting)
         : Checker("P-06", "Proposals are safe",
                   "A proposer must propose the value of the highest-numbered proposal in a quorum of promises, or any "
                   "value if they report none.",
-                  PaxosVotes::kinds() | trace::Kinds::of<trace::ValueProposed>()),
+                  PaxosVotes::kinds() | trace::EventTypeSet::of<trace::ValueProposed>()),
           m_rules(setting.paxos),
           m_membership(setting.membership) {}
 
@@ -50,13 +50,13 @@ public:
         const auto* proposed = trace::as<trace::ValueProposed>(r);
         if (!proposed) return;
         evaluated(static_cast<bool>(proposed->reporter));
-        if (!isSafe(*proposed)) violated(r, reproach(r.node, *proposed, tables));
+        if (!isSafe(*proposed)) violated(r, describeViolation(r.node, *proposed, tables));
     }
 
 private:
     /// Names the acceptor whose vote the proposer had to follow. Without a quorum of promises it may not propose at
     /// all.
-    Text reproach(NodeId proposer, const trace::ValueProposed& proposed, const trace::Tables& tables) const {
+    Text describeViolation(NodeId proposer, const trace::ValueProposed& proposed, const trace::Tables& tables) const {
         const std::string name = m_rules.nameOf(proposer);
         const std::string& value = tables.text(proposed.value);
         std::pair<Ballot, trace::TextRef> highest;
@@ -67,9 +67,9 @@ private:
                 report && report->first > highest.first)
                 std::tie(highest, voter) = std::pair(*report, each);
         if (!highest.first || !m_membership.isQuorum(promised))
-            return say<Phrase::ProposesUnsafe>(name, value, proposed.ballot);
-        return say<Phrase::ProposesAgainstVote>(name, value, proposed.ballot, m_rules.nameOf(voter),
-                                                tables.text(highest.second));
+            return makeText<Phrase::UnsafeProposal>(name, value, proposed.ballot);
+        return makeText<Phrase::ProposalIgnoresAccepted>(name, value, proposed.ballot, m_rules.nameOf(voter),
+                                                         tables.text(highest.second));
     }
     /// Whether some quorum has promised the ballot, and the highest proposal that it reports has this value.
     bool isSafe(const trace::ValueProposed& proposed) const {
@@ -98,9 +98,9 @@ private:
 
 /// Waits for a proposer that has a value and does not know yet what is chosen, while no other proposer does the same
 /// and no fault disturbs it and a quorum. Two proposers may obstruct each other for ever.
-class AloneItDecides : public Checker {
+class SoleProposerProgress : public Checker {
 public:
-    explicit AloneItDecides(const trace::Setting& setting)
+    explicit SoleProposerProgress(const trace::EnsembleSettings& setting)
         : Checker(
               "P-13", "Termination",
               "A sole proposer that can reach a quorum and is free of faults learns the chosen value in bounded time."),
@@ -113,62 +113,62 @@ public:
     }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
-        if (m_waiting.size() == 1 && !m_judged && r.at > m_since + m_timeout) verify(r);
+        if (m_waiting.size() == 1 && !m_checked && r.at > m_since + m_timeout) verify(r);
         const bool disturbed = m_faults.observe(r, tables);
         const NodeSet before = m_waiting;
-        fold(r);
-        const bool another = trace::as<trace::BallotBegun>(r) && !m_waiting.contains(r.node);
+        update(r);
+        const bool another = trace::as<trace::BallotStarted>(r) && !m_waiting.contains(r.node);
         if (disturbed || another || before != m_waiting) {
             m_since = std::max(r.at, m_faults.quietSince());
-            m_judged = false;
+            m_checked = false;
         }
     }
 
 private:
-    void fold(const trace::Record& r) {
-        if (trace::as<trace::ValueOffered>(r) && !m_knows.contains(r.node)) m_waiting.insert(r.node);
+    void update(const trace::Record& r) {
+        if (trace::as<trace::ValueSubmitted>(r) && !m_learned.contains(r.node)) m_waiting.insert(r.node);
         if (const auto* read = trace::as<trace::VotesRead>(r); read && read->isFaulty) m_faulty.insert(r.node);
         if (trace::as<trace::ValueAccepted>(r)) m_faulty.erase(r.node);
         if (trace::as<trace::ValueLearned>(r)) {
             if (m_waiting.contains(r.node)) evaluated(m_waiting.size() == 1);
             m_waiting.erase(r.node);
-            m_knows.insert(r.node);
+            m_learned.insert(r.node);
         }
         if (trace::as<trace::NodeKilled>(r)) {
             m_waiting.erase(r.node);
-            m_knows.erase(r.node);
+            m_learned.erase(r.node);
         }
     }
 
     void verify(const trace::Record& r) {
-        m_judged = true;
+        m_checked = true;
         const NodeId proposer = m_waiting.nodes().front();
         const NodeSet core = m_faults.nodes();
         if (!core.contains(proposer) || !m_membership.isQuorum(core.without(m_faulty))) return;
-        violated(r, say<Phrase::UndecidedTooLong>(m_rules.nameOf(proposer), toString(r.at - m_since)));
+        violated(r, makeText<Phrase::UndecidedTooLong>(m_rules.nameOf(proposer), toString(r.at - m_since)));
     }
 
     PaxosRules m_rules;
     HealthyCore m_faults;
     Membership m_membership;
     VirtualTime m_timeout;
-    NodeSet m_waiting;      ///< proposers that have a value and do not know what is chosen
-    NodeSet m_knows;        ///< nodes that know what is chosen
-    NodeSet m_faulty;       ///< acceptors that cannot read what they have accepted
-    VirtualTime m_since;    ///< time of the last disturbance, change of m_waiting, or ballot of another proposer
-    bool m_judged = false;  ///< since then
+    NodeSet m_waiting;       ///< proposers that have a value and do not know what is chosen
+    NodeSet m_learned;       ///< nodes that know what is chosen
+    NodeSet m_faulty;        ///< acceptors that cannot read what they have accepted
+    VirtualTime m_since;     ///< time of the last disturbance, change of m_waiting, or ballot of another proposer
+    bool m_checked = false;  ///< since then
 };
 
 }  // namespace
 
-std::unique_ptr<Checker> oneValueABallot() {
-    return makeChecker<OneValueABallot>();
+std::unique_ptr<Checker> oneValuePerBallot() {
+    return makeChecker<OneValuePerBallot>();
 }
-std::unique_ptr<Checker> proposalsAreSafe(const trace::Setting& setting) {
+std::unique_ptr<Checker> proposalsAreSafe(const trace::EnsembleSettings& setting) {
     return makeChecker<ProposalsAreSafe>(setting);
 }
-std::unique_ptr<Checker> aloneItDecides(const trace::Setting& setting) {
-    return makeChecker<AloneItDecides>(setting);
+std::unique_ptr<Checker> soleProposerProgress(const trace::EnsembleSettings& setting) {
+    return makeChecker<SoleProposerProgress>(setting);
 }
 
 }  // namespace qs::check

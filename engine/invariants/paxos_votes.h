@@ -5,7 +5,7 @@
 #include <map>
 #include <optional>
 
-#include "engine/trace/record/kinds.h"
+#include "engine/trace/record/event_type_set.h"
 #include "engine/trace/record/tables.h"
 
 namespace qs::check {
@@ -44,8 +44,8 @@ public:
             a.promisedBefore = a.promised;
         }
     }
-    static trace::Kinds kinds() {
-        return trace::Kinds::of<trace::BallotPromised, trace::ValueAccepted, trace::VotesRead>();
+    static trace::EventTypeSet kinds() {
+        return trace::EventTypeSet::of<trace::BallotPromised, trace::ValueAccepted, trace::VotesRead>();
     }
 
     const Acceptor& of(NodeId node) const {

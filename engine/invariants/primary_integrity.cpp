@@ -16,8 +16,8 @@ public:
         : Checker("Z-07", "Primary integrity",
                   "Before a leader first broadcasts, it has every transaction from earlier epochs that any node ever "
                   "delivers.",
-                  trace::Kinds::of<trace::Proposed, trace::Applied, trace::ServingStarted, trace::ServingStopped,
-                                   trace::NodeKilled>()) {}
+                  trace::EventTypeSet::of<trace::Proposed, trace::Applied, trace::ServingStarted, trace::ServingStopped,
+                                          trace::NodeKilled>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* proposed = trace::as<trace::Proposed>(r)) {
@@ -53,8 +53,8 @@ private:
             if (tables.zxid(ref).epoch() >= epoch) continue;
             any = true;
             if (primary.has(ref)) continue;
-            violated(r,
-                     say<Phrase::LeaderLacksDelivered>(primary.leader, epoch, tables.zxid(ref), txnName(ref, tables)));
+            violated(r, makeText<Phrase::LeaderMissingDeliveredTxn>(primary.leader, epoch, tables.zxid(ref),
+                                                                    txnName(ref, tables)));
             break;
         }
         evaluated(any);
@@ -68,8 +68,8 @@ private:
         evaluated(later != m_primaries.end());
         for (auto it = later; it != m_primaries.end(); ++it) {
             if (it->second.has(ref)) continue;
-            violated(r, say<Phrase::LeaderLackedDelivered>(it->second.leader, it->first, tables.zxid(ref),
-                                                           txnName(ref, tables)));
+            violated(r, makeText<Phrase::DeliveredTxnMissingFromLeader>(it->second.leader, it->first, tables.zxid(ref),
+                                                                        txnName(ref, tables)));
             return;
         }
     }

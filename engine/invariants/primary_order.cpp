@@ -23,7 +23,7 @@ public:
         : Checker(
               "Z-05", "Local primary order",
               "If a node delivers a proposal, it has already delivered every earlier proposal from the same leader.",
-              trace::Kinds::of<trace::TreeReset, trace::Applied>()),
+              trace::EventTypeSet::of<trace::TreeReset, trace::Applied>()),
           m_start(start) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
@@ -33,7 +33,7 @@ public:
             std::uint32_t& last = m_nodes[r.node].try_emplace(applied->zxid.epoch(), m_start).first->second;
             evaluated(applied->zxid.counter() > m_start + 1);
             if (applied->zxid.counter() != last + 1) {
-                violated(r, say<Phrase::AppliesWithHole>(r.node, applied->zxid, last));
+                violated(r, makeText<Phrase::ApplyGap>(r.node, applied->zxid, last));
             }
             last = applied->zxid.counter();
         }
@@ -48,7 +48,7 @@ class GlobalPrimaryOrder : public Checker {
 public:
     GlobalPrimaryOrder()
         : Checker("Z-06", "Global primary order", "A node delivers transactions in nondecreasing epoch order.",
-                  trace::Kinds::of<trace::TreeReset, trace::Applied>()) {}
+                  trace::EventTypeSet::of<trace::TreeReset, trace::Applied>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* reset = trace::as<trace::TreeReset>(r)) {
@@ -57,7 +57,7 @@ public:
             Epoch& epoch = m_epochs[r.node];
             evaluated(epoch > Epoch{} && applied->zxid.epoch() != epoch);
             if (applied->zxid.epoch() < epoch) {
-                violated(r, say<Phrase::AppliesEarlierEpoch>(r.node, applied->zxid, epoch));
+                violated(r, makeText<Phrase::AppliesEarlierEpoch>(r.node, applied->zxid, epoch));
             }
             epoch = applied->zxid.epoch();
         }

@@ -11,7 +11,7 @@ public:
     explicit CommitIsQuorumDurable(const Membership& membership)
         : LogChecker("Z-11", "Quorum durability",
                      "A transaction is committed only after a quorum of voters has written it to disk.",
-                     trace::Kinds::of<trace::Committed, trace::EpochEstablished>()),
+                     trace::EventTypeSet::of<trace::Committed, trace::EpochEstablished>()),
           m_membership(membership) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
@@ -40,11 +40,11 @@ private:
         const int voters = m_membership.voters.size();
         const bool commits = trace::as<trace::Committed>(r) != nullptr;
         if (where.empty()) {
-            violated(r, commits ? say<Phrase::CommitsOnNoDisk>(r.node, zxid, what, voters)
-                                : say<Phrase::EpochOnNoDisk>(r.node, zxid, what, voters));
+            violated(r, commits ? makeText<Phrase::CommitNotDurable>(r.node, zxid, what, voters)
+                                : makeText<Phrase::EpochHistoryNotDurable>(r.node, zxid, what, voters));
         } else {
-            violated(r, commits ? say<Phrase::CommitsOnFewDisks>(r.node, zxid, what, voters, where)
-                                : say<Phrase::EpochOnFewDisks>(r.node, zxid, what, voters, where));
+            violated(r, commits ? makeText<Phrase::CommitNotOnQuorum>(r.node, zxid, what, voters, where)
+                                : makeText<Phrase::EpochHistoryNotOnQuorum>(r.node, zxid, what, voters, where));
         }
     }
 

@@ -11,8 +11,8 @@ class RangeSet {
 public:
     bool empty() const { return m_ranges.empty(); }
     bool contains(Number number) const {
-        const auto behind = m_ranges.upper_bound(number);
-        return behind != m_ranges.begin() && number < std::prev(behind)->second;
+        const auto after = m_ranges.upper_bound(number);
+        return after != m_ranges.begin() && number < std::prev(after)->second;
     }
     /// Requires: there is a number behind this one.
     void insert(Number number) {

@@ -2,14 +2,14 @@
 // this class ignore these answers. Source: ZooKeeper 3.8 programmer's guide, read-only mode.
 #pragma once
 
-#include "engine/trace/record/kinds.h"
+#include "engine/trace/record/event_type_set.h"
 
 namespace qs::check {
 
 class ReadOnlyServers {
 public:
-    static trace::Kinds kinds() { return trace::Kinds::of<trace::ReadOnlyChanged, trace::NodeKilled>(); }
-    void fold(const trace::Record& record) {
+    static trace::EventTypeSet kinds() { return trace::EventTypeSet::of<trace::ReadOnlyChanged, trace::NodeKilled>(); }
+    void update(const trace::Record& record) {
         const auto* changed = trace::as<trace::ReadOnlyChanged>(record);
         if (changed && changed->on) m_nodes.insert(record.node);
         if (trace::as<trace::NodeKilled>(record) || (changed && !changed->on)) m_nodes.erase(record.node);

@@ -23,7 +23,7 @@ struct State {
 
 /// The state after `op`; nullopt if a register in the state `before` cannot give the result of `op`. An operation with
 /// an Unknown result is tried only where it changes the state.
-std::optional<State> after(const State& before, const RegisterOp& op) {
+std::optional<State> applyOp(const State& before, const RegisterOp& op) {
     const bool versionFits = op.version == -1 || op.version == before.version;
     Result result = Result::Ok;
     State out = before;
@@ -67,14 +67,14 @@ public:
             std::size_t op;
             auto operator<=>(const Event&) const = default;
         };
-        std::vector<Event> moments;
+        std::vector<Event> events;
         for (std::size_t i = 0; i < ops.size(); ++i) {
-            moments.push_back({ops[i].invoked, false, i});
-            if (ops[i].result != Result::Unknown) moments.push_back({ops[i].returned, true, i});
+            events.push_back({ops[i].invoked, false, i});
+            if (ops[i].result != Result::Unknown) events.push_back({ops[i].returned, true, i});
         }
-        std::sort(moments.begin(), moments.end());
+        std::sort(events.begin(), events.end());
         std::size_t open = 0;
-        for (const Event& m : moments) {
+        for (const Event& m : events) {
             (m.isReturn ? m_returns : m_calls)[m.op] = m_entries.size();
             m_entries.push_back({m.op, !m.isReturn});
             open = m.isReturn ? open - 1 : open + 1;
@@ -135,10 +135,10 @@ public:
             if (m_steps-- == 0) return Linearizability::Undecided;
             QS_CHECK(!m_timeline.atEnd(entry));  // the list still has the return of an operation counted in m_left
             if (!m_timeline[entry].isCall) {
-                if (m_taken.empty()) return Linearizability::Broken;
-                entry = m_timeline.next(back());
+                if (m_taken.empty()) return Linearizability::Violated;
+                entry = m_timeline.next(backtrack());
             } else {
-                entry = forward(m_timeline[entry].op) ? m_timeline.next(Timeline::Head) : m_timeline.next(entry);
+                entry = tryLinearize(m_timeline[entry].op) ? m_timeline.next(Timeline::Head) : m_timeline.next(entry);
             }
         }
         return Linearizability::Holds;
@@ -152,8 +152,8 @@ private:
 
     /// Places `op` next in the order. Returns false if its result does not fit the state, or if the search has already
     /// reached the same state with the same operations placed.
-    bool forward(std::size_t op) {
-        auto next = after(m_state, m_ops[op]);
+    bool tryLinearize(std::size_t op) {
+        auto next = applyOp(m_state, m_ops[op]);
         if (!next) return false;
         m_done[op] = true;
         if (!m_tried.emplace(m_done, *next).second) {
@@ -166,7 +166,7 @@ private:
         return true;
     }
     /// Removes the last placed operation from the order; returns the list entry of its call.
-    std::size_t back() {
+    std::size_t backtrack() {
         const Taken last = std::move(m_taken.back());
         m_taken.pop_back();
         m_state = last.before;
@@ -197,10 +197,10 @@ Linearizability checkRegister(const std::vector<RegisterOp>& ops, const SearchBu
 RegisterHistory::Verdict RegisterHistory::verify(const SearchBudget& budget) const {
     Verdict out;
     for (const auto& [name, ops] : m_ops) {
-        ++out.judged;
+        ++out.checked;
         const Linearizability one = checkRegister(ops, budget);
         if (one == Linearizability::Undecided) ++out.undecided;
-        if (one == Linearizability::Broken && out.broken.empty()) out.broken = name;
+        if (one == Linearizability::Violated && out.firstViolated.empty()) out.firstViolated = name;
     }
     return out;
 }

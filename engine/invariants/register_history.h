@@ -29,7 +29,7 @@ struct RegisterOp {
     VirtualTime returned = VirtualTime::never();
 };
 
-enum class Linearizability : std::uint8_t { Holds, Broken, Undecided };
+enum class Linearizability : std::uint8_t { Holds, Violated, Undecided };
 
 struct SearchBudget {
     std::uint64_t steps = 200'000;  ///< maximum number of steps; a longer search gives Undecided
@@ -45,9 +45,9 @@ class RegisterHistory {
 public:
     void add(const std::string& name, RegisterOp op) { m_ops[name].push_back(std::move(op)); }
     struct Verdict {
-        std::uint64_t judged = 0;
+        std::uint64_t checked = 0;
         std::uint64_t undecided = 0;
-        std::string broken;  ///< name of the first register whose history is not linearizable; empty: none
+        std::string firstViolated;  ///< name of the first register whose history is not linearizable; empty: none
     };
     Verdict verify(const SearchBudget& budget = {}) const;
 

@@ -21,14 +21,14 @@ public:
                       "An acknowledged write is committed and persists in every later epoch. A rejected write never "
                       "takes effect.",
                       std::move(tree),
-                      ReadOnlyServers::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn>()) {}
+                      ReadOnlyServers::kinds() | trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
-        m_readOnly.fold(r);
-        forEachFresh(r, [&](const CommittedTree::Step& step) { committed(r, step, *tables.txn(step.txn)); });
+        m_readOnly.update(r);
+        forEachNewCommit(r, [&](const CommittedTree::Step& step) { onCommitted(r, step, *tables.txn(step.txn)); });
         if (const auto* call = trace::as<trace::ClientCall>(r)) {
-            if (opcode::writes(call->opcode) && !m_readOnly.contains(r.node)) called({call->session, call->xid});
+            if (opcode::writes(call->opcode) && !m_readOnly.contains(r.node)) onCall({call->session, call->xid});
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
             if (opcode::writes(response->opcode) && !m_readOnly.contains(r.node)) onResponse(r, *response);
         } else if (const auto* e = trace::as<trace::EpochEstablished>(r)) {
@@ -38,7 +38,7 @@ public:
             const bool later = m_lastAcked && e->epoch >= m_lastAckedZxid.epoch();
             evaluated(later);
             if (later && !isPrefix(m_lastAcked, e->txn, tables)) {
-                violated(r, say<Phrase::EpochMissingAckedWrite>(e->epoch, tables.zxid(m_lastAcked)));
+                violated(r, makeText<Phrase::EpochMissingAckedWrite>(e->epoch, tables.zxid(m_lastAcked)));
             }
         }
     }
@@ -48,19 +48,19 @@ private:
     struct Request {
         bool open = true;        ///< the request is not answered yet
         bool ambiguous = false;  ///< another request has the same cxid
-        bool refused = false;
+        bool rejected = false;
         trace::TxnRef txn;    ///< transaction committed for the request; 0: none
         bool effect = false;  ///< the transaction is neither an error nor a failed multi
     };
 
-    void called(const Key& key) {
+    void onCall(const Key& key) {
         Request fresh;
         const auto it = m_requests.find(key);
         fresh.ambiguous = it != m_requests.end() && (it->second.ambiguous || it->second.open);
         m_requests[key] = fresh;
     }
 
-    void committed(const trace::Record& r, const CommittedTree::Step& step, const tree::Txn& txn) {
+    void onCommitted(const trace::Record& r, const CommittedTree::Step& step, const tree::Txn& txn) {
         const auto it = m_requests.find({txn.session, txn.cxid});
         if (it == m_requests.end()) return;
         Request& request = it->second;
@@ -68,7 +68,7 @@ private:
         const bool nothing = std::holds_alternative<tree::ErrorTxn>(txn.body) || (multi && multi->failed());
         request.txn = step.txn;
         request.effect = !nothing;
-        if (request.refused && request.effect && !request.ambiguous) refusedYetDone(r, it->first, txn.zxid);
+        if (request.rejected && request.effect && !request.ambiguous) reportRejectedButApplied(r, it->first, txn.zxid);
     }
 
     void onResponse(const trace::Record& r, const trace::ClientReturn& response) {
@@ -80,10 +80,10 @@ private:
         if (request.ambiguous) return;
         evaluated(true);
         if (response.error != tree::ErrorCode::Ok) {
-            request.refused = true;
-            if (request.effect) refusedYetDone(r, key, response.zxid);
+            request.rejected = true;
+            if (request.effect) reportRejectedButApplied(r, key, response.zxid);
         } else if (!request.txn) {
-            violated(r, say<Phrase::AckedWriteNotCommitted>(key.second, key.first));
+            violated(r, makeText<Phrase::AckedWriteNotCommitted>(key.second, key.first));
         } else {
             if (response.zxid > m_lastAckedZxid) m_lastAcked = request.txn;
             m_lastAckedZxid = std::max(m_lastAckedZxid, response.zxid);
@@ -91,8 +91,8 @@ private:
         }
     }
 
-    void refusedYetDone(const trace::Record& r, const Key& key, Zxid zxid) {
-        violated(r, say<Phrase::RefusedYetDone>(key.second, key.first, zxid));
+    void reportRejectedButApplied(const trace::Record& r, const Key& key, Zxid zxid) {
+        violated(r, makeText<Phrase::RejectedWriteCommitted>(key.second, key.first, zxid));
     }
 
     std::map<Key, Request> m_requests;

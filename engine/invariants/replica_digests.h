@@ -10,18 +10,20 @@ namespace qs::check {
 
 class ReplicaDigests {
 public:
-    enum class Found : std::uint8_t {
-        Nothing,  ///< the record is not an Applied, or its transaction is not committed yet
+    enum class Comparison : std::uint8_t {
+        Skipped,  ///< the record is not an Applied, or its transaction is not committed yet
         Same,
-        Parts,  ///< the tree differs for the first time; until the tree is replaced, fold() returns Nothing
+        Diverged,  ///< the tree differs for the first time; until the tree is replaced, update() returns Nothing
     };
-    static trace::Kinds kinds() { return trace::Kinds::of<trace::TreeReset, trace::NodeStarted, trace::Applied>(); }
+    static trace::EventTypeSet kinds() {
+        return trace::EventTypeSet::of<trace::TreeReset, trace::NodeStarted, trace::Applied>();
+    }
     /// Judges one record. Sets `step` to the applied transaction, unless the result is Nothing.
-    Found fold(const trace::Record& record, const trace::Tables& tables, const CommittedTree& tree,
-               const CommittedTree::Step*& step);
+    Comparison update(const trace::Record& record, const trace::Tables& tables, const CommittedTree& tree,
+                      const CommittedTree::Step*& step);
 
 private:
-    std::map<NodeId, bool> m_parted;
+    std::map<NodeId, bool> m_diverged;
 };
 
 }  // namespace qs::check

@@ -18,11 +18,11 @@ public:
         : TreeChecker("S-07", "Sequence numbers increase",
                       "Sequence numbers under a parent strictly increase for the lifetime of that parent. After "
                       "2147483647 they wrap to negative values.",
-                      std::move(tree), trace::Kinds::of<trace::ClientCall>()) {}
+                      std::move(tree), trace::EventTypeSet::of<trace::ClientCall>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
-        forEachFresh(r, [&](const CommittedTree::Step& step) { verify(r, *tables.txn(step.txn)); });
+        forEachNewCommit(r, [&](const CommittedTree::Step& step) { verify(r, *tables.txn(step.txn)); });
         const auto* call = trace::as<trace::ClientCall>(r);
         if (!call || !opcode::creates(call->opcode)) return;
         const auto [it, isNew] = m_pending.try_emplace({call->session, call->xid}, tables.text(call->path));
@@ -47,15 +47,15 @@ private:
         const CommittedTree::Node* node = m_tree->find(parentPath, txn.zxid);
         if (!node) return;
         std::int32_t number = 0;
-        const bool shaped = parse(std::string_view(create->path).substr(prefix.size()), number);
+        const bool wellFormed = parse(std::string_view(create->path).substr(prefix.size()), number);
         const auto [it, isFirst] = m_parents.try_emplace(parentPath, Parent{node->znode.czxid, number});
         Parent& parent = it->second;
-        const bool sameLife = !isFirst && parent.czxid == node->znode.czxid;
-        evaluated(sameLife);
-        if (!shaped) {
-            violated(r, say<Phrase::SequenceNotWritten>(create->path));
-        } else if (sameLife && !isAfter(number, parent.last)) {
-            violated(r, say<Phrase::SequenceNotNext>(create->path, parent.last));
+        const bool sameParent = !isFirst && parent.czxid == node->znode.czxid;
+        evaluated(sameParent);
+        if (!wellFormed) {
+            violated(r, makeText<Phrase::SequenceSuffixMissing>(create->path));
+        } else if (sameParent && !isAfter(number, parent.last)) {
+            violated(r, makeText<Phrase::SequenceNotNext>(create->path, parent.last));
         }
         parent = {node->znode.czxid, number};
     }

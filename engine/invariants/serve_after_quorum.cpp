@@ -14,14 +14,14 @@ public:
     explicit ServeAfterQuorum(const Membership& membership)
         : LogChecker("Z-19", "Quorum before serving",
                      "No node serves in an epoch until a quorum of voters has acknowledged that epoch's leader.",
-                     trace::Kinds::of<trace::MessageSent, trace::ServingStarted>()),
+                     trace::EventTypeSet::of<trace::MessageSent, trace::ServingStarted>()),
           m_membership(membership) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (m_disks->observe(r, tables)) return;
         if (const auto* sent = trace::as<trace::MessageSent>(r)) {
-            const bool ofNewLeader = sent->kind == trace::MessageKind::Ack && sent->zxid().counter() == 0;
-            if (ofNewLeader) m_acks[sent->zxid().epoch()].insert(r.node);
+            const bool isNewLeaderAck = sent->kind == trace::MessageKind::Ack && sent->zxid().counter() == 0;
+            if (isNewLeaderAck) m_acks[sent->zxid().epoch()].insert(r.node);
         } else if (const auto* serving = trace::as<trace::ServingStarted>(r)) {
             onServing(r, serving->epoch);
         }
@@ -36,8 +36,8 @@ private:
         if (leader && m_disks->of(r.node).currentEpoch == epoch) acks.insert(r.node);
         m_served.insert(epoch);
         if (m_membership.isQuorum(acks)) return;
-        violated(r, say<Phrase::ServesWithoutAcks>(r.node, epoch, acks.intersect(m_membership.voters).size(),
-                                                   m_membership.voters.size()));
+        violated(r, makeText<Phrase::ServesWithoutAcks>(r.node, epoch, acks.intersect(m_membership.voters).size(),
+                                                        m_membership.voters.size()));
     }
 
     Membership m_membership;

@@ -28,9 +28,9 @@ private:
         const bool isClosed = m_closed.contains(txn.session.value);
         evaluated(!m_closed.empty());
         if (begins && (isClosed || !m_open.insert(txn.session).second)) {
-            violated(r, say<Phrase::SessionBeginsAgain>(txn.session, txn.zxid));
+            violated(r, makeText<Phrase::SessionCreatedTwice>(txn.session, txn.zxid));
         } else if (isClosed) {
-            violated(r, say<Phrase::CommittedAfterClose>(txn.session, txn.zxid, txnName(txn.body)));
+            violated(r, makeText<Phrase::CommittedAfterClose>(txn.session, txn.zxid, txnName(txn.body)));
         }
         if (!std::holds_alternative<tree::CloseSessionTxn>(txn.body)) return;
         m_closed.insert(txn.session.value);

@@ -11,7 +11,7 @@ class SingleLeaderPerEpoch : public Checker {
 public:
     SingleLeaderPerEpoch()
         : Checker("Z-01", "Single leader per epoch", "At most one leader is ever established for an epoch.",
-                  trace::Kinds::of<trace::EpochEstablished>()) {}
+                  trace::EventTypeSet::of<trace::EpochEstablished>()) {}
 
     void observe(const trace::Record& r, const trace::Tables&) override {
         const auto* e = trace::as<trace::EpochEstablished>(r);
@@ -19,7 +19,7 @@ public:
         const auto [it, isNew] = m_leaders.try_emplace(e->epoch, r.node, r.seq);
         evaluated(m_leaders.size() > 1 || !isNew);
         if (isNew) return;
-        violated(r, say<Phrase::SecondLeader>(e->epoch, r.node, it->second.first, it->second.second));
+        violated(r, makeText<Phrase::SecondLeader>(e->epoch, r.node, it->second.first, it->second.second));
     }
 
 private:

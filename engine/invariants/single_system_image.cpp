@@ -15,12 +15,12 @@ public:
     SingleSystemImage()
         : Checker("S-02", "Single system image",
                   "A client never sees an older state than it has already seen, even after moving to another server.",
-                  trace::Kinds::of<trace::SessionOpened, trace::ClientReturn, trace::ClientDisconnected,
-                                   trace::NodeKilled>()) {}
+                  trace::EventTypeSet::of<trace::SessionOpened, trace::ClientReturn, trace::ClientDisconnected,
+                                          trace::NodeKilled>()) {}
 
     void observe(const trace::Record& r, const trace::Tables&) override {
         if (const auto* opened = trace::as<trace::SessionOpened>(r)) {
-            m_seen[opened->session] = {r.node, opened->connection, opened->seen, opened->resumed};
+            m_seen[opened->session] = {r.node, opened->connection, opened->lastZxidSeen, opened->resumed};
             return;
         }
         if (trace::as<trace::NodeKilled>(r)) {
@@ -39,7 +39,7 @@ public:
         Seen& seen = it->second;
         evaluated(seen.moved && seen.zxid > Zxid{});
         if (e->zxid < seen.zxid) {
-            violated(r, say<Phrase::SeesOlderState>(e->session, e->zxid, seen.zxid));
+            violated(r, makeText<Phrase::SeesOlderState>(e->session, e->zxid, seen.zxid));
         }
         seen.zxid = std::max(seen.zxid, e->zxid);
         seen.moved = false;

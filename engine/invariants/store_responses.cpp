@@ -4,10 +4,10 @@
 #include <set>
 
 #include "engine/base/phrases.h"
+#include "engine/invariants/durable_versions.h"
 #include "engine/invariants/healthy_core.h"
 #include "engine/invariants/opcodes.h"
 #include "engine/invariants/properties.h"
-#include "engine/invariants/store_ghost.h"
 #include "engine/zookeeper/tree/content_hash.h"
 
 namespace qs::check {
@@ -21,13 +21,13 @@ bool changesZnode(std::int32_t code) {
 class DurableWrites : public Checker {
 public:
     DurableWrites()
-        : Checker(
-              "A-05", "Durable writes",
-              "An acknowledged write is on its server's disk, and stays there until a later write replaces it.",
-              StoreGhost::kinds() | trace::Kinds::of<trace::ClientReturn, trace::VersionsRead, trace::NodeKilled>()) {}
+        : Checker("A-05", "Durable writes",
+                  "An acknowledged write is on its server's disk, and stays there until a later write replaces it.",
+                  DurableVersions::kinds() |
+                      trace::EventTypeSet::of<trace::ClientReturn, trace::VersionsRead, trace::NodeKilled>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
-        m_ghost.observe(r, tables);
+        m_versions.observe(r, tables);
         if (const auto* kept = trace::as<trace::VersionStored>(r)) {
             const tree::Txn& txn = *tables.txn(kept->txn);
             if (txn.zxid.epoch().value == r.node.value) m_written.insert({r.node, txn.session, txn.cxid});
@@ -35,7 +35,8 @@ public:
             if (response->error == tree::ErrorCode::Ok && changesZnode(response->opcode)) verify(r, *response);
         } else if (const auto* read = trace::as<trace::VersionsRead>(r)) {
             evaluated(read->count > 0);
-            if (read->digest != m_ghost.of(r.node).digest) violated(r, say<Phrase::RestartLosesVersions>(r.node));
+            if (read->digest != m_versions.of(r.node).digest)
+                violated(r, makeText<Phrase::RestartLosesVersions>(r.node));
         } else if (trace::as<trace::NodeKilled>(r)) {
             std::erase_if(m_written, [&](const Request& request) { return std::get<NodeId>(request) == r.node; });
         }
@@ -48,25 +49,26 @@ private:
     void verify(const trace::Record& r, const trace::ClientReturn& response) {
         evaluated(true);
         if (m_written.erase({r.node, response.session, response.xid}) > 0) return;
-        violated(r, say<Phrase::AckedUnpersistedWrite>(r.node, trace::opcodeName(response.opcode), response.session));
+        violated(r,
+                 makeText<Phrase::AckedUnpersistedWrite>(r.node, trace::opcodeName(response.opcode), response.session));
     }
 
-    StoreGhost m_ghost;
+    DurableVersions m_versions;
     std::set<Request> m_written;  ///< writes on the disk of their server, and not answered yet
 };
 
 /// Znodes with others below them are left out: they may exist without a version of their own.
-class ReadsTheNewest : public Checker {
+class LatestLocalRead : public Checker {
 public:
-    ReadsTheNewest()
+    LatestLocalRead()
         : Checker("A-06", "Latest local version",
                   "A read returns the version with the latest timestamp on its server's disk. Reads are monotonic as "
                   "long as the client stays on the same server.",
-                  StoreGhost::kinds() |
-                      trace::Kinds::of<trace::ClientCall, trace::ClientReturn, trace::ClientDisconnected>()) {}
+                  DurableVersions::kinds() |
+                      trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn, trace::ClientDisconnected>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
-        m_ghost.observe(r, tables);
+        m_versions.observe(r, tables);
         if (const auto* call = trace::as<trace::ClientCall>(r)) {
             if (call->opcode == opcode::GetData) m_pending[call->connection][call->xid] = call->path;
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
@@ -81,7 +83,7 @@ public:
 
 private:
     /// Siblings are shown together, the newest first, a line each. `shown`: not empty, and none is a deletion.
-    static std::uint64_t contentOf(const StoreGhost::Versions& shown, const trace::Tables& tables) {
+    static std::uint64_t contentOf(const DurableVersions::Versions& shown, const trace::Tables& tables) {
         const tree::Txn& version = *tables.txn(shown.back().txn);
         tree::Data data = tree::dataOf(version.body);
         if (shown.size() > 1) {
@@ -103,26 +105,26 @@ private:
     void verify(const trace::Record& r, const trace::ClientReturn& response, const std::string& path,
                 const trace::Tables& tables) {
         if (response.error != tree::ErrorCode::Ok && response.error != tree::ErrorCode::NoNode) return;
-        const auto& znodes = m_ghost.of(r.node).znodes;
+        const auto& znodes = m_versions.of(r.node).znodes;
         const auto below = znodes.lower_bound(path + "/");
-        const bool isAlone = below == znodes.end() || !below->first.starts_with(path + "/");
-        const StoreGhost::Version* newest = m_ghost.find(r.node, path);
-        evaluated(isAlone && newest);
-        if (!isAlone || !newest) return;
-        StoreGhost::Versions shown = m_ghost.versions(r.node, path);
-        std::erase_if(shown, [](const StoreGhost::Version& version) { return version.isDeletion; });
+        const bool isLeaf = below == znodes.end() || !below->first.starts_with(path + "/");
+        const DurableVersions::Version* newest = m_versions.find(r.node, path);
+        evaluated(isLeaf && newest);
+        if (!isLeaf || !newest) return;
+        DurableVersions::Versions shown = m_versions.versions(r.node, path);
+        std::erase_if(shown, [](const DurableVersions::Version& version) { return version.isDeletion; });
         const bool exists = response.error == tree::ErrorCode::Ok;
         const bool right = exists ? !shown.empty() && response.content == contentOf(shown, tables) : shown.empty();
-        if (!right) violated(r, say<Phrase::ReadsAnotherVersion>(r.node, path, newest->zxid));
+        if (!right) violated(r, makeText<Phrase::ReadNotLatestVersion>(r.node, path, newest->zxid));
     }
 
-    StoreGhost m_ghost;
+    DurableVersions m_versions;
     std::map<ConnectionId, std::map<std::int32_t, trace::TextRef>> m_pending;  ///< paths of the reads without an answer
 };
 
 class Availability : public Checker {
 public:
-    explicit Availability(const trace::Setting& setting)
+    explicit Availability(const trace::EnsembleSettings& setting)
         : Checker("A-07", "Availability",
                   "A running server responds promptly to every request, even if it cannot reach any other server."),
           m_faults(setting.membership),
@@ -154,7 +156,7 @@ private:
                 ++it;
                 continue;
             }
-            violated(r, say<Phrase::ResponseOverdue>(r.node, toString(it->second)));
+            violated(r, makeText<Phrase::ResponseOverdue>(r.node, toString(it->second)));
             it = open->second.erase(it);
         }
     }
@@ -165,28 +167,28 @@ private:
     std::map<NodeId, VirtualTime> m_healthySince;
 };
 
-class EnoughTakePart : public Checker {
+class ReadWriteQuorums : public Checker {
 public:
-    explicit EnoughTakePart(const trace::Setting& setting)
+    explicit ReadWriteQuorums(const trace::EnsembleSettings& setting)
         : Checker("A-09", "Read and write quorums",
                   "An acknowledged write is durable on a write quorum. A read returns data at least as recent as some "
                   "read quorum had when the read began.",
-                  StoreGhost::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn,
-                                                         trace::ClientDisconnected, trace::NodeKilled>()),
+                  DurableVersions::kinds() | trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn,
+                                                                     trace::ClientDisconnected, trace::NodeKilled>()),
           m_rules(setting.store),
           m_servers(setting.membership.all().nodes()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
-        m_ghost.observe(r, tables);
+        m_versions.observe(r, tables);
         if (const auto* kept = trace::as<trace::VersionStored>(r)) {
             const tree::Txn& txn = *tables.txn(kept->txn);
-            if (m_rules.writes > 1 && txn.zxid.epoch().value == r.node.value)
+            if (m_rules.writeQuorum > 1 && txn.zxid.epoch().value == r.node.value)
                 m_written[{r.node, txn.session, txn.cxid}] = {std::string(tree::pathOf(txn.body)),
-                                                              StoreGhost::versionOf(kept->txn, tables)};
+                                                              DurableVersions::versionOf(kept->txn, tables)};
         } else if (trace::as<trace::DiskLost>(r)) {
             m_lost.insert(r.node);
         } else if (const auto* call = trace::as<trace::ClientCall>(r)) {
-            if (m_rules.reads > 1 && isRead(call->opcode)) onRead(*call, tables);
+            if (m_rules.readQuorum > 1 && isRead(call->opcode)) onRead(*call, tables);
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
             if (changesZnode(response->opcode)) checkWrite(r, *response);
             if (isRead(response->opcode)) checkRead(r, *response);
@@ -201,11 +203,11 @@ public:
 private:
     struct Written {
         std::string path;
-        StoreGhost::Version version;
+        DurableVersions::Version version;
     };
     struct PendingRead {
         std::string path;
-        std::map<NodeId, StoreGhost::Version> newest;  ///< when the read began, of the servers that had one
+        std::map<NodeId, DurableVersions::Version> newest;  ///< when the read began, of the servers that had one
     };
 
     static bool isRead(std::int32_t code) { return code == opcode::GetData || code == opcode::Exists; }
@@ -222,7 +224,7 @@ private:
         PendingRead& pending = m_pending[call.connection][call.xid];
         pending.path = tables.text(call.path);
         for (const NodeId server : m_servers)
-            if (const StoreGhost::Version* version = m_ghost.find(server, pending.path))
+            if (const DurableVersions::Version* version = m_versions.find(server, pending.path))
                 pending.newest.emplace(server, *version);
     }
 
@@ -232,12 +234,13 @@ private:
         evaluated(!written.empty() && response.error == tree::ErrorCode::Ok);
         if (written.empty() || response.error != tree::ErrorCode::Ok) return;
         const auto& [path, version] = written.mapped();
-        const auto covers = [&v = version](const StoreGhost::Version* own) { return own && !own->isBefore(v); };
+        const auto covers = [&v = version](const DurableVersions::Version* own) { return own && !own->isBefore(v); };
         const auto holders = std::ranges::count_if(m_servers, [&, &p = path](NodeId server) {
-            return m_lost.contains(server) || covers(m_ghost.find(server, p)) || covers(m_ghost.forgotten(server, p));
+            return m_lost.contains(server) || covers(m_versions.find(server, p)) ||
+                   covers(m_versions.purged(server, p));
         });
-        if (holders < m_rules.writes)
-            violated(r, say<Phrase::WriteQuorumNotMet>(r.node, version.zxid, path, static_cast<int>(holders)));
+        if (holders < m_rules.writeQuorum)
+            violated(r, makeText<Phrase::WriteQuorumNotMet>(r.node, version.zxid, path, static_cast<int>(holders)));
     }
 
     void checkRead(const trace::Record& r, const trace::ClientReturn& response) {
@@ -246,48 +249,50 @@ private:
         const auto pending = connection->second.extract(response.xid);
         if (pending.empty()) return;
         const auto& [path, newest] = pending.mapped();
-        const StoreGhost::Version* shown = m_ghost.find(r.node, path);
-        if (!shown) shown = m_ghost.forgotten(r.node, path);
+        const DurableVersions::Version* shown = m_versions.find(r.node, path);
+        if (!shown) shown = m_versions.purged(r.node, path);
         evaluated(!newest.empty());
         const auto newer = std::ranges::count_if(newest, [&, &p = path](const auto& had) {
-            const StoreGhost::Version* forgotten = m_ghost.forgotten(had.first, p);
+            const DurableVersions::Version* forgotten = m_versions.purged(had.first, p);
             const bool isForgotten = forgotten && !forgotten->isBefore(had.second);
             return !isForgotten && (!shown || shown->isBefore(had.second));
         });
         const auto others = std::ssize(m_servers) - newer;
-        if (others < m_rules.reads && m_lost.empty())
-            violated(r, say<Phrase::ReadByTooFew>(r.node, path, static_cast<int>(others)));
+        if (others < m_rules.readQuorum && m_lost.empty())
+            violated(r, makeText<Phrase::ReadQuorumNotMet>(r.node, path, static_cast<int>(others)));
     }
 
     StoreRules m_rules;
     std::vector<NodeId> m_servers;
-    StoreGhost m_ghost;
+    DurableVersions m_versions;
     NodeSet m_lost;                                                            ///< servers whose disks were lost
     std::map<std::tuple<NodeId, SessionId, std::int32_t>, Written> m_written;  ///< own writes that are not answered yet
     std::map<ConnectionId, std::map<std::int32_t, PendingRead>> m_pending;     ///< reads without an answer, by xid
 };
 
-class UnreadStays : public Checker {
+class NoLostUpdates : public Checker {
 public:
-    explicit UnreadStays(const trace::Setting& setting)
+    explicit NoLostUpdates(const trace::EnsembleSettings& setting)
         : Checker("A-10", "No lost updates",
                   "When concurrent writes are kept as siblings, a version is discarded only after a client that has "
                   "read it overwrites it.",
-                  StoreGhost::kinds() | trace::Kinds::of<trace::ClientCall, trace::ClientReturn>()),
+                  DurableVersions::kinds() | trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn>()),
           m_keepsSiblings(setting.store.keepsSiblings) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (!m_keepsSiblings) return;  // the newest wins
         const auto* kept = trace::as<trace::VersionStored>(r);
-        if (kept) noteWrite(r, *tables.txn(kept->txn));
+        if (kept) recordWrite(r, *tables.txn(kept->txn));
         const bool replaces = kept && replacesData(r.node, *kept, tables);
-        m_ghost.observe(r, tables);
+        m_versions.observe(r, tables);
         if (replaces) {
             const std::string path(tree::pathOf(tables.txn(kept->txn)->body));
-            const auto isReplacement = [&](const StoreGhost::Version& v) { return isAbove(v.zxid, kept->replaced); };
+            const auto isReplacement = [&](const DurableVersions::Version& v) {
+                return dependsOn(v.zxid, kept->replaced);
+            };
             evaluated(true);
-            if (std::ranges::none_of(m_ghost.versions(r.node, path), isReplacement))
-                violated(r, say<Phrase::DropsUnread>(r.node, kept->replaced, path));
+            if (std::ranges::none_of(m_versions.versions(r.node, path), isReplacement))
+                violated(r, makeText<Phrase::DroppedUnreadVersion>(r.node, kept->replaced, path));
         } else if (const auto* call = trace::as<trace::ClientCall>(r)) {
             if (call->opcode == opcode::GetData) m_pending[{call->connection, call->xid}] = tables.text(call->path);
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
@@ -300,34 +305,34 @@ public:
 private:
     /// Whether data goes. A deletion beside other versions may be forgotten at any time.
     bool replacesData(NodeId server, const trace::VersionStored& kept, const trace::Tables& tables) const {
-        const StoreGhost::Versions& own = m_ghost.versions(server, tree::pathOf(tables.txn(kept.txn)->body));
-        const auto gone = std::ranges::find(own, kept.replaced, &StoreGhost::Version::zxid);
+        const DurableVersions::Versions& own = m_versions.versions(server, tree::pathOf(tables.txn(kept.txn)->body));
+        const auto gone = std::ranges::find(own, kept.replaced, &DurableVersions::Version::zxid);
         return gone != own.end() && !gone->isDeletion;
     }
     std::set<Zxid> zxidsAt(NodeId server, const std::string& path) const {
         std::set<Zxid> out;
-        for (const StoreGhost::Version& version : m_ghost.versions(server, path))
+        for (const DurableVersions::Version& version : m_versions.versions(server, path))
             out.insert(version.zxid);
         return out;
     }
 
     /// Notes what the writer had read. A create and a delete take what their server has for read.
-    void noteWrite(const trace::Record& r, const tree::Txn& write) {
+    void recordWrite(const trace::Record& r, const tree::Txn& write) {
         const bool isOwn = write.zxid.epoch().value == r.node.value;
-        if (!isOwn || m_below.contains(write.zxid)) return;
+        if (!isOwn || m_dependencies.contains(write.zxid)) return;
         const std::string path(tree::pathOf(write.body));
         const bool isSet = std::holds_alternative<tree::SetDataTxn>(write.body);
-        m_below[write.zxid] = isSet ? m_read[{r.node, write.session, path}] : zxidsAt(r.node, path);
+        m_dependencies[write.zxid] = isSet ? m_read[{r.node, write.session, path}] : zxidsAt(r.node, path);
     }
 
     /// Whether the upper write was made with knowledge of the lower one.
-    bool isAbove(Zxid upper, Zxid lower) const {
-        std::set<Zxid> seen{upper};
-        for (std::vector<Zxid> next{upper}; !next.empty();) {
-            const auto below = m_below.find(next.back());
+    bool dependsOn(Zxid later, Zxid earlier) const {
+        std::set<Zxid> seen{later};
+        for (std::vector<Zxid> next{later}; !next.empty();) {
+            const auto below = m_dependencies.find(next.back());
             next.pop_back();
-            if (below == m_below.end()) continue;
-            if (below->second.contains(lower)) return true;
+            if (below == m_dependencies.end()) continue;
+            if (below->second.contains(earlier)) return true;
             for (const Zxid each : below->second)
                 if (seen.insert(each).second) next.push_back(each);
         }
@@ -335,10 +340,10 @@ private:
     }
 
     bool m_keepsSiblings;
-    StoreGhost m_ghost;
+    DurableVersions m_versions;
     std::map<std::pair<ConnectionId, std::int32_t>, std::string> m_pending;       ///< paths of reads, by xid
     std::map<std::tuple<NodeId, SessionId, std::string>, std::set<Zxid>> m_read;  ///< what a client has read last
-    std::map<Zxid, std::set<Zxid>> m_below;  ///< for each write, the versions that its client had read
+    std::map<Zxid, std::set<Zxid>> m_dependencies;  ///< for each write, the versions that its client had read
 };
 
 }  // namespace
@@ -346,17 +351,17 @@ private:
 std::unique_ptr<Checker> durableWrites() {
     return makeChecker<DurableWrites>();
 }
-std::unique_ptr<Checker> readsTheNewest() {
-    return makeChecker<ReadsTheNewest>();
+std::unique_ptr<Checker> latestLocalRead() {
+    return makeChecker<LatestLocalRead>();
 }
-std::unique_ptr<Checker> availability(const trace::Setting& setting) {
+std::unique_ptr<Checker> availability(const trace::EnsembleSettings& setting) {
     return makeChecker<Availability>(setting);
 }
-std::unique_ptr<Checker> unreadStays(const trace::Setting& setting) {
-    return makeChecker<UnreadStays>(setting);
+std::unique_ptr<Checker> noLostUpdates(const trace::EnsembleSettings& setting) {
+    return makeChecker<NoLostUpdates>(setting);
 }
-std::unique_ptr<Checker> enoughTakePart(const trace::Setting& setting) {
-    return makeChecker<EnoughTakePart>(setting);
+std::unique_ptr<Checker> readWriteQuorums(const trace::EnsembleSettings& setting) {
+    return makeChecker<ReadWriteQuorums>(setting);
 }
 
 }  // namespace qs::check

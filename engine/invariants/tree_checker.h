@@ -9,17 +9,17 @@ namespace qs::check {
 
 class TreeChecker : public Checker {
 public:
-    void share(const Shared& shared) override { m_tree = shared.tree; }
+    void setSharedState(const SharedState& shared) override { m_tree = shared.tree; }
 
 protected:
     /// `kinds`: the event types that the check reads in addition to those of the committed tree.
     TreeChecker(std::string_view id, std::string_view name, std::string_view description, SharedTree tree,
-                const trace::Kinds& kinds)
+                const trace::EventTypeSet& kinds)
         : Checker(id, name, description, kinds | CommittedTree::kinds()), m_tree(std::move(tree)) {}
 
     /// Calls f(step) for each transaction committed by `record` or earlier that this check has not visited yet.
     template <class F>
-    void forEachFresh(const trace::Record& record, F&& f) {
+    void forEachNewCommit(const trace::Record& record, F&& f) {
         m_next = m_tree->forEachFrom(m_next, [&](const CommittedTree::Step& step) {
             const bool isFresh = step.record <= record.seq;
             if (isFresh) f(step);
@@ -28,7 +28,7 @@ protected:
     }
     /// True if the transaction with `zxid` was committed when `record` was written. Counter 0 marks the start of an
     /// epoch, which has no transaction, and always gives true.
-    bool committedBy(const trace::Record& record, Zxid zxid) const {
+    bool wasCommittedAt(const trace::Record& record, Zxid zxid) const {
         if (zxid.counter() == 0) return true;
         const CommittedTree::Step* step = m_tree->step(zxid);
         return step && step->record <= record.seq;

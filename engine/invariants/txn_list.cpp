@@ -10,11 +10,11 @@ namespace qs::check {
 TxnList TxnList::historyOf(trace::TxnRef end, const trace::Tables& tables) {
     std::vector<std::pair<std::uint32_t, std::uint32_t>> ranges;  // first and last number of each range, newest first
     TxnList out;
-    for (trace::TxnRef at = end; at; at = tables.previous(at)) {
-        if (!ranges.empty() && at.index + 1 == ranges.back().first) {
-            ranges.back().first = at.index;
+    for (trace::TxnRef current = end; current; current = tables.previous(current)) {
+        if (!ranges.empty() && current.index + 1 == ranges.back().first) {
+            ranges.back().first = current.index;
         } else {
-            ranges.emplace_back(at.index, at.index);
+            ranges.emplace_back(current.index, current.index);
         }
     }
     for (auto range = ranges.rbegin(); range != ranges.rend(); ++range) {
@@ -27,8 +27,8 @@ TxnList TxnList::historyOf(trace::TxnRef end, const trace::Tables& tables) {
 trace::TxnRef TxnList::operator[](std::size_t index) const {
     QS_CHECK(index < m_size);
     const Run* run = &m_runs.back();
-    if (run->at > index) run = &*std::prev(std::ranges::upper_bound(m_runs, index, {}, &Run::at));
-    return {run->first + static_cast<std::uint32_t>(index - run->at)};
+    if (run->offset > index) run = &*std::prev(std::ranges::upper_bound(m_runs, index, {}, &Run::offset));
+    return {run->first + static_cast<std::uint32_t>(index - run->offset)};
 }
 
 void TxnList::push_back(trace::TxnRef txn) {
@@ -39,7 +39,7 @@ void TxnList::push_back(trace::TxnRef txn) {
 void TxnList::truncate(std::size_t count) {
     QS_CHECK(count <= m_size);
     m_size = count;
-    while (!m_runs.empty() && m_runs.back().at >= count)
+    while (!m_runs.empty() && m_runs.back().offset >= count)
         m_runs.pop_back();
 }
 

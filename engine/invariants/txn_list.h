@@ -37,7 +37,7 @@ public:
 private:
     /// Transactions with ascending numbers.
     struct Run {
-        std::size_t at = 0;       ///< place of the first one in the list
+        std::size_t offset = 0;   ///< place of the first one in the list
         std::uint32_t first = 0;  ///< its TxnRef::index
     };
     std::vector<Run> m_runs;

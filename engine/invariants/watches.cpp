@@ -9,7 +9,7 @@ namespace qs::check {
 
 using tree::WatchEventType;
 
-WatchTracker::Judgement WatchTracker::fold(const trace::Record& r, const trace::Tables& tables, std::string& path) {
+WatchTracker::Verdict WatchTracker::update(const trace::Record& r, const trace::Tables& tables, std::string& path) {
     if (const auto* set = trace::as<trace::WatchSet>(r)) {
         arm(*set, r.node, tables.text(set->path));
     } else if (const auto* removed = trace::as<trace::WatchRemoved>(r)) {
@@ -28,34 +28,34 @@ WatchTracker::Judgement WatchTracker::fold(const trace::Record& r, const trace::
     } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
         return classifyResponse(*response, path);
     }
-    return Judgement::Nothing;
+    return Verdict::Irrelevant;
 }
 
-WatchTracker::Judgement WatchTracker::classifyEvent(const trace::WatchFired& e, const std::string& path) {
+WatchTracker::Verdict WatchTracker::classifyEvent(const trace::WatchFired& e, const std::string& path) {
     Connection& c = m_connections[e.connection];
-    const auto owed = c.owed.lower_bound({e.type, path, {}});
-    if (owed != c.owed.end() && owed->type == e.type && owed->path == path) {
-        const Zxid zxid = owed->zxid;
-        c.owed.erase(owed);
-        c.owedZxids.erase(c.owedZxids.find(zxid));
-        const bool late = !c.owedZxids.empty() && *c.owedZxids.begin() < zxid;
-        return late ? Judgement::Overtook : Judgement::Owed;
+    const auto due = c.due.lower_bound({e.type, path, {}});
+    if (due != c.due.end() && due->type == e.type && due->path == path) {
+        const Zxid zxid = due->zxid;
+        c.due.erase(due);
+        c.dueZxids.erase(c.dueZxids.find(zxid));
+        const bool late = !c.dueZxids.empty() && *c.dueZxids.begin() < zxid;
+        return late ? Verdict::OutOfOrder : Verdict::Expected;
     }
-    if (c.setWatchesCalls > 0 || guarded(path)) return Judgement::Replay;
-    return c.spent.contains(path) ? Judgement::Again : Judgement::NoCause;
+    if (c.setWatchesCalls > 0 || wasRestricted(path)) return Verdict::Replay;
+    return c.spent.contains(path) ? Verdict::Duplicate : Verdict::Spurious;
 }
 
-WatchTracker::Judgement WatchTracker::classifyResponse(const trace::ClientReturn& e, std::string& path) {
+WatchTracker::Verdict WatchTracker::classifyResponse(const trace::ClientReturn& e, std::string& path) {
     const auto it = m_connections.find(e.connection);
-    if (it == m_connections.end()) return Judgement::Nothing;
+    if (it == m_connections.end()) return Verdict::Irrelevant;
     Connection& c = it->second;
     if (opcode::setsWatches(e.opcode) && c.setWatchesCalls > 0) --c.setWatchesCalls;
-    if (!c.owed.empty()) {
-        path = c.owed.begin()->path;
-        return Judgement::TooSoon;
+    if (!c.due.empty()) {
+        path = c.due.begin()->path;
+        return Verdict::EarlyResponse;
     }
     const bool watched = !c.data.empty() || !c.child.empty() || !c.spent.empty();
-    return watched ? Judgement::Response : Judgement::Nothing;
+    return watched ? Verdict::Response : Verdict::Irrelevant;
 }
 
 void WatchTracker::arm(const trace::WatchSet& e, NodeId node, const std::string& path) {
@@ -87,7 +87,7 @@ void WatchTracker::disarm(const trace::WatchRemoved& e, const std::string& path)
 
 void WatchTracker::applied(NodeId node, const tree::Txn& txn) {
     const auto created = [&](const tree::CreateTxn& b) {
-        if (*b.acl != *tree::openAcl()) m_guarded.insert(b.path);
+        if (*b.acl != *tree::openAcl()) m_restricted.insert(b.path);
         change(node, txn.zxid, WatchEventType::NodeCreated, b.path);
     };
     const auto deleted = [&](const std::string& path) { change(node, txn.zxid, WatchEventType::NodeDeleted, path); };
@@ -99,7 +99,7 @@ void WatchTracker::applied(NodeId node, const tree::Txn& txn) {
                    [&](const tree::DeleteTxn& b) { deleted(b.path); },
                    [&](const tree::SetDataTxn& b) { set(b); },
                    [&](const tree::SetAclTxn& b) {
-                       if (*b.acl != *tree::openAcl()) m_guarded.insert(b.path);
+                       if (*b.acl != *tree::openAcl()) m_restricted.insert(b.path);
                    },
                    [&](const tree::MultiTxn& b) {
                        if (b.failed()) return;
@@ -128,26 +128,26 @@ void WatchTracker::applied(NodeId node, const tree::Txn& txn) {
 void WatchTracker::change(NodeId node, Zxid zxid, WatchEventType type, const std::string& path) {
     const std::string parent(tree::parentPath(path));
     const auto expect = [&](Connection& c, WatchEventType eventType, const std::string& eventPath) {
-        if (guarded(eventPath)) return;
-        c.owed.insert({eventType, eventPath, zxid});
-        c.owedZxids.insert(zxid);
+        if (wasRestricted(eventPath)) return;
+        c.due.insert({eventType, eventPath, zxid});
+        c.dueZxids.insert(zxid);
     };
     for (auto& [id, c] : m_connections) {
         if (c.node != node) continue;
-        bool hears = use(c, c.data, path) || recursiveAbove(c.data, path);
+        bool notified = trigger(c, c.data, path) || hasRecursiveWatch(c.data, path);
         if (type == WatchEventType::NodeDeleted) {
-            const bool child = use(c, c.child, path) || recursiveAbove(c.child, path);
-            hears = hears || child;  // a connection with watches in both tables gets one event
+            const bool child = trigger(c, c.child, path) || hasRecursiveWatch(c.child, path);
+            notified = notified || child;  // a connection with watches in both tables gets one event
         }
-        if (hears) expect(c, type, path);
-        if (type != WatchEventType::NodeDataChanged && use(c, c.child, parent))
+        if (notified) expect(c, type, path);
+        if (type != WatchEventType::NodeDataChanged && trigger(c, c.child, parent))
             expect(c, WatchEventType::NodeChildrenChanged, parent);
     }
 }
 
 /// True if `table` has a one-shot or a persistent watch on exactly this path. Removes a one-shot watch. Recursive
-/// watches are left to recursiveAbove().
-bool WatchTracker::use(Connection& c, Table& table, const std::string& path) {
+/// watches are left to hasRecursiveWatch().
+bool WatchTracker::trigger(Connection& c, Table& table, const std::string& path) {
     const auto it = table.find(path);
     if (it == table.end() || it->second == Mode::Recursive) return false;
     if (it->second == Mode::Once) {
@@ -157,7 +157,7 @@ bool WatchTracker::use(Connection& c, Table& table, const std::string& path) {
     return true;
 }
 
-bool WatchTracker::recursiveAbove(const Table& table, std::string_view path) {
+bool WatchTracker::hasRecursiveWatch(const Table& table, std::string_view path) {
     for (;; path = tree::parentPath(path)) {
         const auto it = table.find(path);
         if (it != table.end() && it->second == Mode::Recursive) return true;
@@ -169,10 +169,10 @@ bool WatchTracker::recursiveAbove(const Table& table, std::string_view path) {
 
 namespace {
 
-using Judgement = WatchTracker::Judgement;
+using Verdict = WatchTracker::Verdict;
 
-bool wasOwed(Judgement j) {
-    return j == Judgement::Owed || j == Judgement::Overtook;
+bool wasDue(Verdict j) {
+    return j == Verdict::Expected || j == Verdict::OutOfOrder;
 }
 
 /// Base class of the checks that evaluate the judgements of a WatchTracker.
@@ -180,14 +180,14 @@ class WatchChecker : public Checker {
 public:
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         std::string path;
-        const Judgement j = m_tracker.fold(r, tables, path);
-        if (j != Judgement::Nothing) verify(r, j, path);
+        const Verdict j = m_tracker.update(r, tables, path);
+        if (j != Verdict::Irrelevant) verify(r, j, path);
     }
 
 protected:
     WatchChecker(std::string_view id, std::string_view name, std::string_view description)
         : Checker(id, name, description, WatchTracker::kinds()) {}
-    virtual void verify(const trace::Record& r, Judgement j, const std::string& path) = 0;
+    virtual void verify(const trace::Record& r, Verdict j, const std::string& path) = 0;
 
 private:
     WatchTracker m_tracker;
@@ -198,10 +198,10 @@ public:
     WatchesFireOnce()
         : WatchChecker("S-10", "Watches fire once", "A one-time watch fires at most once each time it is set.") {}
 
-    void verify(const trace::Record& r, Judgement j, const std::string& path) override {
-        if (!wasOwed(j) && j != Judgement::Again) return;
+    void verify(const trace::Record& r, Verdict j, const std::string& path) override {
+        if (!wasDue(j) && j != Verdict::Duplicate) return;
         evaluated(true);
-        if (j == Judgement::Again) violated(r, say<Phrase::WatchFiresAgain>(path));
+        if (j == Verdict::Duplicate) violated(r, makeText<Phrase::WatchFiresAgain>(path));
     }
 };
 
@@ -212,10 +212,10 @@ public:
                        "A client receives the watch event for a change before any response that reflects the change.") {
     }
 
-    void verify(const trace::Record& r, Judgement j, const std::string& path) override {
-        if (j == Judgement::Response || j == Judgement::TooSoon) evaluated(true);
-        if (j == Judgement::TooSoon) {
-            violated(r, say<Phrase::ResponseBeforeEvent>(r.node, path));
+    void verify(const trace::Record& r, Verdict j, const std::string& path) override {
+        if (j == Verdict::Response || j == Verdict::EarlyResponse) evaluated(true);
+        if (j == Verdict::EarlyResponse) {
+            violated(r, makeText<Phrase::ResponseBeforeEvent>(r.node, path));
         }
     }
 };
@@ -227,11 +227,11 @@ public:
               "S-12", "Ordered watch events",
               "A client receives watch events in transaction order. Events replayed after a reconnect are exempt.") {}
 
-    void verify(const trace::Record& r, Judgement j, const std::string& path) override {
-        if (!wasOwed(j)) return;
+    void verify(const trace::Record& r, Verdict j, const std::string& path) override {
+        if (!wasDue(j)) return;
         evaluated(true);
-        if (j == Judgement::Overtook) {
-            violated(r, say<Phrase::EventOvertakes>(path));
+        if (j == Verdict::OutOfOrder) {
+            violated(r, makeText<Phrase::EventReordered>(path));
         }
     }
 };
@@ -242,10 +242,10 @@ public:
         : WatchChecker("S-13", "No spurious events",
                        "Every watch event corresponds to an actual change to a watched znode.") {}
 
-    void verify(const trace::Record& r, Judgement j, const std::string& path) override {
-        if (!wasOwed(j) && j != Judgement::NoCause) return;
+    void verify(const trace::Record& r, Verdict j, const std::string& path) override {
+        if (!wasDue(j) && j != Verdict::Spurious) return;
         evaluated(true);
-        if (j == Judgement::NoCause) violated(r, say<Phrase::EventWithoutCause>(path));
+        if (j == Verdict::Spurious) violated(r, makeText<Phrase::SpuriousEvent>(path));
     }
 };
 

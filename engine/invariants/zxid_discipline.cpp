@@ -12,7 +12,7 @@ public:
     explicit ZxidDiscipline(std::uint32_t start)
         : Checker("Z-16", "Consecutive zxids",
                   "Within an epoch, zxids increase by one and never wrap. No two transactions have the same zxid.",
-                  trace::Kinds::of<trace::Proposed>()),
+                  trace::EventTypeSet::of<trace::Proposed>()),
           m_start(start) {}
 
     void observe(const trace::Record& r, const trace::Tables&) override {
@@ -20,12 +20,12 @@ public:
         if (!e) return;
         std::uint32_t& last = m_last.try_emplace(e->zxid.epoch(), m_start).first->second;
         evaluated(last > m_start);
-        if (name(e->zxid, e->txn) != e->txn) {
-            violated(r, say<Phrase::ZxidOfTwo>(e->zxid));
+        if (registerZxid(e->zxid, e->txn) != e->txn) {
+            violated(r, makeText<Phrase::DuplicateZxid>(e->zxid));
         } else if (e->zxid.counter() == UINT32_MAX) {
-            violated(r, say<Phrase::ProposesLastCounter>(r.node, e->zxid));
+            violated(r, makeText<Phrase::ProposesLastCounter>(r.node, e->zxid));
         } else if (e->zxid.counter() != last + 1) {
-            violated(r, say<Phrase::ProposesWithHole>(r.node, e->zxid, last));
+            violated(r, makeText<Phrase::ProposalGap>(r.node, e->zxid, last));
         }
         last = e->zxid.counter();
     }
@@ -38,24 +38,24 @@ private:
     };
 
     /// Notes that `zxid` names `txn`, unless it names another one already. Returns the transaction that it names.
-    trace::TxnRef name(Zxid zxid, trace::TxnRef txn) {
-        const auto behind = m_named.upper_bound(zxid);
-        if (behind != m_named.begin()) {
-            const auto& [first, run] = *std::prev(behind);
+    trace::TxnRef registerZxid(Zxid zxid, trace::TxnRef txn) {
+        const auto after = m_runs.upper_bound(zxid);
+        if (after != m_runs.begin()) {
+            const auto& [first, run] = *std::prev(after);
             const std::uint64_t index = zxid.value - first.value;
             if (index < run.size) return {run.first.index + static_cast<std::uint32_t>(index)};
             if (index == run.size && run.first.index + run.size == txn.index) {
-                ++std::prev(behind)->second.size;
+                ++std::prev(after)->second.size;
                 return txn;
             }
         }
-        m_named.emplace_hint(behind, zxid, Run{txn});
+        m_runs.emplace_hint(after, zxid, Run{txn});
         return txn;
     }
 
     std::uint32_t m_start;
     std::map<Epoch, std::uint32_t> m_last;
-    std::map<Zxid, Run> m_named;  ///< by the zxid of the first transaction
+    std::map<Zxid, Run> m_runs;  ///< by the zxid of the first transaction
 };
 
 }  // namespace

@@ -39,7 +39,7 @@ trace::Batch busyEnsemble(const Membership& membership, int messages) {
     }
     for (const NodeId n : membership.all().nodes())
         b.add(VirtualTime::ofMs(messages), n.value,
-              trace::TimerSet{TimerKind::LearnerSilence, VirtualTime::ofMs(messages + 5000)});
+              trace::TimerSet{TimerKind::LeaderTimeout, VirtualTime::ofMs(messages + 5000)});
     return b.take();
 }
 
@@ -47,9 +47,9 @@ trace::Batch busyEnsemble(const Membership& membership, int messages) {
 trace::Batch oneMoreRole(std::uint64_t seq, int i) {
     trace::Batch batch;
     const auto zxid = Zxid::of(Epoch{1}, static_cast<std::uint32_t>(i));
-    batch.upTo = VirtualTime::ofMs(2000 + i);
+    batch.endTime = VirtualTime::ofMs(2000 + i);
     batch.records.push_back(
-        {seq + 1, batch.upTo, 0, NodeId{static_cast<std::uint8_t>(1 + i % 9)},
+        {seq + 1, batch.endTime, 0, NodeId{static_cast<std::uint8_t>(1 + i % 9)},
          trace::RoleChanged{trace::Role::Following, trace::Phase::Broadcast, NodeId{1}, Epoch{1}, zxid}});
     return batch;
 }

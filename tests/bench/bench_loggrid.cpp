@@ -49,7 +49,7 @@ private:
     void add(int node, const trace::Event& event) {
         m_batch.records.push_back({++m_seq, VirtualTime::ofMs(static_cast<std::int64_t>(m_seq)), 0,
                                    NodeId{static_cast<std::uint8_t>(node)}, event});
-        m_batch.upTo = m_batch.records.back().at;
+        m_batch.endTime = m_batch.records.back().at;
     }
     void write(TxnRef t) {
         const Zxid z = zxid(t.index);
@@ -148,7 +148,7 @@ private:
         QVERIFY2(worst <= MaxAllocations, what);
     }
 
-    TraceIndex m_index{trace::Setting{Membership::ofSize(Replicas, 0)}};
+    TraceIndex m_index{trace::EnsembleSettings{Membership::ofSize(Replicas, 0)}};
     ViewState m_state;
     LogGrid m_grid{m_index, m_state};
     QImage m_frame{1200, 300, QImage::Format_ARGB32_Premultiplied};

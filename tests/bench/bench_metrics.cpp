@@ -29,11 +29,11 @@ double timeOf(Work work) {
 
 void readAllMetrics(const System& system, VirtualTime deadline) {
     const History& history = system.history();
-    QVERIFY(availabilityOf(history, deadline, {}, system.simulator().now()).together.succeeded > 20'000);
-    QVERIFY(consistencyOf(history, system.lineage()) != Consistency::Linearizable);
-    QVERIFY(oldReadsIn(history).count > 0);
-    QVERIFY(atRisk(history, system.lineage(), system.cuts().back().sides).empty());
-    QCOMPARE(lostIn(history, system.lineage(), system.cuts()).toNothing, 0U);
+    QVERIFY(availabilityOf(history, deadline, {}, system.simulator().now()).overall.succeeded > 20'000);
+    QVERIFY(classifyConsistency(history, system.lineage()) != Consistency::Linearizable);
+    QVERIFY(countStaleReads(history).count > 0);
+    QVERIFY(atRisk(history, system.lineage(), system.partitions().back().sides).empty());
+    QCOMPARE(countLostWrites(history, system.lineage(), system.partitions()).toNothing, 0U);
     for (const bool ofWrites : {true, false})
         QVERIFY(latencyOf(history, ofWrites).count > 10'000);
 }

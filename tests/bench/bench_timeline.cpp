@@ -118,7 +118,7 @@ private:
         QVERIFY2(worst <= maxAllocations, "a frame exceeds the allocation limit");
     }
 
-    TraceIndex m_index{trace::Setting{Membership::ofSize(5, 0)}};
+    TraceIndex m_index{trace::EnsembleSettings{Membership::ofSize(5, 0)}};
     ViewState m_state;
     std::unique_ptr<TimelineView> m_view;
 };

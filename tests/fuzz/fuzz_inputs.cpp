@@ -9,10 +9,10 @@ void fuzz::run(std::string_view bytes) {
     if (bytes.empty()) return;
     const std::string_view frame = bytes.substr(1);
     if (bytes[0] % 2 == 0) {
-        const auto begin = replay::decodeBegin(frame);
+        const auto begin = replay::decodeHeader(frame);
         if (!begin) return;
         const std::string written = replay::encode(*begin);
-        const auto again = replay::decodeBegin(std::string_view(written).substr(4));
+        const auto again = replay::decodeHeader(std::string_view(written).substr(4));
         QS_CHECK(again.ok() && replay::encode(*again) == written);
         return;
     }

@@ -10,13 +10,13 @@ namespace {
 constexpr std::size_t Longest = 1U << 16U;
 
 void readStream(std::string_view bytes, bool fromLeader) {
-    const wire::Speaker speaker{NodeId{1}, "version=0"};
-    wire::QuorumPackets packets(fromLeader, Longest);
+    const wire::SenderInfo speaker{NodeId{1}, "version=0"};
+    wire::QuorumPacketDecoder packets(fromLeader, Longest);
     packets.feed(bytes.substr(0, bytes.size() / 3));
     for (int half = 0; half < 2; ++half) {
         while (const auto packet = packets.next()) {
             if (std::holds_alternative<zab::Snap>(*packet) || std::holds_alternative<zab::SnapData>(*packet)) continue;
-            wire::QuorumPackets again(fromLeader, 4 * Longest);
+            wire::QuorumPacketDecoder retryTimer(fromLeader, 4 * Longest);
             const std::string written = wire::encodeQuorumPacket(*packet, fromLeader, speaker);
             again.feed(written);
             const auto read = again.next();
@@ -29,11 +29,11 @@ void readStream(std::string_view bytes, bool fromLeader) {
 
 void readElection(std::string_view bytes) {
     std::size_t used = 0;
-    const auto greeting = codec::readGreeting(bytes, used);
+    const auto greeting = codec::readElectionHandshake(bytes, used);
     QS_CHECK(used <= bytes.size());
     if (greeting && *greeting && !(*greeting)->addresses.empty()) {
         std::size_t again = 0;
-        QS_CHECK(codec::readGreeting(codec::encodeGreeting(**greeting), again).ok());
+        QS_CHECK(codec::readElectionHandshake(codec::encodeElectionHandshake(**greeting), again).ok());
     }
     const auto notification = codec::decodeNotification(bytes);
     if (!notification) return;

@@ -2,7 +2,7 @@
 // can then also be printed and checked.
 #include <sstream>
 
-#include "engine/simulation/cli/recorded.h"
+#include "engine/simulation/cli/trace_file.h"
 #include "engine/trace/stream/stream_reader.h"
 #include "engine/trace/stream/stream_writer.h"
 #include "tests/fuzz/target.h"

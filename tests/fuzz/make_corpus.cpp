@@ -78,7 +78,7 @@ void addDisk(Corpus& disk, const std::vector<trace::TxnEntry>& txns) {
 
 /// Adds packets between servers, each alone and all in sequence.
 void addPeers(Corpus& peers, const std::vector<trace::TxnEntry>& txns) {
-    const wire::Speaker speaker{NodeId{1}, "server.1=127.0.0.1:1:2:participant\nversion=0"};
+    const wire::SenderInfo speaker{NodeId{1}, "server.1=127.0.0.1:1:2:participant\nversion=0"};
     auto snapshot = std::make_shared<zab::Snapshot>();
     snapshot->last = txns.front().txn;
     std::vector<zab::QuorumPacket> leader{zab::LeaderInfo{Epoch{1}},
@@ -115,7 +115,7 @@ void addPeers(Corpus& peers, const std::vector<trace::TxnEntry>& txns) {
         peers.add(row);
     }
     peers.add("\2" + wire::encodeVote({trace::Role::Leading, {NodeId{1}, Zxid{1}, Epoch{1}}, 1}, speaker).substr(4));
-    peers.add("\2" + codec::encodeGreeting({3, "127.0.0.1:2888"}));
+    peers.add("\2" + codec::encodeElectionHandshake({3, "127.0.0.1:2888"}));
 }
 
 /// Adds inputs of a server: connections, packets from peers and clients, completed disk writes and timers.

@@ -370,9 +370,9 @@ QList<Shot> shotsOfLessons() {
         return inEveryLook(shot);
     };
     const QString partition = u"minority_partition"_s;
-    return lesson(u"task"_s, partition, {2, Stage::Task}) + lesson(u"feedback"_s, partition, {2, Stage::Explained}) +
-           lesson(u"store"_s, u"both_sides_write"_s, {1, Stage::Explained}) +
-           lesson(u"lock"_s, u"lock_held_twice"_s, {1, Stage::Explained}) +
+    return lesson(u"task"_s, partition, {2, Stage::Task}) + lesson(u"feedback"_s, partition, {2, Stage::Explanation}) +
+           lesson(u"store"_s, u"both_sides_write"_s, {1, Stage::Explanation}) +
+           lesson(u"lock"_s, u"lock_held_twice"_s, {1, Stage::Explanation}) +
            lesson(u"list"_s, partition, {1, Stage::Question}, lessonList);
 }
 

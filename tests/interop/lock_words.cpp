@@ -23,7 +23,7 @@ int main(int argc, char** argv) {
     auto opened = trace::StreamReader::open({bytes.constData(), static_cast<std::size_t>(bytes.size())});
     if (!opened) return 2;
     trace::StreamReader reader = std::move(opened).value();
-    Run run(reader.setting());
+    Run run(reader.settings());
     LockState lock;
     std::ptrdiff_t peak = 0;
     for (auto batch = reader.next(1); batch && !batch->records.empty(); batch = reader.next(1)) {

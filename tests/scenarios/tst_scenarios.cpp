@@ -61,7 +61,7 @@ private slots:
         QFETCH(QString, file);
         const scenario::Scenario s = read(file);
         QByteArray got;
-        for (const scenario::Scenario& future : scenario::futures(s)) {
+        for (const scenario::Scenario& future : scenario::expandBranches(s)) {
             if (!s.branches.empty()) got += "=== " + QByteArray::fromStdString(future.name.text) + "\n";
             scenario::Runner runner(future);
             runner.run();
@@ -73,7 +73,7 @@ private slots:
             bool committed = false;    // a transaction, a vote for a value, or a version of a znode
             for (const trace::Record& r : runner.takeBatch().records) {
                 established = established || trace::as<trace::EpochEstablished>(r) ||
-                              trace::as<trace::BallotBegun>(r) || trace::as<trace::VersionsRead>(r);
+                              trace::as<trace::BallotStarted>(r) || trace::as<trace::VersionsRead>(r);
                 committed = committed || trace::as<trace::Committed>(r) || trace::as<trace::ValueAccepted>(r) ||
                             trace::as<trace::VersionStored>(r);
                 QVERIFY2(r.cause < r.seq, qPrintable(QString::number(r.seq)));
@@ -115,22 +115,22 @@ private slots:
         const scenario::Scenario s = read(file);
         const std::size_t pages = scenario::lessonPages(s).size();
         for (std::size_t first = 1; first <= pages; ++first) {
-            scenario::Runner runner(s, scenario::Runner::Keeps::Sayings);
-            runner.teach(first);
+            scenario::Runner runner(s, scenario::Runner::TranscriptMode::Narration);
+            runner.startLesson(first);
             std::size_t explained = 0;
             while (!runner.finished()) {
                 const LessonPosition position = runner.lessonPosition();
                 if (position.stage == Stage::Playing) {
                     QVERIFY(runner.step());
                 } else if (position.stage != Stage::Task) {
-                    explained += position.stage == Stage::Explained ? 1 : 0;
-                    runner.goOn();
+                    explained += position.stage == Stage::Explanation ? 1 : 0;
+                    runner.continueLesson();
                 } else if (first > 1) {
                     runner.doTask();
                 } else {
                     for (const std::string& text : position.task) {
                         const auto command = command::parse(text);
-                        const command::Command meant = scenario::withNumbers(*command, runner.simulator());
+                        const command::Command meant = scenario::resolveSelectors(*command, runner.simulator());
                         QVERIFY(runner.simulator().execute(*command, trace::CommandSource::User).ok());
                         runner.collect();
                         runner.onUserCommand(meant);
@@ -149,7 +149,7 @@ private slots:
         int pages = 0;
         for (const QFileInfo& file : QDir(Source + "/resources/scenarios").entryInfoList({"*.scenario"})) {
             for (const LessonPage& page : scenario::lessonPages(read(file.filePath()))) {
-                const auto right = std::ranges::find_if(page.choices, &Choice::isRight);
+                const auto right = std::ranges::find_if(page.choices, &Choice::isCorrect);
                 ++rightAt.at(static_cast<std::size_t>(right - page.choices.begin()));
                 ++pages;
             }
@@ -194,7 +194,7 @@ private slots:
             if (!page.task.text.empty()) texts.push_back(page.task);
             for (const Choice& each : page.choices) {
                 texts.push_back(each.label);
-                if (!each.isRight()) texts.push_back(each.because);
+                if (!each.isCorrect()) texts.push_back(each.feedback);
             }
             said += 2;  // question and explanation
         }

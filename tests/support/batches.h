@@ -10,8 +10,8 @@ class Batches {
 public:
     /// Appends a record; returns its seq.
     std::uint64_t add(VirtualTime at, int node, const trace::Event& event, std::uint64_t cause = 0) {
-        m_batch.records.push_back({++m_seq, at, cause, NodeId::ofByte(static_cast<std::uint8_t>(node)), event});
-        m_batch.upTo = at;
+        m_batch.records.push_back({++m_seq, at, cause, NodeId::fromByte(static_cast<std::uint8_t>(node)), event});
+        m_batch.endTime = at;
         return m_seq;
     }
     /// Adds a transaction that creates `path`, after those added before.

@@ -42,7 +42,7 @@ public:
         act();
         trace::Batch out = run.takeBatch();
         if (!out.records.empty()) m_lastSeq = out.records.back().seq;
-        if (!m_said.empty()) out.sayings.push_back({run.simulator().now(), m_lastSeq, {std::exchange(m_said, {})}});
+        if (!m_said.empty()) out.narrations.push_back({run.simulator().now(), m_lastSeq, {std::exchange(m_said, {})}});
         return out;
     }
 

@@ -16,7 +16,7 @@ public:
     static constexpr NodeId Leader{1};
     static constexpr NodeId Follower{2};
 
-    app::TraceIndex index{trace::Setting{Membership::ofSize(3, 0)}};
+    app::TraceIndex index{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
     QStringList commands;  ///< text of every submitted command
     bool responds = true;  ///< false: the leader neither carries out nor answers requests
     bool followed = true;  ///< false: the follower applies nothing more
@@ -83,9 +83,9 @@ public:
 
     /// Collects the new records in one batch, appends the batch to `index`, and passes the batch to `observer`.
     void flush() {
-        m_batch.upTo = m_now;
+        m_batch.endTime = m_now;
         for (; m_texts < m_tables.textCount(); ++m_texts)
-            m_batch.texts.push_back(m_tables.said({static_cast<std::uint32_t>(m_texts)}));
+            m_batch.texts.push_back(m_tables.translatableText({static_cast<std::uint32_t>(m_texts)}));
         for (; m_txns < m_tables.txnCount(); ++m_txns) {
             const trace::TxnRef ref{static_cast<std::uint32_t>(m_txns)};
             m_batch.txns.push_back({m_tables.txn(ref), m_tables.previous(ref)});
@@ -203,7 +203,7 @@ private:
         tree::MultiTxn multi;
         tree::Tree after = m_tree;
         bool failed = false;
-        for (const command::ClientPart& p : r.parts) {
+        for (const command::MultiOperation& p : r.parts) {
             const tree::Znode* znode = after.find(p.path);
             const bool creates = p.verb == command::ClientVerb::Create;
             tree::ErrorCode error = tree::ErrorCode::Ok;

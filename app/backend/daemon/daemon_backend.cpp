@@ -72,7 +72,7 @@ void DaemonBackend::start() {
         if (m_stage == Stage::Searching) onRefused();
     });
     connect(m_again.get(), &QTimer::timeout, this, [this] { isConnected() ? read() : connectOnce(); });
-    if (daemonSocketPath(folderOf(m_options)).isEmpty()) return giveUp(qs::say<Phrase::DaemonHasNoDirectory>());
+    if (daemonSocketPath(folderOf(m_options)).isEmpty()) return giveUp(qs::makeText<Phrase::DaemonHasNoDirectory>());
     connectOnce();
 }
 
@@ -85,7 +85,7 @@ void DaemonBackend::onConnected() {
     if (m_stage != Stage::Searching) return;
     m_stage = Stage::Connected;
     QTimer::singleShot(SilentMs, m_socket.get(), [this] {
-        if (m_stage == Stage::Connected) emit logged(qs::say<Phrase::DaemonUnresponsive>());
+        if (m_stage == Stage::Connected) emit logged(qs::makeText<Phrase::DaemonUnresponsive>());
     });
 }
 
@@ -124,7 +124,7 @@ void DaemonBackend::onRefused() {
     const QString prefix = u"quorumscope: "_s;
     const QString last = lines.isEmpty() ? QString() : lines.last();
     giveUp(last.startsWith(prefix) ? Text(last.mid(prefix.size()).toStdString())
-                                   : qs::say<Phrase::DaemonUnreachable>());
+                                   : qs::makeText<Phrase::DaemonUnreachable>());
 }
 
 void DaemonBackend::onDisconnected() {
@@ -132,7 +132,7 @@ void DaemonBackend::onDisconnected() {
     const bool wanted = m_stage == Stage::Ending;
     while (readOnce()) {
     }
-    giveUp(wanted ? qs::say<Phrase::EndedFromHere>() : qs::say<Phrase::DaemonExited>());
+    giveUp(wanted ? qs::makeText<Phrase::ClusterStopped>() : qs::makeText<Phrase::DaemonExited>());
 }
 
 void DaemonBackend::giveUp(const Text& why) {
@@ -156,7 +156,7 @@ void DaemonBackend::completeNextRequest(bool ok, const Text& text) {
 
 void DaemonBackend::failPendingRequests() {
     while (!m_pending.isEmpty())
-        completeNextRequest(false, qs::say<Phrase::EnsembleDoesNotRun>());
+        completeNextRequest(false, qs::makeText<Phrase::EnsembleNotRunning>());
 }
 
 void DaemonBackend::stop() {
@@ -179,7 +179,7 @@ void DaemonBackend::end() {
 /// The keeper needs the password of a command; the answer, which every log shows, has its hash.
 void DaemonBackend::execute(const command::Command& command, trace::CommandSource) {
     sendRequest(
-        {QString::fromStdString(command::format(command)), QString::fromStdString(command::recordText(command))});
+        {QString::fromStdString(command::format(command)), QString::fromStdString(command::formatRedacted(command))});
 }
 
 void DaemonBackend::reportStatus() {
@@ -221,7 +221,7 @@ bool DaemonBackend::take(const daemon_protocol::Message& message) {
         overload{
             [this](const daemon_protocol::Hello& m) {
                 if (m.version != daemon_protocol::Version) {
-                    giveUp(qs::say<Phrase::DaemonVersionMismatch>());
+                    giveUp(qs::makeText<Phrase::DaemonVersionMismatch>());
                     return false;
                 }
                 if (m_stage == Stage::Connected) {
@@ -241,7 +241,7 @@ bool DaemonBackend::take(const daemon_protocol::Message& message) {
             [this](const daemon_protocol::Line& m) { return emit logged(m.text), true; },
             [this](const daemon_protocol::Unseen& m) { return emit logged(m.why), true; },
             [this](const daemon_protocol::Over& m) { return giveUp(m.why), false; },
-            [this](const auto&) { return giveUp(qs::say<Phrase::DaemonProtocolError>()), false; },
+            [this](const auto&) { return giveUp(qs::makeText<Phrase::DaemonProtocolError>()), false; },
         },
         message);
 }
@@ -252,12 +252,12 @@ bool DaemonBackend::takeTrace(const daemon_protocol::Trace& message) {
         auto reader = trace::StreamReader::open(m_pieces);
         if (!reader) return giveUp(reader.error().message()), false;
         m_reader = std::move(reader).value();
-        if (m_reader->setting().membership != settingOf(m_options).membership)
-            return giveUp(qs::say<Phrase::ClusterMembershipDiffers>(folderOf(m_options).toStdString())), false;
+        if (m_reader->settings().membership != settingOf(m_options).membership)
+            return giveUp(qs::makeText<Phrase::ClusterMembershipDiffers>(folderOf(m_options).toStdString())), false;
     } else {
-        m_reader->goOn(m_pieces);
+        m_reader->continueWith(m_pieces);
     }
-    m_read.upTo = message.upTo;
+    m_read.endTime = message.upTo;
     for (;;) {
         auto batch = m_reader->next(RecordsAtOnce);
         if (!batch) return giveUp(batch.error().message()), false;
@@ -273,8 +273,8 @@ bool DaemonBackend::takeTrace(const daemon_protocol::Trace& message) {
 
 void DaemonBackend::sendUpTrace() {
     const bool isNews = !m_read.records.empty() || !m_read.texts.empty() || !m_read.txns.empty();
-    if (!isNews && m_read.upTo <= m_sentUpTo) return;
-    m_sentUpTo = m_read.upTo;
+    if (!isNews && m_read.endTime <= m_sentUpTo) return;
+    m_sentUpTo = m_read.endTime;
     m_tables.append(m_read.texts, m_read.txns);
     m_suite.observe(m_read, m_tables);
     sendUp(std::make_shared<const trace::Batch>(std::exchange(m_read, {})));

@@ -64,7 +64,7 @@ public:
     void operator()(NodeId& value) {
         quint8 number = 0;
         m_in >> number;
-        value = NodeId::ofByte(number);
+        value = NodeId::fromByte(number);
     }
     void operator()(VirtualTime& value) {
         qint64 us = 0;
@@ -93,7 +93,7 @@ private:
             m_in >> literal;
             return literal.toStdString();
         }
-        const auto phrase = phraseNamed(name.toStdString());
+        const auto phrase = phraseFromName(name.toStdString());
         if (!phrase || depth == DeepestText) m_in.setStatus(QDataStream::ReadCorruptData);
         std::vector<Text> parts;
         while (m_in.status() == QDataStream::Ok && parts.size() < placeholderCount(*phrase))

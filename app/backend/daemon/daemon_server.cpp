@@ -31,7 +31,7 @@ bool isOurs(const QLocalSocket& socket) {
 
 }  // namespace
 
-DaemonServer::DaemonServer(const QString& folder, const trace::Setting& setting, BackendHandle& ensemble,
+DaemonServer::DaemonServer(const QString& folder, const trace::EnsembleSettings& setting, BackendHandle& ensemble,
                            CommandDispatcher& dispatcher, qint64 maxBytes)
     : m_folder(folder), m_dispatcher(dispatcher), m_spool(folder, setting, maxBytes) {
     m_server.setSocketOptions(QLocalServer::UserAccessOption);
@@ -66,15 +66,15 @@ DaemonServer::~DaemonServer() {
 Text DaemonServer::listen() {
     if (m_server.isListening()) return {};
     const QString path = daemonSocketPath(m_folder);
-    if (path.isEmpty()) return say<Phrase::DaemonHasNoDirectory>();
+    if (path.isEmpty()) return makeText<Phrase::DaemonHasNoDirectory>();
     if (!m_lock) {
         m_lock = std::make_unique<QLockFile>(path + u".lock"_s);
         m_lock->setStaleLockTime(0);
-        if (!m_lock->tryLock()) return say<Phrase::ClusterAlreadyRunning>(m_folder.toStdString());
+        if (!m_lock->tryLock()) return makeText<Phrase::ClusterAlreadyRunning>(m_folder.toStdString());
     }
     QLocalServer::removeServer(path);  // the socket file of a process that was killed
     if (!m_server.listen(path))
-        return say<Phrase::DaemonSocketError>(path.toStdString(), m_server.errorString().toStdString());
+        return makeText<Phrase::DaemonSocketError>(path.toStdString(), m_server.errorString().toStdString());
     m_looking.start(LookMs);
     return {};
 }
@@ -159,7 +159,7 @@ void DaemonServer::feed(const trace::Batch& batch) {
         if (isNews) {
             pump(socket);
         } else if (window.at == m_spool.size() && socket->bytesToWrite() == 0 && window.at > 0) {
-            socket->write(daemon_protocol::encode(daemon_protocol::Trace{batch.upTo, {}}));
+            socket->write(daemon_protocol::encode(daemon_protocol::Trace{batch.endTime, {}}));
         }
     }
 }

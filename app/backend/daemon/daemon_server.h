@@ -23,7 +23,7 @@ public:
 
     /// `folder`: folderOf() the ensemble; the trace is stored there, too. `most`: longest trace to store, in bytes.
     /// Requires: `ensemble` and `desk` outlive this object.
-    DaemonServer(const QString& folder, const trace::Setting& setting, BackendHandle& ensemble,
+    DaemonServer(const QString& folder, const trace::EnsembleSettings& setting, BackendHandle& ensemble,
                  CommandDispatcher& dispatcher, qint64 maxBytes = MaxTraceBytes);
     ~DaemonServer() override;
 

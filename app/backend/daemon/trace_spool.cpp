@@ -8,27 +8,27 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-TraceSpool::TraceSpool(const QString& folder, const trace::Setting& setting, qint64 maxBytes)
+TraceSpool::TraceSpool(const QString& folder, const trace::EnsembleSettings& setting, qint64 maxBytes)
     : m_file(folder + u"/trace-XXXXXX"_s), m_maxBytes(maxBytes), m_writer(m_sections, setting) {}
 
 bool TraceSpool::append(const trace::Batch& batch) {
     if (!m_problem.empty()) return false;
     if (!m_file.isOpen()) {
         if (!m_file.open()) {
-            m_problem =
-                say<Phrase::TraceNotStored>((m_file.fileTemplate() + u": "_s + m_file.errorString()).toStdString());
+            m_problem = makeText<Phrase::TraceNotStored>(
+                (m_file.fileTemplate() + u": "_s + m_file.errorString()).toStdString());
             return false;
         }
         QFile::remove(m_file.fileName());
     }
     m_writer.write(batch);
-    const QByteArray message = daemon_protocol::encode(
-        daemon_protocol::Trace{batch.upTo, QByteArray(m_sections.data(), static_cast<qsizetype>(m_sections.size()))});
+    const QByteArray message = daemon_protocol::encode(daemon_protocol::Trace{
+        batch.endTime, QByteArray(m_sections.data(), static_cast<qsizetype>(m_sections.size()))});
     m_sections.clear();
     if (m_size + message.size() > m_maxBytes) {
-        m_problem = say<Phrase::TraceTooLong>(m_maxBytes >> 20);
+        m_problem = makeText<Phrase::TraceTooLong>(m_maxBytes >> 20);
     } else if (!m_file.seek(m_size) || m_file.write(message) != message.size() || !m_file.flush()) {
-        m_problem = say<Phrase::TraceNotStored>(m_file.errorString().toStdString());
+        m_problem = makeText<Phrase::TraceNotStored>(m_file.errorString().toStdString());
     } else {
         m_size += message.size();
         return true;

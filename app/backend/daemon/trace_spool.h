@@ -14,7 +14,7 @@ class TraceSpool {
 public:
     /// `folder`: the folder for the file; must exist at the first append(). `most`: greatest size in bytes. A trace
     /// that would exceed it is dropped as a whole.
-    TraceSpool(const QString& folder, const trace::Setting& setting, qint64 maxBytes);
+    TraceSpool(const QString& folder, const trace::EnsembleSettings& setting, qint64 maxBytes);
 
     /// Stores the batch. False: the trace is not stored any more; problem() says why.
     bool append(const trace::Batch& batch);

@@ -45,8 +45,8 @@ std::string ExternalClientNames::nameFor(ConnectionId connection, const PeerProg
     if (const auto known = m_names.find(session); known != m_names.end()) return known->second;
     // The trace is late. A session that was opened before a cut began takes no name from the client that is cut off.
     std::string name = m_programs.choose(program, [&](const std::string& each) {
-        command::NameUse use = useOf(each);
-        if (use.isHeld && !m_connections.at(connection).cutThen.contains(each)) use.fault.cutFrom = {};
+        command::ClientNameStatus use = useOf(each);
+        if (use.isExternal && !m_connections.at(connection).cutThen.contains(each)) use.fault.cutFrom = {};
         return use;
     });
     forget(sessionOf(name));

@@ -60,7 +60,7 @@ void LocalClients::closeAll(const QDeadlineTimer& enough) {
     std::vector<ClientSocket*> closing;
     for (const auto& [name, client] : m_clients) {
         ClientSocket& socket = *client.socket;
-        if (socket.state() != trace::ClientState::Running || !socket.machine().established()) continue;
+        if (socket.state() != trace::ClientProcessState::Running || !socket.machine().established()) continue;
         disconnect(&socket, &ClientSocket::stepped, this, nullptr);  // its recipe would go on
         client::Request close;
         close.verb = client::Verb::Close;
@@ -74,82 +74,82 @@ void LocalClients::closeAll(const QDeadlineTimer& enough) {
 /// Reports the answers, and lets the recipe of the client go on.
 void LocalClients::follow(const std::string& client, const client::Effects& effects) {
     const client::Client& machine = m_clients.at(client).socket->machine();
-    recipe::Crew::Effects ofRecipe;
+    recipe::RecipeClients::Effects ofRecipe;
     for (const client::Effect& effect : effects) {
         if (const auto* response = std::get_if<client::Response>(&effect))
-            emit responseReceived(client::named(client, *response), machine.session());
+            emit responseReceived(client::withClientName(client, *response), machine.session());
         m_crew.step(client, effect, ofRecipe);
     }
-    if (machine.closed()) m_crew.end(client, ofRecipe);
+    if (machine.closed()) m_crew.remove(client, ofRecipe);
     carryOut(ofRecipe);
 }
 
 // --- Recipes and processes -------------------------------------------------------------------------------------------
 
 Text LocalClients::run(const command::RunRecipe& command, const std::function<bool(const std::string&)>& isTaken) {
-    recipe::Crew::Effects effects;
+    recipe::RecipeClients::Effects effects;
     Text response = m_crew.run(command, isTaken, effects);
     carryOut(effects);
     return response;
 }
 
-void LocalClients::act(const std::string& name, command::ClientAct::What action) {
-    using enum command::ClientAct::What;
+void LocalClients::act(const std::string& name, command::ClientAction::Kind action) {
+    using enum command::ClientAction::Kind;
     ClientSocket& client = *m_clients.at(name).socket;
-    recipe::Crew::Effects effects;
+    recipe::RecipeClients::Effects effects;
     switch (action) {
         case Release:
             m_crew.release(name, effects);
             break;
         case Kill:
-            change(name, trace::ClientState::Dead);
+            change(name, trace::ClientProcessState::Dead);
             client.kill();
-            m_crew.end(name, effects);
+            m_crew.remove(name, effects);
             break;
         case Freeze:
-            change(name, trace::ClientState::Frozen);
+            change(name, trace::ClientProcessState::Frozen);
             client.freeze();
             m_crew.freeze(name);
             break;
         case Thaw:
-            change(name, trace::ClientState::Running);
+            change(name, trace::ClientProcessState::Running);
             client.thaw();
             m_crew.thaw(name, client.machine().established(), effects);
             carryOut(std::exchange(effects, {}));
             client.catchUp();
-            m_crew.tellSettings(name, effects);
+            m_crew.applySettings(name, effects);
             break;
     }
     carryOut(effects);
 }
 
-void LocalClients::change(const std::string& client, trace::ClientState state) {
+void LocalClients::change(const std::string& client, trace::ClientProcessState state) {
     emit noted({trace::Event{trace::ClientChanged{{}, state}}, client});
 }
 
-void LocalClients::carryOut(const recipe::Crew::Effects& effects) {
-    for (const recipe::Crew::Effect& effect : effects) {
-        std::visit(overload{
-                       [&](const recipe::Crew::Start& e) {
-                           emit stepping(e.client);
-                           start({e.client, {{command::NodeSelector::all()}}}, m_servers);
-                       },
-                       [&](const recipe::Crew::Submit& e) {
-                           emit stepping(e.client);
-                           m_clients.at(e.client).socket->submit(e.request);
-                       },
-                       [&](const recipe::Crew::Rest& e) {
-                           QTimer::singleShot(std::chrono::milliseconds(recipe::Lock::Pause.ms()), this, [this, e] {
-                               recipe::Crew::Effects next;
-                               m_crew.work(e.client, e.token, m_clients.at(e.client).socket->machine().established(),
-                                           next);
-                               carryOut(next);
-                           });
-                       },
-                       [&](const recipe::Crew::End& e) { act(e.client, command::ClientAct::What::Kill); },
-                       [&](const recipe::Crew::Note& e) { emit noted(e); },
-                   },
-                   effect);
+void LocalClients::carryOut(const recipe::RecipeClients::Effects& effects) {
+    for (const recipe::RecipeClients::Effect& effect : effects) {
+        std::visit(
+            overload{
+                [&](const recipe::RecipeClients::Start& e) {
+                    emit stepping(e.client);
+                    start({e.client, {{command::NodeSelector::all()}}}, m_servers);
+                },
+                [&](const recipe::RecipeClients::Submit& e) {
+                    emit stepping(e.client);
+                    m_clients.at(e.client).socket->submit(e.request);
+                },
+                [&](const recipe::RecipeClients::ScheduleWork& e) {
+                    QTimer::singleShot(std::chrono::milliseconds(recipe::Lock::WriteInterval.ms()), this, [this, e] {
+                        recipe::RecipeClients::Effects next;
+                        m_crew.work(e.client, e.token, m_clients.at(e.client).socket->machine().established(), next);
+                        carryOut(next);
+                    });
+                },
+                [&](const recipe::RecipeClients::Kill& e) { act(e.client, command::ClientAction::Kind::Kill); },
+                [&](const recipe::RecipeClients::RecordEvent& e) { emit noted(e); },
+            },
+            effect);
     }
 }
 

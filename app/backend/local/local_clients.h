@@ -10,8 +10,8 @@
 #include <memory>
 #include <vector>
 
-#include "engine/client/recipes/crew.h"
-#include "engine/client/session/commanded.h"
+#include "engine/client/recipes/recipe_clients.h"
+#include "engine/client/session/command_adapter.h"
 #include "engine/simulation/executor/fault_target.h"
 
 namespace qs::app {
@@ -29,14 +29,14 @@ public:
     ~LocalClients() override;
 
     executor::ClientInfo info(const std::string& client) const;
-    const recipe::Crew& recipes() const { return m_crew; }
+    const recipe::RecipeClients& recipes() const { return m_crew; }
     /// The next five functions require a command that the executor has validated.
     void start(const command::ClientStart& command, std::vector<NodeId> servers);
     void sendRequest(const command::ClientRequest& command);
     void reset(const command::ResetClient& command);
-    /// Returns the result of recipe::Crew::run().
+    /// Returns the result of recipe::RecipeClients::run().
     Text run(const command::RunRecipe& command, const std::function<bool(const std::string&)>& isTaken);
-    void act(const std::string& name, command::ClientAct::What action);
+    void act(const std::string& name, command::ClientAction::Kind action);
     /// Ends the sessions of all clients that run, so that no ephemeral znode of theirs outlives this program. Waits for
     /// that until the time `enough` at most. To be called once, at the end.
     void closeAll(const QDeadlineTimer& enough);
@@ -48,7 +48,7 @@ signals:
     /// `client` is about to take a step of its recipe.
     void stepping(const std::string& client);
     /// Something that belongs into the trace has happened to a client.
-    void noted(const qs::recipe::Crew::Note& what);
+    void noted(const qs::recipe::RecipeClients::RecordEvent& what);
 
 private:
     /// A client, and the command that started it.
@@ -57,15 +57,15 @@ private:
         std::unique_ptr<ClientSocket> socket;
     };
 
-    void change(const std::string& client, trace::ClientState state);
+    void change(const std::string& client, trace::ClientProcessState state);
     void follow(const std::string& client, const client::Effects& effects);
-    void carryOut(const recipe::Crew::Effects& effects);
+    void carryOut(const recipe::RecipeClients::Effects& effects);
 
     PortOf m_portOf;
     const QHostAddress m_host;
     std::int32_t m_timeoutMs;
     std::vector<NodeId> m_servers;
-    recipe::Crew m_crew;  ///< those clients that run recipes
+    recipe::RecipeClients m_crew;  ///< those clients that run recipes
     std::map<std::string, Client> m_clients;
 };
 

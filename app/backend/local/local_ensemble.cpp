@@ -43,8 +43,8 @@ std::map<NodeId, QString> logsOf(const LocalEnsembleOptions& options) {
     return out;
 }
 
-trace::Setting settingOf(const LocalEnsembleOptions& options) {
-    trace::Setting out{};
+trace::EnsembleSettings settingOf(const LocalEnsembleOptions& options) {
+    trace::EnsembleSettings out{};
     if (const auto* own = std::get_if<OwnServers>(&options.servers)) {
         const auto lines = readOwnLines(own->ownLines);
         out = {Membership::ofSize(own->voters, own->observers), lines ? lines->limits : TimeLimits{}};
@@ -138,7 +138,7 @@ bool LocalEnsemble::prepare(const ServerSet& set) {
     for (const auto& [server, entry] : set.servers) {
         for (const quint16 port : {entry.ports.client, entry.ports.quorum, entry.ports.election}) {
             if (port == 0 || findFreeBlock(port, 1) == port) continue;
-            emit portsBusy(qs::say<Phrase::ServerPortInUse>(entry.config.toStdString(), port, server));
+            emit portsBusy(qs::makeText<Phrase::ServerPortInUse>(entry.config.toStdString(), port, server));
             return false;
         }
     }
@@ -154,7 +154,7 @@ std::optional<std::vector<ServerPorts>> LocalEnsemble::choosePorts(const OwnServ
     }
     const quint16 peers = findFreeBlock(own.clientPort + count, 2 * count);
     if (peers == 0) {
-        emit portsBusy(qs::say<Phrase::NoPortsForServers>(2 * count, own.clientPort + count, LastPort));
+        emit portsBusy(qs::makeText<Phrase::NoPortsForServers>(2 * count, own.clientPort + count, LastPort));
         return std::nullopt;
     }
     std::vector<ServerPorts> out;
@@ -173,13 +173,13 @@ void LocalEnsemble::startClients() {
                            timeoutMs, m_servers.membership().all().nodes());
     m_target.emplace(m_servers, m_trace, *clients);
     connect(clients, &LocalClients::dialling, this, [this](const std::string& client, NodeId server, quint16 port) {
-        m_trace.collector().ownClient(client, server, port);
+        m_trace.collector().registerClient(client, server, port);
     });
     connect(clients, &LocalClients::stepping, this, [this](const std::string& client) {
-        if (m_trace.cause() != 0) m_trace.collector().ownStep(client, m_trace.cause());
+        if (m_trace.cause() != 0) m_trace.collector().expectClientStep(client, m_trace.cause());
     });
-    connect(clients, &LocalClients::noted, this, [this](const recipe::Crew::Note& note) {
-        m_trace.collector().note(monotonicNow(), note.event, {note.text, note.more}, m_trace.cause());
+    connect(clients, &LocalClients::noted, this, [this](const recipe::RecipeClients::RecordEvent& note) {
+        m_trace.collector().addEvent(monotonicNow(), note.event, {note.text, note.detail}, m_trace.cause());
     });
     connect(clients, &LocalClients::responseReceived, this,
             [this](const client::NamedResponse& response, SessionId session) {
@@ -187,7 +187,7 @@ void LocalEnsemble::startClients() {
                     m_trace.write({}, {trace::ResponseReceived{session, response.error, response.zxid}});
                 if (m_clients->recipes().has(response.client)) return;
                 if (response.withdrawn || response.connectionLoss) m_target->recordGivenUp(response);
-                emit logged(client::line(response));
+                emit logged(client::formatResponse(response));
                 emit clientResponseReceived(response);
             });
 }
@@ -199,13 +199,14 @@ void LocalEnsemble::onBatch(trace::BatchPtr batch) {
 
 void LocalEnsemble::execute(const command::Command& command, trace::CommandSource source) {
     const Result<Text> result =
-        m_target ? m_target->execute(command, source) : Error{{}, qs::say<Phrase::EnsembleDoesNotRun>()};
-    const auto respond = [this, text = QString::fromStdString(command::recordText(command))](const Result<Text>& r) {
+        m_target ? m_target->execute(command, source) : Error{{}, qs::makeText<Phrase::EnsembleNotRunning>()};
+    const auto respond = [this,
+                          text = QString::fromStdString(command::formatRedacted(command))](const Result<Text>& r) {
         emit commandFinished(text, r.ok(), r.ok() ? r.value() : r.error().text);
     };
     m_responses.say([respond, result] { respond(result); },
                     [respond](NodeId late) {
-                        respond(Error{{}, qs::say<Phrase::NotCarriedOutYet>(late)});
+                        respond(Error{{}, qs::makeText<Phrase::NotExecutedYet>(late)});
                     });
 }
 

@@ -43,7 +43,7 @@ QString folderOf(const LocalEnsembleOptions& options);
 std::map<NodeId, QString> logsOf(const LocalEnsembleOptions& options);
 /// The members and time limits of an ensemble with these options. Checks and views need them to read its trace. The
 /// initLimit and syncLimit are one tick longer than configured.
-trace::Setting settingOf(const LocalEnsembleOptions& options);
+trace::EnsembleSettings settingOf(const LocalEnsembleOptions& options);
 inline Capabilities capabilitiesOf(const LocalEnsembleOptions& options) {
     return {.serverLogs = true, .runsInBackground = options.keepRunning};
 }

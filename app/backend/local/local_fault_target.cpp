@@ -10,11 +10,11 @@ namespace qs::app {
 Result<Text> LocalFaultTarget::execute(const command::Command& command, trace::CommandSource source) {
     if (const Text reason = localRefusal(command); !reason.empty()) return Error{{}, reason};
     const auto* disk = std::get_if<command::DiskFault>(&command);
-    if (disk && disk->what == command::DiskFault::What::Wipe && !m_servers.files())
-        return Error{{}, say<Phrase::DataOfOthers>()};
+    if (disk && disk->kind == command::DiskFault::Kind::Wipe && !m_servers.files())
+        return Error{{}, makeText<Phrase::CannotWipeExternalData>()};
     const auto* request = std::get_if<command::ClientRequest>(&command);
     if (request && request->hashed && client(request->client).builtIn && !recipes().has(request->client))
-        return Error{{}, say<Phrase::PasswordIsHashed>(request->data.substr(0, request->data.find(':')))};
+        return Error{{}, makeText<Phrase::PasswordIsHashed>(request->data.substr(0, request->data.find(':')))};
     Result<Text> response = executor::Executor(*this, command, source).execute();
     m_trace.setCause(0);
     return response;
@@ -22,8 +22,8 @@ Result<Text> LocalFaultTarget::execute(const command::Command& command, trace::C
 
 // --- Servers and disks ---------------------------------------------------------------------------------------------
 
-command::Standing LocalFaultTarget::standing() const {
-    command::Standing out{m_servers.membership(), m_servers.leader(), {}, {}};
+command::NodeRoles LocalFaultTarget::standing() const {
+    command::NodeRoles out{m_servers.membership(), m_servers.leader(), {}, {}};
     for (const NodeId id : out.membership.all().nodes())
         if (m_servers.process(id).status().role == trace::Role::Following) out.following.insert(id);
     return out;
@@ -43,23 +43,23 @@ Text LocalFaultTarget::start(NodeId id) {
     for (const auto& [link, delay] : m_delays)
         if (link.second == id) faults.emplace_back(control::DelayLink{link.first, delay});
     for (const trace::DiskChanged& change : m_disks[id].changes())
-        faults.emplace_back(control::ChangeDisk{change});
+        faults.emplace_back(control::SetDiskFault{change});
     for (const auto& [name, fault] : m_clientFaults)
         for (const SessionId session : fault.sessions)
-            faults.emplace_back(control::ChangeClient{session, fault.cutFrom.contains(id), fault.delay});
+            faults.emplace_back(control::SetClientFault{session, fault.cutFrom.contains(id), fault.delay});
     return m_servers.start(id, faults);
 }
 
 void LocalFaultTarget::changeDisk(NodeId id, trace::DiskChanged change) {
-    m_disks[id].change(change);
-    m_servers.send(id, control::ChangeDisk{change});
+    m_disks[id].apply(change);
+    m_servers.send(id, control::SetDiskFault{change});
     m_trace.write(id, {change});
 }
 
 /// Wipes the disk, which is the only damage that localRefusal() allows.
 Text LocalFaultTarget::damageDisk(NodeId id, const command::DiskFault&) {
     Text error = m_servers.files()->wipe(id).toStdString();
-    if (error.empty()) m_trace.write(id, {trace::DiskDamaged{{}, true}, nullptr, say<Phrase::DiskNew>()});
+    if (error.empty()) m_trace.write(id, {trace::DiskDamaged{{}, true}, nullptr, makeText<Phrase::DiskWiped>()});
     return error;
 }
 
@@ -75,10 +75,10 @@ void LocalFaultTarget::setCut(Link link, bool cut) {
     m_servers.send(from, control::CutLink{to, false, cut});
 }
 
-void LocalFaultTarget::setDelay(Link link, VirtualTime delay, command::Spread) {
+void LocalFaultTarget::setDelay(Link link, VirtualTime delay, command::LatencyDistribution) {
     m_delays[link] = delay;
     if (delay.us == 0) m_delays.erase(link);
-    m_trace.write({}, {trace::LinkDelayed{link.first, link.second, delay, trace::Spread::None}});
+    m_trace.write({}, {trace::LinkDelayed{link.first, link.second, delay, trace::LatencyDistribution::None}});
     m_servers.send(link.second, control::DelayLink{link.first, delay});
 }
 
@@ -109,7 +109,7 @@ bool LocalFaultTarget::hasSession(SessionId session) {
 }
 
 void LocalFaultTarget::submit(const command::ClientRequest& request) {
-    m_trace.collector().ownRequest(request.client, m_trace.cause());
+    m_trace.collector().expectClientRequest(request.client, m_trace.cause());
     m_clients.sendRequest(request);
 }
 
@@ -117,8 +117,8 @@ void LocalFaultTarget::recordGivenUp(const client::NamedResponse& response) {
     NodeSet running;
     for (const NodeId id : m_servers.membership().all().nodes())
         if (node(id).alive && !node(id).frozen) running.insert(id);
-    const trace::GivenUp outcome = client::outcomeOf(response, m_servers.membership(), running, m_cuts);
-    m_trace.write(response.server, {trace::RequestGivenUp{{}, response.request, outcome}, nullptr, response.client});
+    const trace::AbandonReason outcome = client::outcomeOf(response, m_servers.membership(), running, m_cuts);
+    m_trace.write(response.server, {trace::RequestAbandoned{{}, response.request, outcome}, nullptr, response.client});
 }
 
 void LocalFaultTarget::resetClient(const command::ResetClient& reset) {
@@ -127,19 +127,19 @@ void LocalFaultTarget::resetClient(const command::ResetClient& reset) {
 }
 
 void LocalFaultTarget::expire(SessionId session) {
-    m_trace.collector().endingSession(session, m_trace.cause());
+    m_trace.collector().expectSessionExpiry(session, m_trace.cause());
     m_servers.send(m_servers.leader(), control::ExpireSession{session});
 }
 
 void LocalFaultTarget::trackClients(const trace::Batch& batch) {
     for (const ConnectionId unnamed : m_external.follow(batch, m_trace.collector().tables())) {
-        const auto from = m_trace.collector().clientAt(unnamed);
+        const auto from = m_trace.collector().clientEndpoint(unnamed);
         PeerProgram program;
         if (from && m_external.size() <= MaxProgramLookups)
             program = programBetween(from->second, m_servers.clientPort(from->first));
         const std::string name = m_external.nameFor(unnamed, program, [this](const std::string& candidate) {
             const executor::ClientInfo info = client(candidate);
-            return command::NameUse{info.builtIn != nullptr, info.external, info.fault};
+            return command::ClientNameStatus{info.builtIn != nullptr, info.external, info.fault};
         });
         record(command::format(command::NameClient{unnamed, name}), trace::CommandSource::ExternalClient);
     }
@@ -177,7 +177,7 @@ void LocalFaultTarget::recordFault(const std::string& name, const command::Clien
 
 void LocalFaultTarget::sendFault(SessionId session, const command::ClientFault& fault) {
     for (const NodeId id : m_servers.membership().all().nodes())
-        m_servers.send(id, control::ChangeClient{session, fault.cutFrom.contains(id), fault.delay});
+        m_servers.send(id, control::SetClientFault{session, fault.cutFrom.contains(id), fault.delay});
 }
 
 }  // namespace qs::app

@@ -32,7 +32,7 @@ private:
         return m_trace.write({}, {trace::CommandIssued{source, {}}, nullptr, command});
     }
     void setCause(std::uint64_t cause) override { m_trace.setCause(cause); }
-    command::Standing standing() const override;
+    command::NodeRoles standing() const override;
     executor::NodeInfo node(NodeId id) const override;
     Text start(NodeId id) override;
     void kill(NodeId id) override { m_servers.kill(id); }
@@ -43,11 +43,11 @@ private:
     const std::set<Link>& cuts() const override { return m_cuts; }
     bool isDelayed(Link link) const override { return m_delays.contains(link); }
     void setCut(Link link, bool cut) override;
-    void setDelay(Link link, VirtualTime delay, command::Spread) override;
+    void setDelay(Link link, VirtualTime delay, command::LatencyDistribution) override;
     void resetLink(Link link, std::uint32_t) override { m_servers.send(link.first, control::ResetLink{link.second}); }
     bool healOtherFaults() override;
     executor::ClientInfo client(const std::string& name) const override;
-    const recipe::Crew& recipes() const override { return m_clients.recipes(); }
+    const recipe::RecipeClients& recipes() const override { return m_clients.recipes(); }
     bool hasSession(SessionId session) override;
     bool isOpen(ConnectionId connection) const override { return m_external.isConnected(connection); }
     bool isNameTaken(const std::string& name, trace::CommandSource) const override {
@@ -60,7 +60,7 @@ private:
     Text runRecipe(const command::RunRecipe& recipe) override {
         return m_clients.run(recipe, [this](const std::string& name) { return client(name).exists(); });
     }
-    void actOnClient(const std::string& name, command::ClientAct::What act) override { m_clients.act(name, act); }
+    void actOnClient(const std::string& name, command::ClientAction::Kind act) override { m_clients.act(name, act); }
     void resetClient(const command::ResetClient& reset) override;
     void setClientFault(const std::string& name, const command::ClientFault& fault) override;
     void nameClient(ConnectionId connection, const std::string& name) override;

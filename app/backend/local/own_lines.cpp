@@ -18,7 +18,7 @@ constexpr std::string_view ChosenElsewhere[] = {
 };
 
 bool isChosenElsewhere(std::string_view key) {
-    return config::ServerList::hasKey(key) || std::ranges::count(ChosenElsewhere, key) != 0;
+    return config::ServerList::isServerListKey(key) || std::ranges::count(ChosenElsewhere, key) != 0;
 }
 
 }  // namespace

@@ -74,8 +74,8 @@ QString ServerProcess::start(const std::vector<control::ControlCommand>& orders)
     environment.insert(QString::fromLatin1(control::TraceVariable), u"protocol"_s);
     QStringList lines;
     for (const control::ControlCommand& each : orders)
-        lines << QString::fromStdString(control::lineOf(each));
-    environment.insert(QString::fromLatin1(control::OrdersVariable), lines.join(u';'));
+        lines << QString::fromStdString(control::toLine(each));
+    environment.insert(QString::fromLatin1(control::CommandsVariable), lines.join(u';'));
     m_process.setProcessEnvironment(environment);
     // Runs in the child between fork and exec, where nothing may allocate.
     m_process.setChildProcessModifier([theirs = m_channel->theirs(), parent = ::getpid()] {
@@ -112,7 +112,7 @@ void ServerProcess::setListening(bool on) {
 
 /// An order is lost if the channel is full, as it may be with a frozen child.
 std::uint64_t ServerProcess::sendCommand(const control::ControlCommand& controlCommand) {
-    const std::string line = control::lineOf(controlCommand) + '\n';
+    const std::string line = control::toLine(controlCommand) + '\n';
     if (::send(m_channel->ours(), line.data(), line.size(), MSG_DONTWAIT | MSG_NOSIGNAL) > 0) ++m_orders;
     return m_orders;
 }
@@ -177,7 +177,7 @@ bool ServerProcess::readSome() {
         if (const auto* status = std::get_if<control::Status>(&**said)) {
             setStatus(*status);
         } else if (const auto* done = std::get_if<control::ChannelReader::Done>(&**said)) {
-            emit obeyed(done->orders);
+            emit obeyed(done->commandCount);
         } else {
             emit told(std::get<control::ChannelReader::Sections>(**said).bytes);
         }
@@ -191,8 +191,8 @@ void ServerProcess::onFinished(int exitCode, QProcess::ExitStatus how) {
     m_channel.reset();
     setStatus({});
     if (m_killing) return;
-    emit endedByItself(how == QProcess::CrashExit ? say<Phrase::ProcessWasKilled>()
-                                                  : say<Phrase::ExitStatus>(exitCode));
+    emit endedByItself(how == QProcess::CrashExit ? makeText<Phrase::ProcessWasKilled>()
+                                                  : makeText<Phrase::ExitStatus>(exitCode));
 }
 
 void ServerProcess::setStatus(const control::Status& status) {

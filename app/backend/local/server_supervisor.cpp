@@ -25,7 +25,7 @@ void ServerSupervisor::create(const QString& program, ServerEntries entries, std
         connect(child, &ServerProcess::obeyed, this,
                 [this, server](std::uint64_t orders) { m_responses.obeyed(server, orders); });
         const auto onExit = [this, server, log = entry.log.toStdString()](const Text& reason) {
-            emit exited(say<Phrase::ServerHasEnded>(server, reason, log));
+            emit exited(makeText<Phrase::ServerExited>(server, reason, log));
         };
         // Queued, because the receiver may destroy the ServerProcess that emits the signal.
         connect(child, &ServerProcess::endedByItself, this, onExit, Qt::QueuedConnection);
@@ -89,7 +89,7 @@ Text ServerSupervisor::start(NodeId server, const std::vector<control::ControlCo
     const QString problem = s.process->start(faults);
     if (problem.isEmpty()) return {};
     onEnded(server);
-    return say<Phrase::ServerDoesNotStart>(server, problem.toStdString());
+    return makeText<Phrase::ServerFailedToStart>(server, problem.toStdString());
 }
 
 /// The trace gets the time of the signal, because other servers notice the death before ServerProcess reports it.

@@ -6,16 +6,16 @@
 
 namespace qs::app {
 
-TraceSource::TraceSource(const trace::Setting& setting, Sink sink, QObject* parent)
+TraceSource::TraceSource(const trace::EnsembleSettings& setting, Sink sink, QObject* parent)
     : QObject(parent), m_sink(std::move(sink)), m_collector(monotonicNow()), m_suite(setting) {}
 
-std::uint64_t TraceSource::write(NodeId server, const trace::Emitted& event) {
-    return m_collector.note(monotonicNow(), server, event, m_cause);
+std::uint64_t TraceSource::write(NodeId server, const trace::EmittedEvent& event) {
+    return m_collector.addEvent(monotonicNow(), server, event, m_cause);
 }
 
 void TraceSource::onServerStarting(NodeId server) {
     m_servers[server].unreadable = false;
-    m_collector.starting(monotonicNow(), server, m_cause);
+    m_collector.onProcessStarting(monotonicNow(), server, m_cause);
 }
 
 void TraceSource::feed(NodeId server, const std::string& sections) {
@@ -23,12 +23,12 @@ void TraceSource::feed(NodeId server, const std::string& sections) {
     const auto error = m_collector.feed(server, sections);
     if (!error) return;
     m_servers[server].unreadable = true;
-    emit logged(say<Phrase::ServerUnreadable>(server, error->message()));
+    emit logged(makeText<Phrase::ServerTraceUnreadable>(server, error->message()));
 }
 
 bool TraceSource::isBacklogged(NodeId server) const {
     constexpr std::size_t MaxWaitingRecords = 100'000;
-    return m_collector.waiting(server) >= MaxWaitingRecords;
+    return m_collector.pendingCount(server) >= MaxWaitingRecords;
 }
 
 void TraceSource::publish(VirtualTime upTo) {
@@ -38,7 +38,7 @@ void TraceSource::publish(VirtualTime upTo) {
         trackZxid(record);
     const bool wasPartial = m_suite.isPartial();
     m_suite.observe(batch, m_collector.tables());
-    if (!wasPartial && m_suite.isPartial()) emit logged(say<Phrase::NotJudged>());
+    if (!wasPartial && m_suite.isPartial()) emit logged(makeText<Phrase::NotChecked>());
     m_sink(std::make_shared<const trace::Batch>(std::move(batch)));
 }
 

@@ -50,7 +50,7 @@ void ClientSocket::catchUp() {
 }
 
 void ClientSocket::kill() {
-    m_state = trace::ClientState::Dead;
+    m_state = trace::ClientProcessState::Dead;
     m_backlog.clear();
     m_timer.stop();
     letGo();
@@ -58,7 +58,7 @@ void ClientSocket::kill() {
 
 /// Takes in an input of the connection with that number; 0: of the timer.
 void ClientSocket::hear(int link, client::Input input) {
-    if (m_state == trace::ClientState::Frozen) {
+    if (m_state == trace::ClientProcessState::Frozen) {
         m_backlog.emplace_back(link, std::move(input));
         return;
     }

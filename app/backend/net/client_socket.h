@@ -41,9 +41,9 @@ public:
     void waitForClose(const QDeadlineTimer& enough);
     const client::Client& machine() const { return m_machine; }
 
-    trace::ClientState state() const { return m_state; }
-    void freeze() { m_state = trace::ClientState::Frozen; }
-    void thaw() { m_state = trace::ClientState::Running; }
+    trace::ClientProcessState state() const { return m_state; }
+    void freeze() { m_state = trace::ClientProcessState::Frozen; }
+    void thaw() { m_state = trace::ClientProcessState::Running; }
     /// Takes in all that has arrived while the process was frozen.
     void catchUp();
     void kill();
@@ -73,7 +73,7 @@ private:
     QTimer m_timer;
     QTcpSocket* m_socket = nullptr;  ///< socket that is connected or connecting; null: none
     int m_links = 0;                 ///< number of connections so far, that of m_socket included
-    trace::ClientState m_state = trace::ClientState::Running;
+    trace::ClientProcessState m_state = trace::ClientProcessState::Running;
     /// Inputs that came while the process was frozen, each with the number of its connection.
     std::deque<std::pair<int, client::Input>> m_backlog;
 };

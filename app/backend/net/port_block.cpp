@@ -27,12 +27,13 @@ PortBlock probeBlock(quint16 first, int count, const std::set<quint16>& closing)
 }
 
 Text roomProblem(int first, int count) {
-    return first + count - 1 > LastPort ? say<Phrase::NoRoomForPorts>(first, count) : Text();
+    return first + count - 1 > LastPort ? makeText<Phrase::ClientPortTooHigh>(first, count) : Text();
 }
 
 Text portInUseText(const PortBlock& block, int count) {
-    if (block.nextFree == 0) return say<Phrase::PortInUseNoneFree>(block.busyPort);
-    return say<Phrase::PortInUseOthersFree>(block.busyPort, block.nextFree, block.nextFree + count - 1, block.nextFree);
+    if (block.nextFree == 0) return makeText<Phrase::PortInUseNoneFree>(block.busyPort);
+    return makeText<Phrase::PortInUseOthersFree>(block.busyPort, block.nextFree, block.nextFree + count - 1,
+                                                 block.nextFree);
 }
 
 }  // namespace qs::app

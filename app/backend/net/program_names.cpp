@@ -10,7 +10,7 @@ std::string ProgramNames::choose(const PeerProgram& program, const UseOf& useOf)
     auto holder = std::ranges::find(m_holders, earlierName(program.process, useOf), &Holder::name);
     if (holder == m_holders.end())
         holder = std::ranges::find_if(m_holders, [&](const Holder& each) {
-            return each.start == program.start && !useOf(each.name).isOwn && !m_runs(each.process);
+            return each.start == program.start && !useOf(each.name).isBuiltIn && !m_runs(each.process);
         });
     if (holder == m_holders.end()) holder = m_holders.insert(holder, {newName(wanted, useOf), program.start});
     holder->process = program.process;
@@ -21,8 +21,8 @@ std::string ProgramNames::choose(const PeerProgram& program, const UseOf& useOf)
 
 std::string ProgramNames::newName(const std::string& wanted, const UseOf& useOf) {
     const auto isFree = [&](const std::string& name) {
-        const command::NameUse use = useOf(name);
-        return !use.isOwn && !use.isHeld && !m_used.contains(name);
+        const command::ClientNameStatus use = useOf(name);
+        return !use.isBuiltIn && !use.isExternal && !m_used.contains(name);
     };
     int& count = m_counts.try_emplace(wanted, 1).first->second;
     std::string name = wanted;
@@ -45,9 +45,9 @@ std::string ProgramNames::earlierName(qint64 process, const UseOf& useOf) const 
     std::pair<bool, std::uint64_t> best;
     for (const Holder& holder : m_holders) {
         if (holder.process != process) continue;
-        const command::NameUse use = useOf(holder.name);
+        const command::ClientNameStatus use = useOf(holder.name);
         const std::pair rank{!use.fault.cutFrom.empty(), holder.since};
-        if (use.isOwn || (use.isHeld && !rank.first) || rank < best) continue;
+        if (use.isBuiltIn || (use.isExternal && !rank.first) || rank < best) continue;
         out = holder.name;
         best = rank;
     }

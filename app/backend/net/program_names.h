@@ -16,7 +16,7 @@ namespace qs::app {
 
 class ProgramNames {
 public:
-    using UseOf = std::function<command::NameUse(const std::string&)>;
+    using UseOf = std::function<command::ClientNameStatus(const std::string&)>;
     using Runs = std::function<bool(qint64 process)>;
 
     explicit ProgramNames(Runs runs = processRuns) : m_runs(std::move(runs)) {}

@@ -22,7 +22,8 @@ std::string oneLine(std::string text) {
 /// instant, its place is written as `step` with a count of events instead.
 std::string wayTo(const scenario::ExecutedCommand& next, VirtualTime at, std::uint64_t events) {
     const std::uint64_t passed = next.events - events;
-    if (next.amidst) return passed == 0 ? "" : "step" + (passed > 1 ? " " + std::to_string(passed) : "") + "\n";
+    if (next.hasSimultaneousEvents)
+        return passed == 0 ? "" : "step" + (passed > 1 ? " " + std::to_string(passed) : "") + "\n";
     return next.at == at && passed == 0 ? "" : "at " + formatDuration(next.at) + "\n";
 }
 
@@ -30,7 +31,7 @@ std::string wayTo(const scenario::ExecutedCommand& next, VirtualTime at, std::ui
 
 CommandLog::CommandLog(const sim::SimulatorConfig& config, const BilingualText& question)
     : m_ensemble((question.text.empty() ? "" : "question " + scenario::quoted(question) + "\n") +
-                 scenario::ensembleLine(config) + "\n") {}
+                 scenario::formatEnsembleLine(config) + "\n") {}
 
 void CommandLog::add(const scenario::ExecutedCommand& executed, bool keepAlive) {
     m_before = {m_steps.size(), m_last, m_recorded};
@@ -41,13 +42,13 @@ void CommandLog::add(const scenario::ExecutedCommand& executed, bool keepAlive) 
     m_last.events = executed.events;
     if (executed.settles) {
         step += "settle\n";
-    } else if (!executed.saying.text.empty()) {
-        step += "say " + scenario::quoted(executed.saying) + "\n";
+    } else if (!executed.narration.text.empty()) {
+        step += "say " + scenario::quoted(executed.narration) + "\n";
     } else {
         if (executed.source != m_last.source)
             step += "by " + scenario::keywordFor(scenario::SourceKeywords, executed.source) + "\n";
         m_last.source = executed.source;
-        step += command::recordText(executed.command) + (keepAlive ? "  # keep-alive\n" : "\n");
+        step += command::formatRedacted(executed.command) + (keepAlive ? "  # keep-alive\n" : "\n");
     }
     m_steps.append(step);
 }

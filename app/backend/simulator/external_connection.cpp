@@ -86,19 +86,19 @@ void ExternalConnection::fromReplica(std::string_view bytes, bool closed, WallMs
 void ExternalConnection::tcpClosed() {
     if (m_finished) return;
     const bool half = m_phase != Phase::Word && m_phase != Phase::Connecting && !m_input.buffered().empty();
-    end(half ? say<Phrase::LeftInFrame>() : Text(), true);
+    end(half ? makeText<Phrase::DisconnectedMidFrame>() : Text(), true);
 }
 
 void ExternalConnection::tick(WallMs now, VirtualTime virtualNow) {
     if (m_finished) return;
     if (m_phase == Phase::Greeting && now - m_opened > GreetingMs) {
-        end(say<Phrase::NoConnectRequest>(GreetingMs / 1000), true);
+        end(makeText<Phrase::NoConnectRequest>(GreetingMs / 1000), true);
         return;
     }
     if (m_phase != Phase::Established) return;
     if (!mayPassOn() || !wantsInput()) m_lastHeard = now;  // its input is held back here, so its silence means nothing
     if (now - m_lastHeard > m_timeoutMs) {
-        end(say<Phrase::SilentForTimeout>(m_timeoutMs), true);
+        end(makeText<Phrase::IdleTimeout>(m_timeoutMs), true);
         return;
     }
     if (virtualNow < m_nextPing) return;
@@ -154,7 +154,7 @@ void ExternalConnection::readFrames() {
             handleRequest(*payload);
         }
     }
-    if (!m_finished && m_input.broken()) end(say<Phrase::ImpossibleLength>(), true);
+    if (!m_finished && m_input.broken()) end(makeText<Phrase::InvalidLength>(), true);
 }
 
 void ExternalConnection::detectProtocol() {
@@ -170,7 +170,7 @@ void ExternalConnection::detectProtocol() {
     // long frame.
     const std::uint32_t length = lengthField(bytes);
     if (length < RequestHeaderBytes || length > MaxConnectRequest) {
-        end(say<Phrase::NotAConnectRequest>(static_cast<std::int32_t>(length)), true);
+        end(makeText<Phrase::NotAConnectRequest>(static_cast<std::int32_t>(length)), true);
     }
 }
 
@@ -183,7 +183,7 @@ void ExternalConnection::passOn(std::string bytes, bool keepAlive) {
 
 void ExternalConnection::handleRequest(const std::string& payload) {
     if (payload.size() < RequestHeaderBytes) {
-        end(say<Phrase::FrameTooShort>(payload.size()), true);
+        end(makeText<Phrase::FrameTooShort>(payload.size()), true);
         return;
     }
     std::string frame = withoutPassword(payload);

@@ -162,7 +162,7 @@ void Gateway::setNode(NodeId node, bool alive, bool silent) {
         settle(client);
     }
     if (reopen && !port.server->listen(m_address, port.number)) {
-        emit logged(say<Phrase::PortTaken>(port.number, node));
+        emit logged(makeText<Phrase::PortTaken>(port.number, node));
     }
     if (died || reopen) emit endpointsChanged(endpoints());
     announce();
@@ -175,7 +175,7 @@ void Gateway::accept(NodeId node) {
         const QString address =
             QStringLiteral("%1:%2").arg(socket->peerAddress().toString(), QString::number(socket->peerPort()));
         if (countAt(node) >= MaxPerReplica) {
-            emit logged(say<Phrase::ConnectionRefused>(address.toStdString(), node, MaxPerReplica));
+            emit logged(makeText<Phrase::ConnectionRefused>(address.toStdString(), node, MaxPerReplica));
             socket->abort();
             socket->deleteLater();
             continue;
@@ -316,7 +316,7 @@ VirtualTime Gateway::nextPing() const {
 }
 
 void Gateway::log(const Client& client, const Text& what) {
-    emit logged(say<Phrase::ConnectionEnded>(client.address.toStdString(), client.logic.node(), what));
+    emit logged(makeText<Phrase::ConnectionEnded>(client.address.toStdString(), client.logic.node(), what));
 }
 
 void Gateway::sweep() {

@@ -19,13 +19,13 @@ ConnectionId connectionOf(const command::Command& command) {
 std::optional<Result<Text>> GatewayBridge::intercept(const command::Command& command, trace::CommandSource source) {
     if (source == trace::CommandSource::User) {
         if (const auto* close = std::get_if<command::ConnectionClose>(&command)) {
-            if (m_gateway.hangUp(close->connection)) return say<Phrase::ConnectionReset>();
-            return Error{{}, say<Phrase::NoSuchConnection>()};
+            if (m_gateway.hangUp(close->connection)) return makeText<Phrase::ConnectionReset>();
+            return Error{{}, makeText<Phrase::NoSuchConnection>()};
         }
-        if (connectionOf(command)) return Error{{}, say<Phrase::ConnIsReserved>()};
+        if (connectionOf(command)) return Error{{}, makeText<Phrase::ConnIsReserved>()};
     }
     if (const auto* named = std::get_if<command::NameClient>(&command); named && m_programs.keeps(named->name))
-        return Error{{}, say<Phrase::AnotherClient>(named->name)};
+        return Error{{}, makeText<Phrase::ClientNameInUse>(named->name)};
     return std::nullopt;
 }
 
@@ -45,10 +45,10 @@ bool GatewayBridge::executeRequests() {
 /// four-letter word needs no name, and a resumed session already has one.
 void GatewayBridge::nameClient(const command::ConnectionSend& handshake) {
     const auto request = codec::decodeConnectRequest(handshake.bytes.substr(codec::LengthSize));
-    if (!request || m_run.simulator().namesSession(request->session)) return;
+    if (!request || m_run.simulator().isSessionNamed(request->session)) return;
     const std::string name =
         m_programs.choose(m_gateway.programOf(handshake.connection),
-                          [this](const std::string& each) { return m_run.simulator().useOf(each); });
+                          [this](const std::string& each) { return m_run.simulator().nameUsage(each); });
     (void)m_run.execute(command::NameClient{handshake.connection, name}, trace::CommandSource::ExternalClient, false);
 }
 
@@ -56,7 +56,7 @@ void GatewayBridge::updateGateway() {
     for (const command::NameClient& named : m_run.takeRenamings()) {
         // The old name is the one that the process has just released. Its fault has moved to the new name.
         const auto useOf = [this](const std::string& each) {
-            return command::NameUse{false, m_run.simulator().useOf(each).isHeld, {}};
+            return command::ClientNameStatus{false, m_run.simulator().nameUsage(each).isExternal, {}};
         };
         m_programs.rename(m_programs.earlierName(m_gateway.programOf(named.connection).process, useOf), named.name);
     }

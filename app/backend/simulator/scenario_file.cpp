@@ -35,8 +35,8 @@ Result<scenario::Scenario> readScenario(const QString& file, io::Pipes pipes,
     const auto text = io::readFile(file.toStdString(), scenario::MaxScenarioBytes, pipes);
     if (!text) return text.error();
     const std::string_view view = *text;
-    scenario::Reading reading(view, file.toStdString());
-    for (std::size_t done = Portion; reading.goOn(Portion); done += Portion)
+    scenario::IncrementalParser reading(view, file.toStdString());
+    for (std::size_t done = Portion; reading.parseMore(Portion); done += Portion)
         if (goesOn && !goesOn(static_cast<int>(std::min(done, view.size()) * 100 / view.size())))
             return Error{file.toStdString(), "canceled"};
     return reading.finish();
@@ -45,18 +45,18 @@ Result<scenario::Scenario> readScenario(const QString& file, io::Pipes pipes,
 Result<std::vector<scenario::Scenario>> readFutures(const QString& file) {
     const auto scenario = readScenario(file, io::Pipes::Allow);
     if (!scenario) return scenario.error();
-    return scenario::futures(*scenario);
+    return scenario::expandBranches(*scenario);
 }
 
 std::optional<Error> writeScenario(const QString& file, const QString& text) {
     const QByteArray bytes = text.toUtf8();
     if (static_cast<std::size_t>(bytes.size()) > scenario::MaxScenarioBytes)
-        return Error{file.toStdString(), say<Phrase::ScenarioTooLong>(scenario::MaxScenarioBytes >> 20U)};
+        return Error{file.toStdString(), makeText<Phrase::ScenarioTooLong>(scenario::MaxScenarioBytes >> 20U)};
     return io::saveFile(nativePath(file), bytes.toStdString());
 }
 
 std::optional<scenario::Scenario> withoutLastMove(scenario::Scenario run) {
-    std::vector<scenario::Step>& steps = run.steps.own();
+    std::vector<scenario::Step>& steps = run.steps.detach();
     trace::CommandSource source = trace::CommandSource::Scenario;
     VirtualTime stood;  // time of the last move
     auto last = steps.end();
@@ -86,7 +86,7 @@ PlayedScenario played(scenario::Runner& runner) {
 Result<PlayedScenario> playScenario(const QString& file, VirtualTime until) {
     const auto futures = readFutures(file);
     if (!futures) return futures.error();
-    scenario::Runner runner(futures->front(), scenario::Runner::Keeps::Sayings);
+    scenario::Runner runner(futures->front(), scenario::Runner::TranscriptMode::Narration);
     constexpr std::uint64_t MaxRecords = 2'000'000;
     runner.limitTrace(MaxRecords, "for a screenshot");
     runner.runUntil(until);
@@ -97,10 +97,10 @@ Result<PlayedScenario> playScenario(const QString& file, VirtualTime until) {
 Result<PlayedScenario> playLesson(const QString& file, std::size_t page, LessonPosition::Stage stage) {
     const auto lesson = readScenario(file);
     if (!lesson) return lesson.error();
-    scenario::Runner runner(*lesson, scenario::Runner::Keeps::Sayings);
-    runner.teach(page);
+    scenario::Runner runner(*lesson, scenario::Runner::TranscriptMode::Narration);
+    runner.startLesson(page);
     while (runner.lessonPosition().stage != stage && !runner.finished()) {
-        runner.goOn();
+        runner.continueLesson();
         runner.doTask();
         runner.step();
     }

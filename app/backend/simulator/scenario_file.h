@@ -11,7 +11,7 @@
 #include "engine/base/result.h"
 #include "engine/simulation/scenario/scenario.h"
 #include "engine/trace/record/batch.h"
-#include "engine/trace/record/setting.h"
+#include "engine/trace/record/ensemble_settings.h"
 
 namespace qs::app {
 
@@ -48,7 +48,7 @@ struct PlayedScenario {
     BilingualText name;
     BilingualText question;
     std::uint64_t seed = 0;
-    trace::Setting setting;
+    trace::EnsembleSettings setting;
     trace::Batch batch;
     std::vector<LessonPage> pages = {};  ///< pages of a lesson that was followed
     LessonPosition position = {};

@@ -27,7 +27,7 @@ QDeadlineTimer timeSlice() {
 
 }  // namespace
 
-trace::Setting settingOf(const SimulatorBackendOptions& options) {
+trace::EnsembleSettings settingOf(const SimulatorBackendOptions& options) {
     return sim::Simulator(configOf(options)).setting();
 }
 const sim::SimulatorConfig& configOf(const SimulatorBackendOptions& options) {
@@ -108,7 +108,7 @@ bool SimulatorBackend::openPorts() {
     if (problem.empty()) {
         const PortBlock block = m_gateway->listen(m_options.clientPort, m_options.whenBusy);
         if (block.first != 0 && block.busyPort != 0)
-            emit logged(qs::say<Phrase::ClientsConnectElsewhere>(block.busyPort, block.first, block.first + nodes - 1));
+            emit logged(qs::makeText<Phrase::UsingFallbackPorts>(block.busyPort, block.first, block.first + nodes - 1));
         if (block.first != 0) return true;
         problem = portInUseText(block, nodes);
     }
@@ -116,7 +116,7 @@ bool SimulatorBackend::openPorts() {
     if (m_ended) {
         emit portsBusy(problem);
     } else {
-        emit logged(qs::say<Phrase::NoExternalClients>(problem));
+        emit logged(qs::makeText<Phrase::NoExternalClients>(problem));
     }
     return !m_ended;
 }
@@ -139,18 +139,18 @@ void SimulatorBackend::endWith(const Text& why) {
 }
 
 void SimulatorBackend::execute(const command::Command& command, trace::CommandSource source) {
-    Result<Text> result = Error{{}, qs::say<Phrase::EnsembleDoesNotRun>()};
+    Result<Text> result = Error{{}, qs::makeText<Phrase::EnsembleNotRunning>()};
     if (const auto intercepted = m_bridge ? m_bridge->intercept(command, source) : std::nullopt) {
         result = *intercepted;
     } else if (replaying() && !m_ended) {
-        result = Error{{}, qs::say<Phrase::SavedRunIsRepeated>()};
+        result = Error{{}, qs::makeText<Phrase::ReplayingSavedRun>()};
     } else {
         intervene([&] {
             m_run->read();
             result = m_run->execute(command, source, false);
         });
     }
-    emit commandFinished(QString::fromStdString(command::recordText(command)), result.ok(),
+    emit commandFinished(QString::fromStdString(command::formatRedacted(command)), result.ok(),
                          result.ok() ? result.value() : result.error().text);
 }
 
@@ -222,7 +222,7 @@ void SimulatorBackend::goOnAfter(quint64 record) {
 
 void SimulatorBackend::stepEvent() {
     stepWhilePaused([this] {
-        if (!m_run->step()) emit logged(qs::say<Phrase::NothingPending>());
+        if (!m_run->step()) emit logged(qs::makeText<Phrase::NothingPending>());
         propagate();
     });
 }
@@ -239,7 +239,7 @@ void SimulatorBackend::stepMessage() {
             if (m_gateway->nextPing() <= simulator().now()) m_gateway->tick(simulator().now());
             serveRequests(deadline);
         }
-        if (!delivered()) emit logged(qs::say<Phrase::NoMessageUnderWay>());
+        if (!delivered()) emit logged(qs::makeText<Phrase::NoMessagesInFlight>());
     });
 }
 
@@ -261,7 +261,7 @@ void SimulatorBackend::runUntil(const RunGoal& goal) {
         m_goal.reset();
         pump();
         if (goal.what == RunGoal::What::Time && goal.time <= simulator().now()) {
-            emit logged(qs::say<Phrase::TimeAlreadyPassed>());
+            emit logged(qs::makeText<Phrase::TimeAlreadyPassed>());
             return stopAtGoal(0);
         }
         collect();
@@ -284,7 +284,7 @@ void SimulatorBackend::tick() {
         const trace::Batch& pending = m_reporter->pending();
         const Speed& speed = m_clock.speed();
         const bool animated = m_clock.speed() != 0 && m_clock.speed() < 1;
-        const bool quiet = !simulator().activity().any() && !animated && pending.sayings.empty() &&
+        const bool quiet = !simulator().activity().any() && !animated && pending.narrations.empty() &&
                            std::ranges::all_of(pending.records, slow_motion::isRoutine);
         const int interval = quiet && !m_goal ? QuietTickMs : TickMs;
         if (!speed.paused && m_timer->interval() != interval) m_timer->setInterval(interval);
@@ -311,7 +311,8 @@ void SimulatorBackend::onRequestsPending() {
     const int waiting = m_gateway->waiting();
     if (waiting <= m_loggedWaiting) return;
     m_loggedWaiting = waiting;
-    emit logged(waiting == 1 ? qs::say<Phrase::OneConnectionWaits>() : qs::say<Phrase::ConnectionsWait>(waiting));
+    emit logged(waiting == 1 ? qs::makeText<Phrase::OneConnectionWaiting>()
+                             : qs::makeText<Phrase::ConnectionsWaiting>(waiting));
 }
 
 void SimulatorBackend::pump() {

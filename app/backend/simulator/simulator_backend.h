@@ -37,7 +37,7 @@ struct SimulatorBackendOptions {
 
 const sim::SimulatorConfig& configOf(const SimulatorBackendOptions& options);
 /// The members and time limits of an ensemble with these options. Checks and views need them to read its trace.
-trace::Setting settingOf(const SimulatorBackendOptions& options);
+trace::EnsembleSettings settingOf(const SimulatorBackendOptions& options);
 inline Capabilities capabilitiesOf(const SimulatorBackendOptions&) {
     return SimulatorCapabilities;
 }

@@ -25,7 +25,7 @@ double SimulatorClock::slowMotionSpeed() const {
     switch (m_activity.kind) {
         case sim::Activity::Kind::None:
             return 1;
-        case sim::Activity::Kind::Asking:
+        case sim::Activity::Kind::ClientRequests:
             return within(sim::ClientLatency, ClientUs);
         case sim::Activity::Kind::Storing:
             return within(m_fsync, DiskUs);
@@ -91,12 +91,12 @@ qint64 SimulatorClock::readingUs(const BilingualText& text) {
 }
 
 SimulatorClock::Report SimulatorClock::report(qint64 wallUs) {
-    if (m_speed.paused) return {0, say<Phrase::Paused>()};
-    if (m_stands) return {0, say<Phrase::WaitsForReading>()};
+    if (m_speed.paused) return {0, makeText<Phrase::Paused>()};
+    if (m_stands) return {0, makeText<Phrase::PausedForCaption>()};
     if (!m_speed.automatic) return {m_speed.speed, QString::number(m_speed.speed).toStdString() + "x"};
     if (m_activity.any()) m_slow = slowMotionSpeed();
     m_idleUs = m_activity.any() ? 0 : std::min(m_idleUs + wallUs, IdleDelayUs);
-    if (m_idleUs < IdleDelayUs) return {m_slow, say<Phrase::SlowForMessages>()};
+    if (m_idleUs < IdleDelayUs) return {m_slow, makeText<Phrase::SlowForMessages>()};
     return {1.0, "1x"};
 }
 

@@ -25,27 +25,27 @@ SimulatorReporter::Collected SimulatorReporter::collect() {
 /// the question, so only the author of a lesson that is not built in needs the log line.
 void SimulatorReporter::reportEarlyEnd() {
     const std::string message = m_run.failure().value_or(Error()).message();
-    std::erase_if(m_pending.sayings, [&](const trace::Saying& saying) { return saying.message.text == message; });
+    std::erase_if(m_pending.narrations, [&](const trace::Narration& saying) { return saying.message.text == message; });
     if (m_run.isTakenOver()) return emit m_backend.takenOver();
     const LessonPosition::Stage stage = m_run.lessonPosition().stage;
-    if (stage == LessonPosition::Stage::Over) return;
+    if (stage == LessonPosition::Stage::Finished) return;
     const bool builtIn = QFileInfo(m_scenarioFile).path() == suppliedScenarios();
     if (stage != LessonPosition::Stage::Failed || !builtIn) emit m_backend.logged(message);
 }
 
 void SimulatorReporter::addCaption(const std::string& caption) {
-    m_pending.sayings.push_back({m_run.simulator().now(), m_lastSeq, {caption}});
+    m_pending.narrations.push_back({m_run.simulator().now(), m_lastSeq, {caption}});
 }
 
 void SimulatorReporter::publish() {
-    if (m_pending.records.empty() && m_pending.sayings.empty() && m_publishedUpTo == m_pending.upTo) return;
-    m_publishedUpTo = m_pending.upTo;
+    if (m_pending.records.empty() && m_pending.narrations.empty() && m_publishedUpTo == m_pending.endTime) return;
+    m_publishedUpTo = m_pending.endTime;
     m_send(std::make_shared<const trace::Batch>(std::exchange(m_pending, {})));
 }
 
 void SimulatorReporter::reportChanges() {
     for (const client::NamedResponse& response : m_run.takeResponses())
-        emit m_backend.logged(client::line(response));
+        emit m_backend.logged(client::formatResponse(response));
     reportLesson();
     const NodeId leader = m_run.simulator().leader();
     if (std::exchange(m_leader, leader) != leader) emit m_backend.leaderChanged(leader);

@@ -11,13 +11,13 @@ void append(trace::Batch& to, trace::Batch from) {
     const auto move = [](auto& source, auto& target) {
         target.insert(target.end(), std::make_move_iterator(source.begin()), std::make_move_iterator(source.end()));
     };
-    to.upTo = from.upTo;
+    to.endTime = from.endTime;
     move(from.records, to.records);
     move(from.texts, to.texts);
     move(from.txns, to.txns);
     move(from.violations, to.violations);
-    move(from.sayings, to.sayings);
-    if (!from.checks.empty()) to.checks = std::move(from.checks);
+    move(from.narrations, to.narrations);
+    if (!from.checkers.empty()) to.checkers = std::move(from.checkers);
 }
 
 ConnectionId lastExternalConnection(const scenario::Scenario& scenario) {
@@ -36,7 +36,8 @@ SimulatorRun::SimulatorRun(const sim::SimulatorConfig& config)
     : m_simulator(config), m_suite(m_simulator->setting()), m_log(config) {}
 
 SimulatorRun::SimulatorRun(const scenario::Scenario& scenario)
-    : m_runner(std::in_place, scenario, scenario::Runner::Keeps::Sayings), m_log(scenario.config, scenario.question) {
+    : m_runner(std::in_place, scenario, scenario::Runner::TranscriptMode::Narration),
+      m_log(scenario.config, scenario.question) {
     m_runner->cancelWhen([] { return QThread::currentThread()->isInterruptionRequested(); });
 }
 
@@ -85,18 +86,18 @@ void SimulatorRun::letGo() {
     m_report = m_runner->report();
     m_isTakenOver = m_hasGuest && !m_isTaught && (m_failure || !m_runner->finished());
     m_lessonPosition = m_runner->lessonPosition();
-    auto [simulator, suite] = std::move(*m_runner).letGo();
+    auto [simulator, suite] = std::move(*m_runner).release();
     m_simulator.emplace(std::move(simulator));
     m_suite.emplace(std::move(suite));
     m_runner.reset();
 }
 
 void SimulatorRun::waitForReaders(bool on) {
-    if (m_runner) m_runner->waitForReaders(on);
+    if (m_runner) m_runner->setPauseOnNarration(on);
 }
 
 void SimulatorRun::read() {
-    if (m_runner) m_runner->read();
+    if (m_runner) m_runner->markRead();
 }
 
 void SimulatorRun::passFirstElection() {
@@ -111,13 +112,13 @@ void SimulatorRun::passFirstElection() {
 
 void SimulatorRun::teach(std::size_t page) {
     m_isTaught = true;
-    m_runner->teach(page);
+    m_runner->startLesson(page);
     follow();
 }
 
 void SimulatorRun::goOnInLesson() {
     if (!m_runner) return;
-    m_runner->goOn();
+    m_runner->continueLesson();
     follow();
 }
 
@@ -163,7 +164,7 @@ namespace {
 /// Whether a client gives the command. The others change nodes, links or timers.
 bool isOfClient(const command::Command& command) {
     const auto isOne = [&]<class... Of>() { return (std::holds_alternative<Of>(command) || ...); };
-    return isOne.operator()<command::ClientStart, command::ClientRequest, command::ClientAct, command::NameClient,
+    return isOne.operator()<command::ClientStart, command::ClientRequest, command::ClientAction, command::NameClient,
                             command::RunRecipe, command::Propose>();
 }
 
@@ -172,8 +173,8 @@ bool isOfClient(const command::Command& command) {
 Result<Text> SimulatorRun::execute(const command::Command& command, trace::CommandSource source, bool keepAlive) {
     takeCommands();
     // The command is logged before it runs: if it breaks the engine, the report must end with it.
-    m_log.add(scenario::placed(simulator(), command, source), keepAlive);
-    const command::Command meant = m_runner ? scenario::withNumbers(command, simulator()) : command::Command();
+    m_log.add(scenario::makeExecutedCommand(simulator(), command, source), keepAlive);
+    const command::Command meant = m_runner ? scenario::resolveSelectors(command, simulator()) : command::Command();
     auto response = simulator().execute(command, source);
     if (!response) m_log.dropLast();
     if (response) noteRenaming(command, source);
@@ -192,7 +193,7 @@ Result<Text> SimulatorRun::execute(const command::Command& command, trace::Comma
 void SimulatorRun::logSaying(const std::string& sentence) {
     takeCommands();
     scenario::ExecutedCommand saying = end();
-    saying.saying = {sentence};
+    saying.narration = {sentence};
     m_log.add(saying);
 }
 

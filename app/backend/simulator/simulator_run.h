@@ -25,9 +25,9 @@ public:
 
     /// The same as in scenario::Runner: the scenario stands after each of its texts until it is read.
     void waitForReaders(bool on);
-    const BilingualText* unread() const { return m_runner ? m_runner->unread() : nullptr; }
+    const BilingualText* unread() const { return m_runner ? m_runner->unreadNarration() : nullptr; }
     void read();
-    bool stands() const { return m_runner && m_runner->stands(); }
+    bool stands() const { return m_runner && m_runner->isPaused(); }
     /// Plays the scenario at once up to its first leader or its first text, whatever comes first. An election at the
     /// beginning is news only to a scenario that says something before it.
     void passFirstElection();
@@ -75,7 +75,7 @@ public:
     /// All commands executed so far, including those of the scenario.
     CommandLog& log();
     /// The present place in the run, to be passed to CommandLog::text() as `end`.
-    scenario::ExecutedCommand end() const { return scenario::placed(simulator(), command::HealAll{}, {}); }
+    scenario::ExecutedCommand end() const { return scenario::makeExecutedCommand(simulator(), command::HealAll{}, {}); }
 
 private:
     void takeCommands();

@@ -47,9 +47,9 @@ void CallList::add(const trace::Record& record) {
 /// A client that finds no session tries again and again. It is listed only if it is told that its session has expired
 /// or, once, if it has seen more than the node.
 void CallList::onEnd(const trace::Record& record, const trace::ClientDisconnected& gone) {
-    const Text& why = m_index.tables().said(gone.reason);
+    const Text& why = m_index.tables().translatableText(gone.reason);
     lose(record, [&gone](const auto& open) { return open.first.first == gone.connection; });
-    const bool isBehind = why.phrase == Phrase::ClientHasSeenMore;
+    const bool isBehind = why.phrase == Phrase::ClientIsAhead;
     const bool isNews = why.phrase == Phrase::SessionExpired || (isBehind && m_refused.insert(why.english).second);
     if (!gone.session && !isNews) return;
     add(record);

@@ -25,7 +25,7 @@ VirtualTime silentSince(const ConnectionSpan& span, const TraceIndex& index, con
     const bool isServed = server == index.nodes().end() || !server->second.frozen;
     // A frozen client of this program keeps its connection, and renews nothing.
     const RecipeClient* client = index.shown().recipes().clientOf(span.session);
-    const bool stands = client && client->state == trace::ClientState::Frozen;
+    const bool stands = client && client->state == trace::ClientProcessState::Frozen;
     if (isServed && !stands) return VirtualTime::never();
     const VirtualTime frozen =
         isServed ? client->since : index.intervals().lastFault(FaultKind::Frozen, span.node, {}, UINT64_MAX)->beginAt;

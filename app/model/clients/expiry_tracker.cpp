@@ -23,7 +23,7 @@ void ExpiryTracker::apply(const trace::Record& r) {
     } else if (const auto* call = trace::as<trace::ClientCall>(r); call && !m_running.empty()) {
         if (verbOf(call->opcode) == command::ClientVerb::Close) onEnded(call->session, r.at);
     } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
-        if (!gone->session && m_index.tables().said(gone->reason).phrase == Phrase::SessionExpired)
+        if (!gone->session && m_index.tables().translatableText(gone->reason).phrase == Phrase::SessionExpired)
             onRefused({r.seq, r.at, {}, isExternal(m_index.clientIndex().connection(gone->connection))});
     } else if (const auto* opened = trace::as<trace::SessionOpened>(r); opened && !m_awaited.empty()) {
         // A session survives if the leader that expired it fails before it can close the session.

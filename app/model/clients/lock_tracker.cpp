@@ -41,7 +41,7 @@ void LockTracker::applyTxn(const tree::Txn& txn) {
 
 void LockTracker::join(const tree::CreateTxn& create, const tree::Txn& txn) {
     if (create.kind != tree::ZnodeKind::Ephemeral) return;
-    const auto contender = recipe::contenderOf(tree::baseName(create.path));
+    const auto contender = recipe::parseContender(tree::baseName(create.path));
     if (!contender) return;
     Tenure tenure{std::string(tree::parentPath(create.path)), txn.session, txn.zxid, create.data, {}};
     tenure.isLock = contender->kind != recipe::Contender::Kind::Unknown;
@@ -54,7 +54,7 @@ void LockTracker::join(const tree::CreateTxn& create, const tree::Txn& txn) {
 }
 
 void LockTracker::leave(const std::string& znode, bool isLost) {
-    const auto contender = recipe::contenderOf(tree::baseName(znode));
+    const auto contender = recipe::parseContender(tree::baseName(znode));
     if (!contender) return;
     const auto queue = m_queues.find({std::string(tree::parentPath(znode)), static_cast<int>(contender->family)});
     if (queue == m_queues.end()) return;

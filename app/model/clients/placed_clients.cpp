@@ -68,7 +68,7 @@ std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTrac
     const auto& processes = state.recipes().clients();
     for (PlacedClient& client : out) {
         const auto process = client.external ? processes.end() : processes.find(client.name);
-        client.isFrozen = process != processes.end() && process->second.state == trace::ClientState::Frozen;
+        client.isFrozen = process != processes.end() && process->second.state == trace::ClientProcessState::Frozen;
         client.link = linkOf(state, requests.nameAt(client.name, state.seq()), client.node);
         const auto own = requests.clients().find(client.name);
         client.stays = !client.external && own != requests.clients().end() && own->second.home;

@@ -20,7 +20,7 @@ RequestOutcome brief(RequestOutcome outcome) {
     };
     cut(outcome.request.data, MaxBytes);
     cut(outcome.request.parts, MaxParts);
-    for (command::ClientPart& part : outcome.request.parts)
+    for (command::MultiOperation& part : outcome.request.parts)
         cut(part.data, MaxBytes);
     return outcome;
 }

@@ -18,7 +18,7 @@ struct RequestOutcome {
     bool known = true;               ///< false: the connection was lost, so whether the request took effect is unknown
     tree::ErrorCode error = tree::ErrorCode::Ok;  ///< for a multi: error of the part that made it fail
     /// The client withdrew the request before it was sent, for this reason. None: the request was sent.
-    std::optional<trace::GivenUp> withdrawn = {};
+    std::optional<trace::AbandonReason> withdrawn = {};
     std::optional<ReadResult> read = {};  ///< for a get without error
     NodeId node = {};                     ///< node that received the request, or did not serve the client
     VirtualTime requestedAt = {};

@@ -142,7 +142,7 @@ void RequestTracker::apply(const trace::Record& record) {
         onCall(record, *call, tables.text(call->path));
     } else if (const auto* response = trace::as<trace::ClientReturn>(record)) {
         onReturn(record, *response);
-    } else if (const auto* gaveUp = trace::as<trace::RequestGivenUp>(record)) {
+    } else if (const auto* gaveUp = trace::as<trace::RequestAbandoned>(record)) {
         onGivenUp(record, *gaveUp);
     } else if (const auto* committed = trace::as<trace::Committed>(record)) {
         if (committed->zxid > tables.zxid(m_committed)) m_committed = committed->txn;
@@ -370,7 +370,7 @@ void RequestTracker::onReturn(const trace::Record& record, const trace::ClientRe
     const bool ok = tracked.request.error == tree::ErrorCode::Ok;
     if (verb == ClientVerb::Get && ok && !tracked.external) {
         const std::string& path = tables.text(tracked.path);
-        const check::StoreGhost::Versions& versions = m_disks.versions(record.node, path);
+        const check::DurableVersions::Versions& versions = m_disks.versions(record.node, path);
         tracked.request.read = versions.empty() ? readResult(path, m_index->applied(record.node), m_committed, tables)
                                                 : readResult(versions, tables);
     }
@@ -384,14 +384,14 @@ void RequestTracker::lose(TrackedRequest& tracked, VirtualTime at) {
 }
 
 /// A client says itself that it gave up a request. The trace of the server may have told of the lost connection before.
-void RequestTracker::onGivenUp(const trace::Record& record, const trace::RequestGivenUp& gaveUp) {
+void RequestTracker::onGivenUp(const trace::Record& record, const trace::RequestAbandoned& gaveUp) {
     const auto known = m_waiting.find(m_tables->text(gaveUp.client));
     if (known == m_waiting.end()) return;
     std::deque<TrackedRequest>& waiting = known->second;
     const auto tracked = std::ranges::find(waiting, gaveUp.request, &TrackedRequest::number);
     if (tracked == waiting.end()) return;
     tracked->request.node = record.node;
-    if (gaveUp.outcome == trace::GivenUp::Unknown) {
+    if (gaveUp.outcome == trace::AbandonReason::Unknown) {
         tracked->request.known = false;
     } else {
         tracked->request.error = OperationTimeout;

@@ -103,7 +103,7 @@ private:
     void onCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path);
     void onExternalCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path);
     void onReturn(const trace::Record& record, const trace::ClientReturn& response);
-    void onGivenUp(const trace::Record& record, const trace::RequestGivenUp& gaveUp);
+    void onGivenUp(const trace::Record& record, const trace::RequestAbandoned& gaveUp);
     void lose(TrackedRequest& tracked, VirtualTime at);
     void finish(TrackedRequest tracked, VirtualTime at);
     std::optional<std::string> callerOf(const trace::Record& record, const trace::ClientCall& call,
@@ -129,7 +129,7 @@ private:
     std::map<RequestKey, TrackedRequest> m_open;  ///< requests received by a server and not answered
     RequestHistory m_history;
     std::uint64_t m_externalRequestCount = 0;  ///< number of requests of outside clients so far
-    check::StoreGhost m_disks;                 ///< those of an AP store; empty for other protocols
+    check::DurableVersions m_disks;            ///< those of an AP store; empty for other protocols
     trace::TxnRef m_committed;                 ///< newest committed transaction
 };
 

@@ -16,7 +16,7 @@ namespace {
 
 GiveUp afterTimer(trace::TimerKind timer, Role was) {
     switch (timer) {
-        case trace::TimerKind::LearnerSilence:
+        case trace::TimerKind::LeaderTimeout:
             return GiveUp::LeaderSilent;
         case trace::TimerKind::Init:
             return was == Role::Leading ? GiveUp::NoFollowers : GiveUp::NotSynchronised;
@@ -112,8 +112,8 @@ using UncaptionedEvents =
                   trace::ConnectionOpened, trace::ConnectionClosed, trace::TimerSet, trace::TimerFired,
                   trace::TxnLogged, trace::Persisted, trace::EpochProposed, trace::ProposalAcked, trace::Applied,
                   trace::TreeReset, trace::ServingStopped, trace::ClientCall, trace::UnsupportedOpcode, trace::WatchSet,
-                  trace::WatchRemoved, trace::ResponseReceived, trace::SessionNamed, trace::RecipeChanged, trace::Noted,
-                  trace::DiskRead, trace::SnapshotBegun, trace::PacketRefused, trace::Authenticated,
+                  trace::WatchRemoved, trace::ResponseReceived, trace::SessionNamed, trace::RecipeChanged,
+                  trace::Notice, trace::DiskRead, trace::SnapshotStarted, trace::PacketRejected, trace::Authenticated,
                   trace::WatchRestored>;
 
 class Finder {
@@ -153,7 +153,7 @@ public:
                     return plain(e.cost.us != 0 ? CaptionKind::Slowed : CaptionKind::Mended);
                 },
                 [&](const trace::ClockChanged& e) {
-                    const bool right = e.ahead.us == 0 && e.perMille == 1000;
+                    const bool right = e.offset.us == 0 && e.perMille == 1000;
                     return plain(right ? CaptionKind::Mended : CaptionKind::Slowed);
                 },
                 [&](const trace::DiskChanged& e) {
@@ -171,25 +171,25 @@ public:
                 [&](const trace::ClientConnected&) { return placed(); },
                 [&](const trace::ClientDisconnected& e) { return disconnected(e); },
                 [&](const trace::ClientReturn& e) { return readServed(e); },
-                [&](const trace::RequestGivenUp&) { return givenUp(); },
-                [&](const trace::ValueOffered&) {
+                [&](const trace::RequestAbandoned&) { return givenUp(); },
+                [&](const trace::ValueSubmitted&) {
                     return m_before.paxos().node(m_r.node).isBusy ? paxosStep() : none();  // else a ballot begins
                 },
                 [&](const trace::VotesRead& e) { return e.isFaulty ? paxosStep() : none(); },
-                [&](const trace::Of<trace::PaxosEvents> auto&) { return paxosStep(); },
+                [&](const trace::InFamily<trace::PaxosEvents> auto&) { return paxosStep(); },
                 [&](const trace::ClientLearned&) { return plain(CaptionKind::RecipeStep); },
-                [&](const trace::LockBelieved& e) {
+                [&](const trace::ClientLockChanged& e) {
                     return e.token != Zxid{} ? plain(CaptionKind::RecipeStep) : none();
                 },
-                [&](const trace::FileWritten& e) { return isLate(e) ? plain(CaptionKind::RecipeStep) : none(); },
+                [&](const trace::ResourceWritten& e) { return isLate(e) ? plain(CaptionKind::RecipeStep) : none(); },
                 [&](const trace::ClientChanged&) { return plain(CaptionKind::RecipeStep); },
                 [&](const trace::ClientLinkChanged&) {
                     return isOfRenaming(m_r, m_context.records) ? none() : plain(CaptionKind::RecipeStep);
                 },
-                [](const trace::Of<trace::StoreEvents> auto&) { return none(); },
-                [](const trace::Of<UncaptionedEvents> auto&) { return none(); },
+                [](const trace::InFamily<trace::StoreEvents> auto&) { return none(); },
+                [](const trace::InFamily<UncaptionedEvents> auto&) { return none(); },
                 [&](const trace::TimersHeld& e) { return plain(e.on ? CaptionKind::Slowed : CaptionKind::Mended); },
-                [&](const trace::MessageRepeated& e) { return message(CaptionKind::MessageRepeated, e.sent); },
+                [&](const trace::MessageDuplicated& e) { return message(CaptionKind::MessageRepeated, e.sent); },
             },
             m_r.event);
     }
@@ -211,7 +211,7 @@ private:
     }
 
     /// Whether the client writes although it has lost the lock.
-    bool isLate(const trace::FileWritten& e) const {
+    bool isLate(const trace::ResourceWritten& e) const {
         const auto client = m_before.recipes().clients().find(m_context.records.tables().text(e.client));
         return e.token < e.highest || (client != m_before.recipes().clients().end() && client->second.hasExpired);
     }

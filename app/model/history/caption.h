@@ -114,7 +114,7 @@ struct Caption {
     int open = 0;
     int dropped = 0;     ///< EpochEstablished: number of uncommitted proposals that the history of `node` lacks
     int unanswered = 0;  ///< number of writes that `node` has not answered; SessionMoved: that nobody answered
-    trace::MessageKind message{};  ///< MessageLost, MessageRepeated: kind of the message
+    trace::MessageKind message{};  ///< MessageLost, MessageDuplicated: kind of the message
     /// Whether a set of voters is a quorum: the voters that acked (Committed, SessionClosed, EpochEstablished), or that
     /// voted for the leader (LeaderElected). For LinksHealed: whether no link is cut any more.
     bool quorum = false;

@@ -11,7 +11,7 @@ constexpr int MaxChainLength = 4096;
 
 /// Whether the timer runs out because nothing was heard for too long.
 bool endsSilence(trace::TimerKind timer) {
-    return timer == trace::TimerKind::LearnerSilence || timer == trace::TimerKind::LeaderTick ||
+    return timer == trace::TimerKind::LeaderTimeout || timer == trace::TimerKind::LeaderTick ||
            timer == trace::TimerKind::Init || timer == trace::TimerKind::SessionTick;
 }
 
@@ -22,8 +22,8 @@ public:
 
     std::uint64_t find() const {
         if (m_caption.expired) return silencedSession();
-        const auto* gaveUp = trace::as<trace::RequestGivenUp>(m_caption.record);
-        if (gaveUp && gaveUp->outcome != trace::GivenUp::Unknown) return refusedBy(gaveUp->outcome);
+        const auto* gaveUp = trace::as<trace::RequestAbandoned>(m_caption.record);
+        if (gaveUp && gaveUp->outcome != trace::AbandonReason::Unknown) return refusedBy(gaveUp->outcome);
         const auto* proposed = trace::as<trace::ValueProposed>(m_caption.record);
         if (proposed && proposed->reporter) return toldOfValue(*proposed);
         // Nodes may learn a value of several ballots. The sentence names the last one.
@@ -140,8 +140,8 @@ private:
     }
 
     /// The fault that kept the node from taking the request; 0: there is none in force.
-    std::uint64_t refusedBy(trace::GivenUp outcome) const {
-        if (outcome != trace::GivenUp::NoServer) return silencedBy(m_caption.record);
+    std::uint64_t refusedBy(trace::AbandonReason outcome) const {
+        if (outcome != trace::AbandonReason::NoServer) return silencedBy(m_caption.record);
         return newestBefore([this](const Caption& each) {
             const bool ends = each.kind == CaptionKind::Killed || each.kind == CaptionKind::Frozen ||
                               each.kind == CaptionKind::DiskEnded;
@@ -209,7 +209,7 @@ std::vector<std::uint64_t> messagesOf(const Caption& caption, const RecordStore&
     if (const auto* refused = trace::as<trace::MessageReceived>(event);
         refused && caption.kind == CaptionKind::PaxosStep)
         return {refused->sent};
-    const auto* begun = trace::as<trace::BallotBegun>(event);
+    const auto* begun = trace::as<trace::BallotStarted>(event);
     const auto* promised = trace::as<trace::BallotPromised>(event);
     const auto* proposed = trace::as<trace::ValueProposed>(event);
     const auto* abandoned = trace::as<trace::BallotAbandoned>(event);

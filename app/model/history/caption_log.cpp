@@ -201,13 +201,13 @@ const Caption* CaptionLog::at(std::uint64_t seq) const {
     return next == m_captions.begin() ? nullptr : &*std::prev(next);
 }
 
-const trace::Saying* CaptionLog::saidBy(std::uint64_t seq) const {
-    const auto next = std::ranges::upper_bound(m_sayings, seq, {}, &trace::Saying::after);
+const trace::Narration* CaptionLog::saidBy(std::uint64_t seq) const {
+    const auto next = std::ranges::upper_bound(m_sayings, seq, {}, &trace::Narration::after);
     return next == m_sayings.begin() ? nullptr : &*std::prev(next);
 }
 
-const trace::Saying* CaptionLog::saying(std::uint64_t seq) const {
-    const trace::Saying* last = saidBy(seq);
+const trace::Narration* CaptionLog::saying(std::uint64_t seq) const {
+    const trace::Narration* last = saidBy(seq);
     if (!last) return nullptr;
     const auto first = std::ranges::upper_bound(m_commands, last->after, {}, &CommandEntry::seq);
     const auto end = std::ranges::upper_bound(m_commands, seq, {}, &CommandEntry::seq);
@@ -224,28 +224,28 @@ bool CaptionLog::isUsersTurn(std::uint64_t seq) const {
 
 std::optional<Cursor> CaptionLog::lastStop(std::uint64_t seq) const {
     const Caption* caption = at(seq);
-    const trace::Saying* saying = saidBy(seq);
+    const trace::Narration* saying = saidBy(seq);
     if (saying && (!caption || saying->after >= caption->record.seq)) return Cursor{saying->at, saying->after};
     if (caption) return cursorFor(*caption);
     return {};
 }
 
 Cursor CaptionLog::cursorFor(const Caption& caption) const {
-    const trace::Saying* saying = saidBy(caption.last);
+    const trace::Narration* saying = saidBy(caption.last);
     const bool isSaid = saying && saying->after >= caption.record.seq;  // its text would stand over the caption
     return isSaid ? Cursor{caption.record.at, caption.record.seq} : Cursor{caption.lastAt, caption.last};
 }
 
 std::optional<Cursor> CaptionLog::before(std::uint64_t seq) const {
     const Caption* caption = at(seq);
-    const trace::Saying* saying = saidBy(seq);
+    const trace::Narration* saying = saidBy(seq);
     const std::uint64_t here = std::max(caption ? caption->record.seq : 0, saying ? saying->after : 0);
     return here > 0 ? lastStop(here - 1) : std::nullopt;
 }
 
 std::optional<Cursor> CaptionLog::after(std::uint64_t seq) const {
     const auto caption = std::ranges::upper_bound(m_captions, seq, {}, [](const Caption& c) { return c.record.seq; });
-    const auto saying = std::ranges::upper_bound(m_sayings, seq, {}, &trace::Saying::after);
+    const auto saying = std::ranges::upper_bound(m_sayings, seq, {}, &trace::Narration::after);
     std::uint64_t next = std::numeric_limits<std::uint64_t>::max();
     if (caption != m_captions.end()) next = caption->record.seq;
     if (saying != m_sayings.end()) next = std::min(next, saying->after);

@@ -24,14 +24,14 @@ public:
 
     /// Adds a text that the scenario says. Requires: the record `saying.after` was folded, and so were all earlier
     /// texts.
-    void say(trace::Saying saying) { m_sayings.push_back(std::move(saying)); }
+    void say(trace::Narration saying) { m_sayings.push_back(std::move(saying)); }
 
     const std::deque<Caption>& captions() const { return m_captions; }
     /// The last caption at or before the record `seq`; null: there is none.
     const Caption* at(std::uint64_t seq) const;
     /// The last text of the scenario at or before the record `seq`. It stands until the user does something, or until
     /// there is a caption of what the scenario did after it. Null: there is none.
-    const trace::Saying* saying(std::uint64_t seq) const;
+    const trace::Narration* saying(std::uint64_t seq) const;
     /// Whether the last command at or before the record `seq` was the user's, so that the scenario no longer tells.
     bool isUsersTurn(std::uint64_t seq) const;
     /// A stop is a moment with a caption or a text of the scenario. before(): the stop before the one that is shown at
@@ -54,7 +54,7 @@ private:
     void joinAndAdd(Caption found);
     void followStep(const trace::Record& sent);
     /// The last text of the scenario at or before the record `seq`, however long ago; null: there is none.
-    const trace::Saying* saidBy(std::uint64_t seq) const;
+    const trace::Narration* saidBy(std::uint64_t seq) const;
     /// The last moment with a caption or text at or before the record `seq`.
     std::optional<Cursor> lastStop(std::uint64_t seq) const;
 
@@ -63,7 +63,7 @@ private:
     const ClientIndex& m_clients;
     const ClusterState& m_before;
     std::deque<Caption> m_captions;
-    std::vector<trace::Saying> m_sayings;
+    std::vector<trace::Narration> m_sayings;
     VirtualTime m_lastProposal = VirtualTime::ofMs(-1'000'000);
     std::uint64_t m_lastDiskEnd = 0;  ///< seq of the last DiskFailed record; 0: none
     UndecidedProposals m_undecided;

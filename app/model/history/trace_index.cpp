@@ -12,7 +12,7 @@ constexpr std::uint64_t RecordsPerCopiedMessage = 4;
 
 }  // namespace
 
-TraceIndex::TraceIndex(const trace::Setting& setting, QObject* parent)
+TraceIndex::TraceIndex(const trace::EnsembleSettings& setting, QObject* parent)
     : QObject(parent),
       m_setting(setting),
       m_records(setting.paxos),
@@ -34,12 +34,12 @@ void TraceIndex::take(const trace::Batch& batch) {
             std::max<std::uint64_t>(KeyframeEvery, RecordsPerCopiedMessage * m_live.flights().size());
         if (r.seq - m_keyframes.back().seq() >= spacing) m_keyframes.push_back(m_live);
     }
-    for (const trace::Saying& saying : batch.sayings)
+    for (const trace::Narration& saying : batch.narrations)
         m_captions.say(saying);
-    m_live.advance(batch.upTo);
+    m_live.advance(batch.endTime);
     m_activity.advance(m_live.now());
     m_violations.insert(m_violations.end(), batch.violations.begin(), batch.violations.end());
-    if (!batch.checks.empty()) m_checks = batch.checks;
+    if (!batch.checkers.empty()) m_checks = batch.checkers;
 }
 
 void TraceIndex::show(std::uint64_t seq, VirtualTime time) {

@@ -19,7 +19,7 @@ namespace qs::app {
 class TraceIndex : public QObject {
     Q_OBJECT
 public:
-    explicit TraceIndex(const trace::Setting& setting, QObject* parent = nullptr);
+    explicit TraceIndex(const trace::EnsembleSettings& setting, QObject* parent = nullptr);
 
     /// Applies all further records to `projection`, each after the projections of this index have received it.
     /// Requires: `projection` exists whenever take() is called.
@@ -43,7 +43,7 @@ public:
     /// True: the newest moment is shown.
     bool isLive() const { return !m_past; }
 
-    const trace::Setting& setting() const { return m_setting; }
+    const trace::EnsembleSettings& setting() const { return m_setting; }
     const Membership& membership() const { return m_setting.membership; }
     const RecordStore& records() const { return m_records; }
     const trace::Tables& tables() const { return m_records.tables(); }
@@ -84,7 +84,7 @@ private:
     /// Shows `moment`, whose last record is `seq`. Folds from the nearest keyframe, or on from the picture shown.
     void show(std::uint64_t seq, VirtualTime time);
 
-    trace::Setting m_setting;
+    trace::EnsembleSettings m_setting;
     RecordStore m_records;
     mutable TreeHistories m_histories;  ///< a cache: asking it changes nothing that can be seen
     ClusterState m_live;

@@ -18,7 +18,7 @@ std::set<SessionId> sessionsNow(const TraceIndex& index) {
     const NodeView* node = newestNode(index);
     for (const auto& [name, client] : index.shown().recipes().clients()) {
         const bool isOpen = node && node->tree.sessions().find(client.session);
-        if (client.session && (isOpen || client.state == trace::ClientState::Frozen)) out.insert(client.session);
+        if (client.session && (isOpen || client.state == trace::ClientProcessState::Frozen)) out.insert(client.session);
     }
     return out;
 }
@@ -32,8 +32,8 @@ std::vector<Belief> beliefsAbout(const std::string& path, tree::WatchKind kind, 
         const auto readings = clients.sessions.readings(session, path, kind, index.now());
         if (readings.empty()) continue;
         const RecipeClient* own = index.shown().recipes().clientOf(session);
-        if (own && own->state == trace::ClientState::Dead) continue;
-        const bool isFrozen = own && own->state == trace::ClientState::Frozen;
+        if (own && own->state == trace::ClientProcessState::Dead) continue;
+        const bool isFrozen = own && own->state == trace::ClientProcessState::Frozen;
         out.push_back({nameForCard(session, clients.requests), session, readings, isFrozen});
     }
     std::ranges::sort(out, {}, &Belief::who);

@@ -33,7 +33,7 @@ struct Found {
 std::vector<Found> contendersIn(const tree::Tree& tree, const std::string& path) {
     std::vector<Found> out;
     tree.forEachChild(path, [&](std::string_view name, const tree::Znode& znode) {
-        const auto contender = recipe::contenderOf(name);
+        const auto contender = recipe::parseContender(name);
         if (contender && znode.kind == tree::ZnodeKind::Ephemeral)
             out.push_back({contender->number, std::string(name), &znode, contender->kind, contender->family});
         return true;

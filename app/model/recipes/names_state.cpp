@@ -23,7 +23,7 @@ NamesState namesStateOf(const std::string& path, const TraceIndex& index, const 
         if (!create || create->kind == tree::ZnodeKind::Ephemeral || tree::parentPath(create->path) != path)
             return true;
         const std::string_view name = tree::baseName(create->path);
-        const auto numbered = recipe::contenderOf(name);
+        const auto numbered = recipe::parseContender(name);
         if (!numbered) return true;
         const auto [later, isNew] = newest.emplace(numbered->number, out.names.size());
         if (!isNew) out.names[later->second].isTwice = true;

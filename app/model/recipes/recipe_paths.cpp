@@ -11,7 +11,7 @@ namespace {
 
 /// The recipe that makes such znodes.
 Recipe recipeOf(const tree::CreateTxn& create) {
-    const bool isNumbered = recipe::contenderOf(tree::baseName(create.path)).has_value();
+    const bool isNumbered = recipe::parseContender(tree::baseName(create.path)).has_value();
     if (create.kind == tree::ZnodeKind::Ephemeral) return isNumbered ? Recipe::Lock : Recipe::Registry;
     return isNumbered ? Recipe::Names : Recipe::Config;
 }

@@ -16,7 +16,7 @@ struct ListedService {
     std::int32_t timeoutMs = 0;  ///< timeout of the session
     SessionLife life;            ///< the entry goes when the session ends
     /// State of the process, if it is one of this program; others count as running.
-    trace::ClientState state = trace::ClientState::Running;
+    trace::ClientProcessState state = trace::ClientProcessState::Running;
     VirtualTime silentFor;  ///< time since the newest sign of life; 0: the session is renewed
 };
 

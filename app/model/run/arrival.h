@@ -14,10 +14,10 @@ namespace qs::app {
 /// `sent`: seq of the MessageSent record `message`.
 inline command::Deliver arrivalOf(NodeId from, const trace::MessageSent& message, std::uint64_t sent) {
     command::MessageSelector out;
-    out.from = command::only(from);
-    out.to = command::only(message.to);
+    out.from = command::selectNode(from);
+    out.to = command::selectNode(message.to);
     out.kind = message.kind;
-    out.sent = sent;
+    out.sentSeq = sent;
     return {out};
 }
 

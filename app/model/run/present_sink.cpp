@@ -16,7 +16,7 @@ bool changes(const command::Selection& nodes) {
 }
 
 bool selectsByRole(const command::Command& command) {
-    if (const auto* act = std::get_if<command::ClientAct>(&command)) return act->client.empty();
+    if (const auto* act = std::get_if<command::ClientAction>(&command)) return act->client.empty();
     return std::visit(
         [](const auto& each) {
             if constexpr (requires { each.nodes; }) {

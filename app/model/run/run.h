@@ -12,7 +12,7 @@
 namespace qs::app {
 
 struct Run {
-    explicit Run(const trace::Setting& setting) : index(setting), log(index.records()), clients(index) {
+    explicit Run(const trace::EnsembleSettings& setting) : index(setting), log(index.records()), clients(index) {
         log.setClients(clients);
     }
 

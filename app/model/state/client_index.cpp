@@ -72,7 +72,7 @@ void ClientIndex::onSession(const trace::Record& record) {
     } else if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) {
         const auto span = m_connections.find(gone->connection);
         if (span == m_connections.end()) return;
-        span->second.isLeft = m_tables.said(gone->reason).phrase == Phrase::ClientClosed;
+        span->second.isLeft = m_tables.translatableText(gone->reason).phrase == Phrase::ClientClosed;
         close(span->second, record.at);
     } else if (trace::as<trace::NodeKilled>(record)) {
         // A killed process does not report the connections that end with it.

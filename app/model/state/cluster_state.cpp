@@ -17,7 +17,8 @@ double FlightView::fraction(VirtualTime now) const {
     return startFraction + (1.0 - startFraction) * std::clamp(done, 0.0, 1.0);
 }
 
-ClusterState::ClusterState(const trace::Setting& setting, const trace::Tables& tables, TreeHistories& histories)
+ClusterState::ClusterState(const trace::EnsembleSettings& setting, const trace::Tables& tables,
+                           TreeHistories& histories)
     : m_tables(&tables),
       m_histories(&histories),
       m_paxos(setting.paxos),
@@ -113,8 +114,8 @@ void ClusterState::onHold(const trace::HoldChanged& e, bool isStaged) {
 using IgnoredEvents =
     trace::Family<trace::ConnectionOpened, trace::ConnectionClosed, trace::ClientCall, trace::ClientReturn,
                   trace::UnsupportedOpcode, trace::WatchSet, trace::WatchFired, trace::WatchRemoved,
-                  trace::ResponseReceived, trace::RequestGivenUp, trace::Noted, trace::DiskFailed, trace::Authenticated,
-                  trace::WatchRestored, trace::MessageRepeated>;
+                  trace::ResponseReceived, trace::RequestAbandoned, trace::Notice, trace::DiskFailed,
+                  trace::Authenticated, trace::WatchRestored, trace::MessageDuplicated>;
 
 void ClusterState::apply(const trace::Record& r) {
     const trace::Tables& tables = *m_tables;
@@ -161,8 +162,8 @@ void ClusterState::apply(const trace::Record& r) {
                 m_zab.apply(r, node, tables, *m_histories);
                 if (m_isLeaderless) node.zab.role = trace::Role::Following;
             },
-            [&](const trace::Of<trace::LogEvents> auto&) { m_zab.apply(r, node, tables, *m_histories); },
-            [&](const trace::Of<trace::ZabEvents> auto&) { m_zab.apply(r, node, tables, *m_histories); },
+            [&](const trace::InFamily<trace::LogEvents> auto&) { m_zab.apply(r, node, tables, *m_histories); },
+            [&](const trace::InFamily<trace::ZabEvents> auto&) { m_zab.apply(r, node, tables, *m_histories); },
             [&](const trace::ClientConnected& e) {
                 m_clients[e.connection] = {e.connection, r.node, {}, e.external, 0, {}};
             },
@@ -175,9 +176,9 @@ void ClusterState::apply(const trace::Record& r) {
                 it->second.since = r.at;
             },
             [&](const trace::SessionExpired& e) { m_recipes.expire(e.session); },
-            [&](const trace::Of<trace::PaxosEvents> auto&) { m_paxos.apply(r); },
-            [&](const trace::Of<trace::RecipeEvents> auto&) { m_recipes.apply(r, tables); },
-            [](const trace::Of<trace::StoreEvents> auto&) {},
+            [&](const trace::InFamily<trace::PaxosEvents> auto&) { m_paxos.apply(r); },
+            [&](const trace::InFamily<trace::RecipeEvents> auto&) { m_recipes.apply(r, tables); },
+            [](const trace::InFamily<trace::StoreEvents> auto&) {},
             [&](const trace::ClientLinkChanged& e) {
                 m_clientFaults.erase(tables.text(e.client));
                 if (e.cutFrom != 0 || e.delay.us != 0) m_clientFaults.emplace(tables.text(e.client), e);
@@ -187,7 +188,7 @@ void ClusterState::apply(const trace::Record& r) {
                     node.log = tables.previous(node.log);
             },
             [&](const trace::DiskLost&) { loseDisk(node); },
-            [&](const trace::DiskChanged& e) { node.disk.change(e); },
+            [&](const trace::DiskChanged& e) { node.disk.apply(e); },
             [&](const trace::HoldChanged& e) { onHold(e, r.cause != 0 && r.cause == m_staged); },
             [&](const trace::LinkDelayed& e) {
                 m_delays.erase({e.from, e.to});
@@ -198,14 +199,14 @@ void ClusterState::apply(const trace::Record& r) {
             },
             [&](const trace::NodeSlowed& e) { node.cost = e.cost; },
             [&](const trace::ClockChanged& e) {
-                node.ahead = e.ahead;
+                node.ahead = e.offset;
                 node.clockPerMille = e.perMille;
             },
             [&](const trace::DiskDamaged& e) {
-                if (tables.said(e.what).phrase == Phrase::DiskNew) m_paxos.loseDisk(node.id);
+                if (tables.translatableText(e.what).phrase == Phrase::DiskWiped) m_paxos.loseDisk(node.id);
             },
             [&](const trace::TimersHeld& e) { node.timersHeld = e.on; },
-            [](const trace::Of<IgnoredEvents> auto&) {},
+            [](const trace::InFamily<IgnoredEvents> auto&) {},
         },
         r.event);
 }

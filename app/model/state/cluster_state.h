@@ -13,7 +13,7 @@
 #include "app/model/store/projection.h"
 #include "app/model/store/tree_histories.h"
 #include "engine/trace/record/disk_faults.h"
-#include "engine/trace/record/setting.h"
+#include "engine/trace/record/ensemble_settings.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::app {
@@ -80,7 +80,7 @@ bool opensSession(trace::TxnRef txn, const trace::Tables& tables);
 class ClusterState final : public Projection {
 public:
     /// `tables` and `histories` are used by apply() only. Copies of the picture share them.
-    ClusterState(const trace::Setting& setting, const trace::Tables& tables, TreeHistories& histories);
+    ClusterState(const trace::EnsembleSettings& setting, const trace::Tables& tables, TreeHistories& histories);
 
     void apply(const trace::Record& r) override;
     /// Moves on to `moment` without further records. Removes committed proposals after 1.5 s, and the newest of all

@@ -67,7 +67,7 @@ void IntervalIndex::applyToNode(const trace::Record& r, std::vector<NodeSpan>& s
     } else if (const auto* disk = trace::as<trace::DiskChanged>(r)) {
         set(FaultKind::Disk, disk->state != trace::DiskState::Ok);
     } else if (const auto* clock = trace::as<trace::ClockChanged>(r)) {
-        set(FaultKind::Clock, clock->ahead.us != 0 || clock->perMille != 1000);
+        set(FaultKind::Clock, clock->offset.us != 0 || clock->perMille != 1000);
     }
     if (next == spans.back()) return;
     next.seq = r.seq;

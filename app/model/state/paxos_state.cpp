@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <limits>
 
-#include "engine/protocols/paxos/can_win.h"
+#include "engine/protocols/paxos/candidates.h"
 
 namespace qs::app {
 
@@ -24,10 +24,10 @@ void PaxosState::apply(const trace::Record& r) {
     const auto found = m_nodes.find(r.node);
     if (found == m_nodes.end()) return;
     PaxosNodeView& node = found->second;
-    if (const auto* offered = trace::as<trace::ValueOffered>(r)) {
+    if (const auto* offered = trace::as<trace::ValueSubmitted>(r)) {
         node.wants = offered->value;
         meet(offered->value);
-    } else if (const auto* begun = trace::as<trace::BallotBegun>(r)) {
+    } else if (const auto* begun = trace::as<trace::BallotStarted>(r)) {
         node.ballot = begun->ballot;
         node.isBusy = true;
         node.proposes = {};
@@ -185,7 +185,7 @@ int PaxosState::missingTo(NodeSet nodes) const {
 
 PaxosOutlook PaxosState::outlook(const trace::Tables& tables) const {
     if (m_lacksBallots) return {};
-    std::map<NodeId, paxos::AcceptorPast> acceptors;
+    std::map<NodeId, paxos::AcceptorHistory> acceptors;
     std::map<Ballot, paxos::Value> proposed;
     for (const NodeId acceptor : m_rules.acceptors.nodes())
         acceptors[acceptor].promised = m_nodes.at(acceptor).promised;
@@ -198,7 +198,7 @@ PaxosOutlook PaxosState::outlook(const trace::Tables& tables) const {
         for (const NodeId node : view.accepted.nodes())
             acceptors[node].accepted[ballot] = value;
     }
-    const paxos::Candidates found = canStillWin(m_rules, acceptors, proposed);
+    const paxos::Candidates found = candidateValues(m_rules, acceptors, proposed);
     PaxosOutlook out{true, found.any};
     for (const trace::TextRef value : m_values)
         if (found.values.contains(tables.text(value))) out.values.push_back(value);

@@ -13,7 +13,7 @@ void RecipeTracker::apply(const trace::Record& r, const trace::Tables& tables) {
         m_clients[name].recipe = named->recipe;
         m_clients[name].hasExpired = false;
         m_bySession[named->session] = name;
-    } else if (const auto* believed = trace::as<trace::LockBelieved>(r)) {
+    } else if (const auto* believed = trace::as<trace::ClientLockChanged>(r)) {
         RecipeClient& client = m_clients[tables.text(believed->client)];
         client.token = believed->token;
         if (believed->token != Zxid{}) client.lastToken = believed->token;
@@ -22,8 +22,8 @@ void RecipeTracker::apply(const trace::Record& r, const trace::Tables& tables) {
         RecipeClient& client = m_clients[tables.text(changed->client)];
         client.state = changed->state;
         client.since = r.at;
-        if (changed->state == trace::ClientState::Dead) client.token = {};
-    } else if (const auto* written = trace::as<trace::FileWritten>(r)) {
+        if (changed->state == trace::ClientProcessState::Dead) client.token = {};
+    } else if (const auto* written = trace::as<trace::ResourceWritten>(r)) {
         RecipeClient& client = m_clients[tables.text(written->client)];
         client.wroteAt = r.at;
         m_highest = std::max(written->highest, written->refused ? Zxid{} : written->token);

@@ -14,7 +14,7 @@ namespace qs::app {
 struct RecipeClient {
     SessionId session;  ///< newest session of the client; none: it runs no recipe, or has no session yet
     command::Recipe recipe{};
-    trace::ClientState state = trace::ClientState::Running;
+    trace::ClientProcessState state = trace::ClientProcessState::Running;
     VirtualTime since;  ///< time at which `state` began
     Zxid token;         ///< token by which the client takes itself for the holder; 0: it does not
     Zxid lastToken;     ///< token by which the client held the lock last, or holds it; 0: it never did

@@ -20,12 +20,12 @@ bool runsInRole(trace::TimerKind kind, const NodeView& node) {
             return node.zab.role == Role::Leading;
         case TimerKind::SessionTick:
             return node.zab.role == Role::Leading || node.zab.readOnly;
-        case TimerKind::LearnerSilence:
+        case TimerKind::LeaderTimeout:
             return learns;
-        case TimerKind::Repeat:
+        case TimerKind::Retransmit:
         case TimerKind::Backoff:
         case TimerKind::Ask:
-        case TimerKind::Compare:
+        case TimerKind::AntiEntropy:
             return true;  // nodes of Paxos and of the AP store set them as they need them
     }
     return false;

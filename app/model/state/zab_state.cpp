@@ -13,7 +13,7 @@ constexpr VirtualTime KeepCommitted = VirtualTime::ofMs(1500);
 
 /// An event that ZabState leaves to others.
 template <class E>
-concept Foreign = !trace::Of<E, trace::LogEvents> && !trace::Of<E, trace::ZabEvents>;
+concept Foreign = !trace::InFamily<E, trace::LogEvents> && !trace::InFamily<E, trace::ZabEvents>;
 
 void resetTree(NodeView& node, trace::TxnRef txn, const trace::Tables& tables, TreeHistories& histories) {
     node.tree = histories.at(txn, tables);
@@ -151,7 +151,7 @@ void ZabState::apply(const trace::Record& r, NodeView& node, const trace::Tables
                        if (ProposalView* p = proposal(e.txn)) p->logged.insert(r.node);
                    },
                    [&](const trace::Persisted& e) { onPersisted(node, e, tables); },
-                   [](const trace::SnapshotBegun&) {},
+                   [](const trace::SnapshotStarted&) {},
                    [&](const trace::Proposed& e) { onProposed(e, r, tables); },
                    [&](const trace::Committed& e) { onCommitted(e, r.at); },
                    [&](const trace::Applied& e) { applyTxn(node, e.txn, tables, histories); },
@@ -168,7 +168,7 @@ void ZabState::apply(const trace::Record& r, NodeView& node, const trace::Tables
                    [&](const trace::ProposalAcked& e) {
                        if (ProposalView* p = proposal(e.zxid, r.node)) p->acked.insert(e.by);
                    },
-                   [](const trace::PacketRefused&) {},
+                   [](const trace::PacketRejected&) {},
                    [&](const trace::ReadOnlyChanged& e) { node.zab.readOnly = e.on; },
                },
                r.event);

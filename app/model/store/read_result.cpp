@@ -53,7 +53,7 @@ ReadResult readResult(const std::string& path, trace::TxnRef seen, trace::TxnRef
     return out;
 }
 
-ReadResult readResult(const check::StoreGhost::Versions& versions, const trace::Tables& tables) {
+ReadResult readResult(const check::DurableVersions::Versions& versions, const trace::Tables& tables) {
     ReadResult out;
     for (auto version = versions.rbegin(); version != versions.rend(); ++version) {
         if (version->isDeletion) continue;

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "engine/invariants/store_ghost.h"
+#include "engine/invariants/durable_versions.h"
 #include "engine/trace/record/tables.h"
 
 namespace qs::app {
@@ -24,6 +24,6 @@ struct ReadResult {
 ReadResult readResult(const std::string& path, trace::TxnRef seen, trace::TxnRef committed,
                       const trace::Tables& tables);
 /// `versions`: those that the node of an AP store had on disk.
-ReadResult readResult(const check::StoreGhost::Versions& versions, const trace::Tables& tables);
+ReadResult readResult(const check::DurableVersions::Versions& versions, const trace::Tables& tables);
 
 }  // namespace qs::app

@@ -11,7 +11,7 @@
 namespace qs::app {
 
 QString inWindowLanguage(const BilingualText& bilingual) {
-    return spelt(QLocale().name() == QStringLiteral("zh_CN") ? bilingual.forChinese() : bilingual.text);
+    return spelt(QLocale().name() == QStringLiteral("zh_CN") ? bilingual.chineseOrDefault() : bilingual.text);
 }
 
 QString inWindowLanguage(const Text& text) {
@@ -19,7 +19,7 @@ QString inWindowLanguage(const Text& text) {
     std::vector<QString> parts;
     for (const Text& part : text.parts)
         parts.push_back(inWindowLanguage(part));
-    return filled(QCoreApplication::translate("Phrases", englishOf(text.phrase)), parts);
+    return filled(QCoreApplication::translate("Phrases", englishTemplate(text.phrase)), parts);
 }
 
 QString inWindowLanguage(const trace::Description& description) {

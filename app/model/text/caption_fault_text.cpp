@@ -86,7 +86,7 @@ private:
     // --- Faults of nodes -------------------------------------------------------------------------------------------
 
     CaptionText killed() const {
-        const bool power = m_c.event<trace::NodeKilled>().power;
+        const bool power = m_c.event<trace::NodeKilled>().powerFailure;
         QString title = m_c.was == Role::Leading ? tr("The leader, node %1, crashed") : tr("Node %1 crashed");
         if (power) title = tr("Node %1 lost power");
         QString what = power ? tr("Data not synced to disk is lost.") : tr("Its data on disk is intact.");

@@ -76,8 +76,8 @@ private:
 
     std::optional<CaptionText> step() const {
         const trace::Record& r = m_c.record;
-        if (const auto* e = trace::as<trace::ValueOffered>(r)) return offered(*e);
-        if (const auto* e = trace::as<trace::BallotBegun>(r)) return begun(*e);
+        if (const auto* e = trace::as<trace::ValueSubmitted>(r)) return offered(*e);
+        if (const auto* e = trace::as<trace::BallotStarted>(r)) return begun(*e);
         if (const auto* e = trace::as<trace::BallotPromised>(r)) return promised(*e);
         if (const auto* e = trace::as<trace::ValueProposed>(r)) return proposed(*e);
         if (const auto* e = trace::as<trace::BallotAbandoned>(r)) return abandoned(*e);
@@ -90,7 +90,7 @@ private:
     }
 
     /// A value that comes while a ballot is open begins none.
-    CaptionText offered(const trace::ValueOffered& e) const {
+    CaptionText offered(const trace::ValueSubmitted& e) const {
         const PaxosNodeView& proposer = m_paxos.node(m_c.node);
         const QString value = text(e.value);
         const QString why =
@@ -101,7 +101,7 @@ private:
                 tr("Ballot %1 is still in progress, so no new ballot starts.").arg(spelt(proposer.ballot)), why};
     }
 
-    CaptionText begun(const trace::BallotBegun& e) const {
+    CaptionText begun(const trace::BallotStarted& e) const {
         return {tr("%1 prepares ballot %2").arg(node(), spelt(e.ballot)),
                 tr("It asks the acceptors to reject lower ballots and report any accepted value."), standing()};
     }
@@ -124,7 +124,7 @@ private:
         if (m_c.paxos.value.index == 0)
             return single() ? tr("It will reject lower ballots and has no accepted value to report.")
                             : tr("They will reject lower ballots and have no accepted value to report.");
-        if (m_rules.variant == ProtocolVariant::Notes)
+        if (m_rules.variant == ProtocolVariant::IgnoreAccepted)
             return tr("Because of the injected bug, %1 does not learn about %2.").arg(proposer, text(m_c.paxos.value));
         return (single() ? tr("It reports to %1 that it accepted %2 in ballot %3.")
                          : tr("They report to %1 that they accepted %2 in ballot %3."))
@@ -139,7 +139,7 @@ private:
                     tr("The other half has not responded and may have accepted another value.")};
         if (!e.reporter)
             return {tr("%1 proposes %2").arg(node(), value),
-                    m_rules.variant == ProtocolVariant::Notes
+                    m_rules.variant == ProtocolVariant::IgnoreAccepted
                         ? tr("The promises reported nothing, so it uses its own value.")
                         : tr("No promise reported a value, so it can use its own."),
                     tr("It asks the acceptors to accept %1 in ballot %2.").arg(value, spelt(e.ballot))};
@@ -163,7 +163,7 @@ private:
     /// Whether the ballot has the promises of half of the acceptors alone, which a bug takes for a quorum.
     bool isHalf(const Ballot& ballot) const {
         const auto found = m_paxos.ballots().find(ballot);
-        return m_rules.variant == ProtocolVariant::Half && found != m_paxos.ballots().end() &&
+        return m_rules.variant == ProtocolVariant::HalfQuorum && found != m_paxos.ballots().end() &&
                2 * found->second.promised.size() == m_rules.acceptors.size();
     }
 

@@ -12,7 +12,7 @@ namespace {
 class RecipeCaptions {
     Q_DECLARE_TR_FUNCTIONS(RecipeCaptions)
 public:
-    static CaptionText say(const trace::LockBelieved& e, const QString& client, bool hasExpired) {
+    static CaptionText say(const trace::ClientLockChanged& e, const QString& client, bool hasExpired) {
         if (hasExpired)
             return {(e.recipe == command::Recipe::Election ? tr("%1 believes it is the leader", "a client")
                                                            : tr("%1 believes it holds the lock", "a client"))
@@ -46,7 +46,7 @@ public:
                 tr("Sequence numbers are unique unless the parent is deleted or committed writes are lost.")};
     }
 
-    static CaptionText say(const trace::FileWritten& e, const QString& client) {
+    static CaptionText say(const trace::ResourceWritten& e, const QString& client) {
         const QString token = spelt(e.token);
         const QString highest = spelt(e.highest);
         if (e.refused)
@@ -64,17 +64,17 @@ public:
 
     static CaptionText say(const trace::ClientChanged& e, const QString& client, bool isLeaderless) {
         switch (e.state) {
-            case trace::ClientState::Frozen:
+            case trace::ClientProcessState::Frozen:
                 return {tr("%1 is frozen", "a client").arg(client),
                         tr("Its process is paused, but its connection stays open."),
                         isLeaderless ? tr("The servers are not affected.")
                                      : tr("It sends no heartbeats, so its session expires if a leader is serving.")};
-            case trace::ClientState::Dead:
+            case trace::ClientProcessState::Dead:
                 return {tr("%1 crashed", "a client").arg(client),
                         isLeaderless ? tr("The data that it wrote remains.")
                                      : tr("Its ephemeral znodes remain until a leader expires its session."),
                         tr("The ensemble cannot tell a crash from a slow network.")};
-            case trace::ClientState::Running:
+            case trace::ClientProcessState::Running:
                 break;
         }
         return {tr("%1 resumed", "a client").arg(client), tr("It continues where it left off."),
@@ -107,7 +107,7 @@ CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index, c
     const auto nameOf = [&](const auto& event) {
         return spelt(requests.presentName(tables.text(event.client), caption.record.seq));
     };
-    if (const auto* believed = trace::as<trace::LockBelieved>(caption.record)) {
+    if (const auto* believed = trace::as<trace::ClientLockChanged>(caption.record)) {
         const auto& clients = index.shown().recipes().clients();
         const auto client = clients.find(tables.text(believed->client));
         // The picture can be ahead of the caption, so check that it still shows this attempt.
@@ -115,10 +115,10 @@ CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index, c
             client != clients.end() && client->second.hasExpired && client->second.heldSince == caption.record.at;
         return RecipeCaptions::say(*believed, nameOf(*believed), hasExpired);
     }
-    if (const auto* written = trace::as<trace::FileWritten>(caption.record))
+    if (const auto* written = trace::as<trace::ResourceWritten>(caption.record))
         return RecipeCaptions::say(*written, nameOf(*written));
     if (const auto* learned = trace::as<trace::ClientLearned>(caption.record))
-        return RecipeCaptions::say(*learned, nameOf(*learned), spelt(tables.text(learned->what)));
+        return RecipeCaptions::say(*learned, nameOf(*learned), spelt(tables.text(learned->cachedValue)));
     if (const auto* link = trace::as<trace::ClientLinkChanged>(caption.record))
         return RecipeCaptions::say(*link, RecipeCaptions::tr("Client %1").arg(nameOf(*link)), index);
     const auto& changed = caption.event<trace::ClientChanged>();

@@ -300,15 +300,15 @@ private:
         const auto refused = [&](const QString& what) {
             return CaptionText{tr("Rejected"), what, tr("It had no effect.") + u' ' + standing()};
         };
-        switch (m_c.event<trace::RequestGivenUp>().outcome) {
-            case trace::GivenUp::NoServer:
+        switch (m_c.event<trace::RequestAbandoned>().outcome) {
+            case trace::AbandonReason::NoServer:
                 return refused(tr("Node %1 did not respond.").arg(node()));
-            case trace::GivenUp::NoQuorum:
+            case trace::AbandonReason::NoQuorum:
                 if (isAlone()) return refused(tr("Node %1 could not reach any other node.").arg(node()));
                 return refused(tr("Node %1 could reach only %2.").arg(node(), shortOfQuorum(m_c.nodes, m_membership)));
-            case trace::GivenUp::NoLeader:
+            case trace::AbandonReason::NoLeader:
                 return refused(tr("Node %1 had no leader.").arg(node()));
-            case trace::GivenUp::Unknown:
+            case trace::AbandonReason::Unknown:
                 break;
         }
         return {tr("Connection loss"), tr("The request to node %1 may or may not have been applied.").arg(node()),
@@ -420,8 +420,9 @@ private:
         if (view.zab.readOnly) return tr("Node %1 has no leader and serves only reads.").arg(node());
         if (!view.serving) return tr("Node %1 has no leader and is not serving clients.").arg(node());
         if (m_index.shown().isLeaderless())
-            return (m_index.shown().store().isAlone() ? tr("Node %1 responds without contacting other nodes.")
-                                                      : tr("Node %1 responds after contacting other replicas."))
+            return (m_index.shown().store().isAlwaysAvailable()
+                        ? tr("Node %1 responds without contacting other nodes.")
+                        : tr("Node %1 responds after contacting other replicas."))
                 .arg(node());
         if (view.zab.leader == m_c.node) return tr("Node %1 is the leader and orders all writes.").arg(node());
         return tr("Node %1 serves its reads and forwards its writes to the leader, node %2.")

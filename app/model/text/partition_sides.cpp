@@ -62,7 +62,7 @@ std::vector<NodeSet> sidesOf(const ClusterState& state, const Membership& member
 /// Whether a serving leader of the island is followed by a quorum. Without leaders, enough servers for a write must
 /// run.
 bool canWrite(const PartitionSide& side, const ClusterState& state, const Membership& membership) {
-    if (state.isLeaderless()) return side.voting.size() >= state.store().writes;
+    if (state.isLeaderless()) return side.voting.size() >= state.store().writeQuorum;
     for (const NodeId leader : side.voting.nodes()) {
         const NodeView& view = state.node(leader);
         if (view.zab.role != trace::Role::Leading || !view.serving) continue;
@@ -77,9 +77,9 @@ bool canWrite(const PartitionSide& side, const ClusterState& state, const Member
 SideStatus stateOf(const PartitionSide& side, const ClusterState& state, const Membership& membership) {
     if (canWrite(side, state, membership)) return SideStatus::CanWrite;
     if (state.isLeaderless())
-        return side.voting.empty()                         ? SideStatus::Refuses
-               : side.voting.size() >= state.store().reads ? SideStatus::ReadsOnly
-                                                           : SideStatus::Unconfirmed;
+        return side.voting.empty()                              ? SideStatus::Refuses
+               : side.voting.size() >= state.store().readQuorum ? SideStatus::ReadsOnly
+                                                                : SideStatus::Unconfirmed;
     const auto isServing = [&](NodeId node) { return isRunning(state.node(node)) && state.node(node).serving; };
     if (membership.isQuorum(side.voting)) {
         const bool noticed = !std::ranges::all_of(side.voting.nodes(), isServing);
@@ -128,11 +128,12 @@ QString reachTitle(const ClusterState& state, const Membership& membership) {
 /// Without leaders, a server needs others only to have enough of them for a request.
 QString storeAvailability(const ClusterState& state) {
     const StoreRules& rules = state.store();
-    if (rules.isAlone()) return PartitionText::tr("Each node serves requests on its own.");
+    if (rules.isAlwaysAvailable()) return PartitionText::tr("Each node serves requests on its own.");
     const NodeSet running = state.runningVoters();
     NodeSet able;
     for (const NodeId node : running.nodes())
-        if (linkedWith(node, state, state.cuts()).size() >= std::max(rules.reads, rules.writes)) able.insert(node);
+        if (linkedWith(node, state, state.cuts()).size() >= std::max(rules.readQuorum, rules.writeQuorum))
+            able.insert(node);
     if (able.empty()) return PartitionText::tr("No node can reach enough peers to respond.");
     if (able == running) return PartitionText::tr("Every node can still reach enough peers to respond.");
     return PartitionText::tr("Only these nodes can reach enough peers to respond: %1.").arg(spoken(able));

@@ -17,7 +17,7 @@ public:
                 return node.voter ? tr("LOOKING") : tr("No leader");
             case trace::Role::Following:
                 if (node.zab.leader) return tr("FOLLOWING");
-                return store.isAlone() ? tr("Serves locally") : tr("Serves with peers");
+                return store.isAlwaysAvailable() ? tr("Serves locally") : tr("Serves with peers");
             case trace::Role::Leading:
                 return node.serving ? tr("LEADING") : tr("Prospective leader");
             case trace::Role::Observing:

@@ -40,7 +40,7 @@ private:
     QString withoutLeaders() const {
         const NodeSet running = m_state.runningVoters();
         if (running.empty()) return tr("Writes are unavailable: no node is running.");
-        const int needed = m_state.store().writes;
+        const int needed = m_state.store().writeQuorum;
         if (running.size() < needed) return tr("Writes are unavailable: they need %n node(s).", nullptr, needed);
         if (needed > 1)
             return tr("Nodes %1 accept writes. Each write needs %2 of them.").arg(spoken(running)).arg(needed);

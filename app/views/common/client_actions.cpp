@@ -60,7 +60,7 @@ ClientAction cutFromNode(const std::string& client, NodeId node, const ClusterSt
     const NodeSet cutFrom{faultOf(client, now).cutFrom};
     if (!cutFrom.empty() && !isCutFromAll(client, now)) return connecting(client, cutFrom);
     return {Icon::Split, ClientActions::tr("Cut off from node %1").arg(node.value),
-            command::CutClient{client, command::only(node)}, ClientActions::tr("fails over")};
+            command::CutClient{client, command::selectNode(node)}, ClientActions::tr("fails over")};
 }
 
 }  // namespace qs::app

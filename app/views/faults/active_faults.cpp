@@ -19,7 +19,7 @@ struct CutSets {
 };
 
 /// Makes sets of the cut links, so that each link is in one of them. A command cuts the links between two sets: its
-/// cuts stay together. `bothWays`: `links` has each link in both directions.
+/// cuts stay together. `bidirectional`: `links` has each link in both directions.
 std::vector<CutSets> setsOf(std::set<std::pair<NodeId, NodeId>> links, bool bothWays) {
     std::vector<CutSets> out;
     while (!links.empty()) {
@@ -97,12 +97,12 @@ QString duration(VirtualTime t) {
 }
 
 QString delayText(const trace::LinkDelayed& d) {
-    switch (d.spread) {
-        case trace::Spread::None:
+    switch (d.distribution) {
+        case trace::LatencyDistribution::None:
             return FaultPanel::tr("Messages from %1 to %2 are delayed by %3");
-        case trace::Spread::Exponential:
+        case trace::LatencyDistribution::Exponential:
             return FaultPanel::tr("Messages from %1 to %2 are delayed by %3 on average (exponential)");
-        case trace::Spread::Pareto:
+        case trace::LatencyDistribution::Pareto:
             return FaultPanel::tr("Messages from %1 to %2 are delayed by %3 on average (long tail)");
     }
     return {};
@@ -156,7 +156,11 @@ void addLinkFaults(const TraceIndex& index, bool manual, QList<ActiveFault>& fau
     for (const auto& [link, d] : index.delays()) {
         faults.append({delayText(d).arg(nameOf(d.from, index.tables()), nameOf(d.to, index.tables()), duration(d.by)),
                        FaultPanel::tr("Clear"),
-                       command::Delay{command::only(d.from), command::only(d.to), false, {}, command::Spread::None}});
+                       command::Delay{command::selectNode(d.from),
+                                      command::selectNode(d.to),
+                                      false,
+                                      {},
+                                      command::LatencyDistribution::None}});
     }
     for (const auto& [link, until] : index.clogs()) {
         if (until <= index.now()) continue;
@@ -164,31 +168,31 @@ void addLinkFaults(const TraceIndex& index, bool manual, QList<ActiveFault>& fau
                            .arg(nameOf(link.first, index.tables()), nameOf(link.second, index.tables()),
                                 spelt(until - index.now())),
                        FaultPanel::tr("Clear"),
-                       command::Clog{command::only(link.first), command::only(link.second), false, {}}});
+                       command::Clog{command::selectNode(link.first), command::selectNode(link.second), false, {}}});
     }
 }
 
 void addClockFaults(const NodeView& node, const TraceIndex& index, bool manual, QList<ActiveFault>& faults) {
     if (node.timersHeld && !manual) {
         faults.append({FaultPanel::tr("Timers of node %1 are held").arg(nameOf(node.id, index.tables())),
-                       FaultPanel::tr("Release"), command::ReleaseTimers{command::only(node.id)}});
+                       FaultPanel::tr("Release"), command::ReleaseTimers{command::selectNode(node.id)}});
     }
     if (node.cost.us != 0) {
         faults.append(
             {FaultPanel::tr("Node %1 takes %2 per event").arg(nameOf(node.id, index.tables()), duration(node.cost)),
-             FaultPanel::tr("Clear"), command::Slow{command::only(node.id), {}}});
+             FaultPanel::tr("Clear"), command::Slow{command::selectNode(node.id), {}}});
     }
     if (node.ahead.us != 0) {
         const QString text = node.ahead.us > 0 ? FaultPanel::tr("Wall clock of node %1 is %2 ahead")
                                                : FaultPanel::tr("Wall clock of node %1 is %2 behind");
         faults.append({text.arg(nameOf(node.id, index.tables()), duration(node.ahead)), FaultPanel::tr("Reset"),
-                       command::Skew{command::only(node.id), {}}});
+                       command::Skew{command::selectNode(node.id), {}}});
     }
     if (node.clockPerMille != 1000) {
         const double percent = node.clockPerMille / 10.0;
         faults.append({FaultPanel::tr("Clocks of node %1 run at %2% of normal speed")
                            .arg(nameOf(node.id, index.tables()), QString::number(percent, 'g', 4)),
-                       FaultPanel::tr("Reset"), command::Drift{command::only(node.id), 1000}});
+                       FaultPanel::tr("Reset"), command::Drift{command::selectNode(node.id), 1000}});
     }
 }
 
@@ -217,17 +221,17 @@ QList<ActiveFault> activeFaults(const TraceIndex& index) {
     for (const auto& [id, node] : index.nodes()) {
         if (node.alive || (mayBeToStart && !node.started)) continue;
         faults.append({FaultPanel::tr("Node %1 crashed").arg(nameOf(id, index.tables())), FaultPanel::tr("Restart"),
-                       command::Restart{command::only(id)}});
+                       command::Restart{command::selectNode(id)}});
     }
     for (const auto& [id, node] : index.nodes()) {
         if (!node.alive || !node.frozen) continue;
         faults.append({FaultPanel::tr("Node %1 is frozen").arg(nameOf(id, index.tables())), FaultPanel::tr("Thaw"),
-                       command::Thaw{command::only(id)}});
+                       command::Thaw{command::selectNode(id)}});
     }
     for (const auto& [name, client] : index.shown().recipes().clients()) {
-        if (client.state != trace::ClientState::Frozen) continue;
+        if (client.state != trace::ClientProcessState::Frozen) continue;
         faults.append({FaultPanel::tr("Client %1 is frozen").arg(spelt(name)), FaultPanel::tr("Thaw"),
-                       command::ClientAct{command::ClientAct::What::Thaw, name}});
+                       command::ClientAction{command::ClientAction::Kind::Thaw, name}});
     }
     addClientFaults(index, faults);
     for (const auto& [id, node] : index.nodes()) {
@@ -236,7 +240,7 @@ QList<ActiveFault> activeFaults(const TraceIndex& index) {
             disk << diskFault(fault).arg(nameOf(id, index.tables()));
         if (disk.isEmpty()) continue;
         faults.append({disk.join(u'\n'), FaultPanel::tr("Repair"),
-                       command::DiskFault{command::only(id), command::DiskFault::What::Ok, 0, {}}});
+                       command::DiskFault{command::selectNode(id), command::DiskFault::Kind::Ok, 0, {}}});
     }
     for (const auto& [id, node] : index.nodes())
         addClockFaults(node, index, manual, faults);

@@ -60,7 +60,7 @@ void FaultHistory::submitAll(const std::vector<command::Command>& commands) {
 void FaultHistory::submitEntry(const std::vector<command::Command>& commands, Kind kind, const QString& name) {
     const quint64 click = ++m_clicks;
     for (const command::Command& each : commands) {
-        m_pending.push_back({command::recordText(each), click, kind, name});
+        m_pending.push_back({command::formatRedacted(each), click, kind, name});
         m_sink.submit(each);
     }
 }

@@ -12,7 +12,7 @@ using What = FaultTarget::What;
 namespace {
 
 command::DiskFault diskCommand(NodeId node, const trace::DiskChanged& disk) {
-    using Disk = command::DiskFault::What;
+    using Disk = command::DiskFault::Kind;
     const auto what = [&] {
         switch (disk.state) {
             case trace::DiskState::Ok:
@@ -34,7 +34,7 @@ command::DiskFault diskCommand(NodeId node, const trace::DiskChanged& disk) {
         }
         return Disk::Ok;
     }();
-    return {command::only(node), what, what == Disk::Slow ? disk.factor : 0, {}};
+    return {command::selectNode(node), what, what == Disk::Slow ? disk.factor : 0, {}};
 }
 
 /// The clog with the time that is left of it, in place of the time of its end.
@@ -49,7 +49,7 @@ template <class L>
 bool joins(const command::Command& added, command::Command& there) {
     const auto* way = std::get_if<L>(&added);
     const auto* back = std::get_if<L>(&there);
-    if (!way || !back || back->bothWays || way->from != back->to || way->to != back->from) return false;
+    if (!way || !back || back->bidirectional || way->from != back->to || way->to != back->from) return false;
     there = L{way->from, way->to, true};
     return true;
 }
@@ -75,8 +75,8 @@ bool isOfDisk(const FaultTarget& target, NodeId node) {
 
 /// Whether the state of a client is that of a dead one, which no command brings back.
 bool isDeadClient(const command::Command& state) {
-    const auto* act = std::get_if<command::ClientAct>(&state);
-    return act && act->what == command::ClientAct::What::Kill;
+    const auto* act = std::get_if<command::ClientAction>(&state);
+    return act && act->kind == command::ClientAction::Kind::Kill;
 }
 
 bool runs(const command::Command& process) {
@@ -86,7 +86,7 @@ bool runs(const command::Command& process) {
 /// Appends what turns a process that is as `now` says into one that is as `wanted` says.
 void turn(const command::Command& now, const command::Command& wanted, NodeId node,
           std::vector<command::Command>& out) {
-    const command::Selection only = command::only(node);
+    const command::Selection only = command::selectNode(node);
     if (!runs(wanted)) {
         if (!runs(now)) out.push_back(command::Restart{only});  // it died in another way
         out.push_back(wanted);
@@ -103,14 +103,14 @@ void turn(const command::Command& now, const command::Command& wanted, NodeId no
 }  // namespace
 
 void FaultState::onNode(const trace::Record& r, Changes& out) const {
-    const command::Selection node = command::only(r.node);
-    const command::DiskFault diskOk{node, command::DiskFault::What::Ok, 0, {}};
+    const command::Selection node = command::selectNode(r.node);
+    const command::DiskFault diskOk{node, command::DiskFault::Kind::Ok, 0, {}};
     const auto process = [&](command::Command fault) {
         out.push_back({{What::Process, r.node}, {std::move(fault), command::Restart{node}}});
     };
     const auto noDeath = [&] { out.push_back({{What::Death, r.node}, {diskOk, diskOk}}); };
     if (const auto* killed = trace::as<trace::NodeKilled>(r)) {
-        process(killed->power ? command::Command(command::PowerOff{node}) : command::Kill{node});
+        process(killed->powerFailure ? command::Command(command::PowerOff{node}) : command::Kill{node});
         noDeath();
     } else if (trace::as<trace::NodeStarted>(r) || trace::as<trace::NodeThawed>(r)) {
         process(command::Restart{node});
@@ -124,14 +124,14 @@ void FaultState::onNode(const trace::Record& r, Changes& out) const {
         }
         for (const auto& [target, fault] : m_faults)
             if (isOfDisk(target, r.node)) out.push_back({target, {diskOk, diskOk}});
-    } else if (trace::as<trace::Noted>(r) && m_deadly && r.cause == m_deadlySeq) {
+    } else if (trace::as<trace::Notice>(r) && m_deadly && r.cause == m_deadlySeq) {
         command::DiskFault death = *m_deadly;
         death.nodes = node;
         out.push_back({{What::Death, r.node}, {death, diskOk}});
     } else if (const auto* slowed = trace::as<trace::NodeSlowed>(r)) {
         out.push_back({{What::Cost, r.node}, {command::Slow{node, slowed->cost}, command::Slow{node, {}}}});
     } else if (const auto* clock = trace::as<trace::ClockChanged>(r)) {
-        out.push_back({{What::Skew, r.node}, {command::Skew{node, clock->ahead}, command::Skew{node, {}}}});
+        out.push_back({{What::Skew, r.node}, {command::Skew{node, clock->offset}, command::Skew{node, {}}}});
         out.push_back({{What::Drift, r.node}, {command::Drift{node, clock->perMille}, command::Drift{node, 1000}}});
     } else if (const auto* timers = trace::as<trace::TimersHeld>(r)) {
         const command::ReleaseTimers free{node};
@@ -141,10 +141,10 @@ void FaultState::onNode(const trace::Record& r, Changes& out) const {
 }
 
 void FaultState::onLink(const trace::Record& r, const trace::Tables& tables, Changes& out) const {
-    using command::only;
+    using command::selectNode;
     if (const auto* link = trace::as<trace::LinkChanged>(r)) {
-        const command::Heal up{only(link->from), only(link->to), false};
-        const command::Cut cut{only(link->from), only(link->to), false};
+        const command::Heal up{selectNode(link->from), selectNode(link->to), false};
+        const command::Cut cut{selectNode(link->from), selectNode(link->to), false};
         const bool isCut = link->state == trace::LinkState::Cut;
         out.push_back({{What::Cut, link->from, link->to}, {isCut ? command::Command(cut) : up, up}});
     } else if (const auto* hold = trace::as<trace::HoldChanged>(r)) {
@@ -153,27 +153,28 @@ void FaultState::onLink(const trace::Record& r, const trace::Tables& tables, Cha
         out.push_back({{What::Hold, hold->from, hold->to, command::format(command::Hold{messages})},
                        {hold->on ? command::Command(command::Hold{messages}) : free, free}});
     } else if (const auto* delay = trace::as<trace::LinkDelayed>(r)) {
-        const auto by = [&](VirtualTime mean, command::Spread spread) {
-            return command::Delay{only(delay->from), only(delay->to), false, mean, spread};
+        const auto by = [&](VirtualTime mean, command::LatencyDistribution spread) {
+            return command::Delay{selectNode(delay->from), selectNode(delay->to), false, mean, spread};
         };
         out.push_back({{What::Delay, delay->from, delay->to},
-                       {by(delay->by, delay->by.us == 0 ? command::Spread::None : delay->spread),
-                        by({}, command::Spread::None)}});
+                       {by(delay->by, delay->by.us == 0 ? command::LatencyDistribution::None : delay->distribution),
+                        by({}, command::LatencyDistribution::None)}});
     } else if (const auto* clog = trace::as<trace::LinkClogged>(r)) {
         const auto until = [&](VirtualTime time) {
-            return command::Clog{only(clog->from), only(clog->to), false, time};
+            return command::Clog{selectNode(clog->from), selectNode(clog->to), false, time};
         };
         out.push_back({{What::Clog, clog->from, clog->to}, {until(clog->until), until({})}});
     }
 }
 
 void FaultState::onClient(const trace::ClientChanged& changed, const trace::Tables& tables, Changes& out) {
-    using enum command::ClientAct::What;
+    using enum command::ClientAction::Kind;
     const std::string& name = tables.text(changed.client);
-    const auto what = changed.state == trace::ClientState::Running  ? Thaw
-                      : changed.state == trace::ClientState::Frozen ? Freeze
-                                                                    : Kill;
-    out.push_back({{What::Client, {}, {}, name}, {command::ClientAct{what, name}, command::ClientAct{Thaw, name}}});
+    const auto what = changed.state == trace::ClientProcessState::Running  ? Thaw
+                      : changed.state == trace::ClientProcessState::Frozen ? Freeze
+                                                                           : Kill;
+    out.push_back(
+        {{What::Client, {}, {}, name}, {command::ClientAction{what, name}, command::ClientAction{Thaw, name}}});
 }
 
 void FaultState::onClientLink(const trace::ClientLinkChanged& changed, const trace::Tables& tables,
@@ -182,13 +183,13 @@ void FaultState::onClientLink(const trace::ClientLinkChanged& changed, const tra
     const NodeSet cut{changed.cutFrom};
     for (const auto& [target, fault] : m_faults) {
         if (target.what != What::ClientCut || target.which != name || cut.contains(target.from)) continue;
-        const command::HealClient healed{name, command::only(target.from)};
+        const command::HealClient healed{name, command::selectNode(target.from)};
         out.push_back({target, {healed, healed}});
     }
     for (const NodeId node : cut.nodes())
-        out.push_back(
-            {{What::ClientCut, node, {}, name},
-             {command::CutClient{name, command::only(node)}, command::HealClient{name, command::only(node)}}});
+        out.push_back({{What::ClientCut, node, {}, name},
+                       {command::CutClient{name, command::selectNode(node)},
+                        command::HealClient{name, command::selectNode(node)}}});
     out.push_back({{What::ClientDelay, {}, {}, name},
                    {command::DelayClient{name, changed.delay}, command::DelayClient{name, {}}}});
 }
@@ -200,7 +201,7 @@ command::Command FaultState::at(const FaultTarget& target, const command::Comman
 
 FaultBefore FaultState::processOf(NodeId node) const {
     const FaultTarget target{What::Process, node};
-    return {target, at(target, command::Restart{command::only(node)})};
+    return {target, at(target, command::Restart{command::selectNode(node)})};
 }
 
 void renameClient(FaultBefore& fault, const std::string& from, const std::string& to) {
@@ -261,7 +262,7 @@ std::vector<FaultBefore> FaultState::apply(const trace::Record& r, const trace::
 /// which must stay are ordered again. `deaths`: the commands that let the process die at the disk.
 void FaultState::restoreDisk(NodeId node, const std::vector<FaultBefore>& wanted, Commands& out,
                              Commands& deaths) const {
-    const command::Command none = command::DiskFault{command::only(node), command::DiskFault::What::Ok, 0, {}};
+    const command::Command none = command::DiskFault{command::selectNode(node), command::DiskFault::Kind::Ok, 0, {}};
     std::map<FaultTarget, command::Command> now;
     for (const auto* known : {&m_faults, &m_supposed})
         for (const auto& [target, fault] : *known)

@@ -21,7 +21,7 @@ class Inbox {
 };
 
 bool carriesTxnAbout(const trace::MessageSent& message, const std::string& pattern, const TraceIndex& index) {
-    return message.txn() && tree::isAbout(index.tables().txn(message.txn())->body, pattern);
+    return message.txn() && tree::affectsPath(index.tables().txn(message.txn())->body, pattern);
 }
 
 bool concerns(const trace::HoldChanged& hold, const InboxItem& item, const TraceIndex& index) {
@@ -40,8 +40,8 @@ const trace::HoldChanged* holdOf(const InboxItem& item, const TraceIndex& index)
 
 command::MessageSelector selectorOf(const InboxItem& item) {
     command::MessageSelector out;
-    out.from = command::only(item.from);
-    out.to = command::only(item.node);
+    out.from = command::selectNode(item.from);
+    out.to = command::selectNode(item.node);
     out.kind = item.message.kind;
     return out;
 }
@@ -71,7 +71,7 @@ command::MessageSelector thisOne(const InboxItem& item, const TraceIndex& index)
     // when the command runs.
     const bool unique =
         out.zxid && !recurs(item.message.kind) && std::none_of(index.flights().begin(), index.flights().end(), isTwin);
-    if (!unique) out.sent = item.sent;
+    if (!unique) out.sentSeq = item.sent;
     return out;
 }
 
@@ -84,7 +84,7 @@ command::MessageSelector thisFirst(const InboxItem& item, const TraceIndex& inde
         return flight.held && flight.from == item.from && flight.message.to == item.node &&
                flight.message.kind == item.message.kind && flight.message.connection != item.message.connection;
     });
-    if (twins) out.sent = item.sent;
+    if (twins) out.sentSeq = item.sent;
     return out;
 }
 
@@ -104,12 +104,12 @@ using Lane = std::tuple<NodeId, trace::Channel, std::uint64_t>;
 /// Whether a timer of Paxos was cancelled, which the trace does not record: its time is over, or a quorum has accepted
 /// in the ballot whose messages it would repeat.
 bool wasCancelled(TimerKind kind, const TimerView& timer, NodeId node, const TraceIndex& index) {
-    if (kind != TimerKind::Repeat && kind != TimerKind::Backoff && kind != TimerKind::Ask) return false;
+    if (kind != TimerKind::Retransmit && kind != TimerKind::Backoff && kind != TimerKind::Ask) return false;
     if (timer.due < index.now()) return true;
     const PaxosState& paxos = index.shown().paxos();
     const PaxosNodeView& view = paxos.node(node);
     const auto ballot = paxos.ballots().find(view.ballot);
-    return kind == TimerKind::Repeat && view.learned.index != 0 && ballot != paxos.ballots().end() &&
+    return kind == TimerKind::Retransmit && view.learned.index != 0 && ballot != paxos.ballots().end() &&
            paxos.rules().isQuorum(ballot->second.accepted);
 }
 
@@ -174,14 +174,14 @@ Offer deliverOffer(const InboxItem& item, const TraceIndex& index) {
         case Running:
         case WaitsToBe:
             if (index.node(item.node).frozen) return {{}, Inbox::tr("The process is frozen.")};
-            return {command::FireTimer{item.timer, command::only(item.node)}};
+            return {command::FireTimer{item.timer, command::selectNode(item.node)}};
     }
     return {};
 }
 
 Offer holdOffer(const InboxItem& item) {
     using enum InboxItem::State;
-    if (item.state == Running) return {command::HoldTimers{command::only(item.node)}};
+    if (item.state == Running) return {command::HoldTimers{command::selectNode(item.node)}};
     if (item.state == WaitsToBe) return {{}, Inbox::tr("This node's timers are already held.")};
     if (item.state == AtFrozen) return {{}, Inbox::tr("The message has already arrived and cannot be held.")};
     if (item.state != OnItsWay && item.state != After) return {{}, Inbox::tr("The message is already blocked.")};
@@ -190,8 +190,9 @@ Offer holdOffer(const InboxItem& item) {
 
 Offer releaseOffer(const InboxItem& item, const TraceIndex& index) {
     using enum InboxItem::State;
-    if (item.state == WaitsToBe) return {command::ReleaseTimers{command::only(item.node)}};
-    if (item.state == Cut) return {command::Heal{command::only(item.from), command::only(item.node), false}};
+    if (item.state == WaitsToBe) return {command::ReleaseTimers{command::selectNode(item.node)}};
+    if (item.state == Cut)
+        return {command::Heal{command::selectNode(item.from), command::selectNode(item.node), false}};
     const trace::HoldChanged* hold = item.isTimer() ? nullptr : holdOf(item, index);
     if (!hold && item.state == Behind) return {{}, Inbox::tr("This message is not held. It is queued behind another.")};
     if (!hold) return {{}, Inbox::tr("This item is not held.")};
@@ -199,7 +200,7 @@ Offer releaseOffer(const InboxItem& item, const TraceIndex& index) {
 }
 
 bool isOutsideModel(const InboxItem& item) {
-    return !trace::losesMessages(item.message.channel);
+    return !trace::isLossy(item.message.channel);
 }
 
 Offer dropOffer(const InboxItem& item, const TraceIndex& index, bool allowOutOfModel) {
@@ -232,7 +233,7 @@ QString ballotText(MessageKind kind, const trace::SentBallot& content, const tra
     if (content.ballot) out += u' ' + spelt(content.ballot);
     const QString value = spelt(tables.text(content.value));
     if (content.isFaulty) return Inbox::tr("%1, vote unreadable").arg(out);
-    if (content.asksBallot) return Inbox::tr("%1 for a new ballot").arg(out);
+    if (content.requestsBallot) return Inbox::tr("%1 for a new ballot").arg(out);
     if (kind == MessageKind::Promise && content.other)
         return Inbox::tr("%1: %2 in %3, for %4", "an acceptor has accepted a value in a ballot")
             .arg(latin(toString(kind)), value, spelt(content.other), spelt(content.ballot));
@@ -245,8 +246,8 @@ QString ballotText(MessageKind kind, const trace::SentBallot& content, const tra
 
 QString inboxItemText(const InboxItem& item, const TraceIndex& index) {
     if (item.isTimer())
-        return item.timer == TimerKind::Repeat ? Inbox::tr("timer: resend")
-                                               : Inbox::tr("timer %1").arg(latin(toString(item.timer)));
+        return item.timer == TimerKind::Retransmit ? Inbox::tr("timer: resend")
+                                                   : Inbox::tr("timer %1").arg(latin(toString(item.timer)));
     const trace::MessageSent& m = item.message;
     if (const auto* vote = m.vote()) {
         return vote->voteFor ? Inbox::tr("vote for %1, round %2").arg(spelt(vote->voteFor)).arg(vote->round)
@@ -291,8 +292,8 @@ QString inboxState(const InboxItem& item, VirtualTime now) {
 
 command::MessageSelector selectorOf(const trace::HoldChanged& hold, const trace::Tables& tables) {
     command::MessageSelector out;
-    out.from = command::only(hold.from);
-    out.to = command::only(hold.to);
+    out.from = command::selectNode(hold.from);
+    out.to = command::selectNode(hold.to);
     if (!hold.anyKind) out.kind = hold.kind;
     if (hold.zxid != Zxid{}) out.zxid = hold.zxid;
     out.path = tables.text(hold.path);

@@ -140,7 +140,7 @@ Narrator::Text Narrator::currentText() const {
         return {tr("The ensemble has stopped."), asSentence(m_live.failure()), {}};
     Text event = eventText(seq);
     const QString brief = (event.title + u' ' + event.what).trimmed();
-    if (const trace::Saying* saying = m_index.captions().saying(seq))
+    if (const trace::Narration* saying = m_index.captions().saying(seq))
         return {{}, tr("\u201c%1\u201d").arg(inWindowLanguage(saying->message)), brief};
     return event;
 }

@@ -33,7 +33,9 @@ public:
 
 private:
     QString labelFor(NodeId node, const std::string& value) const;
-    static command::Propose propose(NodeId node, const std::string& value) { return {command::only(node), value}; }
+    static command::Propose propose(NodeId node, const std::string& value) {
+        return {command::selectNode(node), value};
+    }
 
     const Context m_context;
 };

@@ -255,7 +255,7 @@ void Transport::goToNextSentence() {
 quint64 Transport::newestSentence() const {
     const CaptionLog& log = m_index.captions();
     const quint64 caption = log.captions().empty() ? 0 : log.captions().back().first;
-    const trace::Saying* said = log.saying(m_index.live().seq());
+    const trace::Narration* said = log.saying(m_index.live().seq());
     return std::max<quint64>(caption, said ? said->after + 1 : 0);
 }
 

@@ -147,7 +147,7 @@ std::string Writer::newClientAt(NodeId node) const {
 
 /// The client withdraws a request that the node has not taken after two ticks: an election takes less.
 command::ClientStart Writer::startAt(NodeId node, const std::string& client) const {
-    command::ClientStart out{client, command::only(node)};
+    command::ClientStart out{client, command::selectNode(node)};
     out.readOnly = true;
     out.sendTimeout = VirtualTime{2 * m_context.run.index.setting().limits.tick.us};
     return out;
@@ -179,7 +179,7 @@ QString Writer::whyNoRequest(const std::string& client) const {
     if (known == clients.end()) return {};
     if (known->second.session)
         return tr("This client is running a recipe and does not accept requests. Control it from the Recipes tab.");
-    return known->second.state == trace::ClientState::Frozen ? tr("This client is frozen.") : QString();
+    return known->second.state == trace::ClientProcessState::Frozen ? tr("This client is frozen.") : QString();
 }
 
 void Writer::fillClientMenu(QMenu& menu, const ChosenClient& client) {
@@ -210,10 +210,10 @@ void Writer::fillClientMenu(QMenu& menu, const ChosenClient& client) {
     if (client.externalConnection) return;
     const auto& clients = m_context.run.index.live().recipes().clients();
     const auto known = clients.find(client.name);
-    const bool isFrozen = known != clients.end() && known->second.state == trace::ClientState::Frozen;
-    using enum command::ClientAct::What;
+    const bool isFrozen = known != clients.end() && known->second.state == trace::ClientProcessState::Frozen;
+    using enum command::ClientAction::Kind;
     offer(Icon::Freeze, isFrozen ? tr("Thaw") : tr("Freeze"),
-          command::ClientAct{isFrozen ? Thaw : Freeze, client.name});
+          command::ClientAction{isFrozen ? Thaw : Freeze, client.name});
     offer(Icon::Close, tr("Close session"), closeRequest(client.name));
 }
 
@@ -240,7 +240,7 @@ void Writer::showWriteDialog(NodeId at) {
     connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
     connect(dialog, &QDialog::accepted, this, [this, path, data, node] {
         write({path->text().trimmed().toStdString(), data->text().toStdString(),
-               NodeId::ofByte(static_cast<std::uint8_t>(node->currentData().toUInt()))});
+               NodeId::fromByte(static_cast<std::uint8_t>(node->currentData().toUInt()))});
     });
     dialog->open();
     data->setFocus();

@@ -33,15 +33,15 @@ QString requestText(const RequestOutcome& response, bool external) {
 }
 
 /// `isOver`: the client is served again.
-QString refusalText(trace::GivenUp reason, bool isOver) {
+QString refusalText(trace::AbandonReason reason, bool isOver) {
     switch (reason) {
-        case trace::GivenUp::NoServer:
+        case trace::AbandonReason::NoServer:
             return isOver ? CardText::tr("was refused: node unreachable") : CardText::tr("refused: node unreachable");
-        case trace::GivenUp::NoQuorum:
+        case trace::AbandonReason::NoQuorum:
             return isOver ? CardText::tr("was refused: no quorum") : CardText::tr("refused: no quorum");
-        case trace::GivenUp::NoLeader:
+        case trace::AbandonReason::NoLeader:
             return isOver ? CardText::tr("was refused: no leader") : CardText::tr("refused: no leader yet");
-        case trace::GivenUp::Unknown:
+        case trace::AbandonReason::Unknown:
             break;
     }
     return CardText::tr("outcome unknown");

@@ -27,7 +27,7 @@ bool isCutOff(NodeId node, const ClusterState& state) {
 }  // namespace
 
 std::vector<FaultAct> faultActsOf(const NodeView& node, const ClusterState& state) {
-    const command::Selection it = command::only(node.id);
+    const command::Selection it = command::selectNode(node.id);
     const command::Selection all{command::NodeSelector::all()};
     std::vector<FaultAct> out;
     if (isCutOff(node.id, state)) {

@@ -85,7 +85,8 @@ QString SceneText::hold(const trace::HoldChanged& h, const trace::Tables& tables
 }
 
 QString SceneText::delay(const trace::LinkDelayed& d) {
-    const QString text = d.spread == trace::Spread::None ? tr("%1→%2 +%3 ms") : tr("%1→%2 about +%3 ms");
+    const QString text =
+        d.distribution == trace::LatencyDistribution::None ? tr("%1→%2 +%3 ms") : tr("%1→%2 about +%3 ms");
     return text.arg(d.from.value).arg(d.to.value).arg(milliseconds(d.by));
 }
 
@@ -115,7 +116,7 @@ QString SceneText::timer(TimerKind kind) {
             return tr("times out joining (initLimit)");
         case TimerKind::LeaderTick:
             return tr("pings followers and checks for a quorum");
-        case TimerKind::LearnerSilence:
+        case TimerKind::LeaderTimeout:
             return tr("times out waiting for the leader (syncLimit)");
         case TimerKind::Redial:
             return tr("retries connecting to the leader");
@@ -125,13 +126,13 @@ QString SceneText::timer(TimerKind kind) {
             return tr("checks for empty containers");
         case TimerKind::ReadOnlyWait:
             return tr("enters read-only mode");
-        case TimerKind::Repeat:
+        case TimerKind::Retransmit:
             return tr("resends unanswered messages");
         case TimerKind::Backoff:
             return tr("starts its next ballot");
         case TimerKind::Ask:
             return tr("asks for the chosen value");
-        case TimerKind::Compare:
+        case TimerKind::AntiEntropy:
             return tr("sends its digest to its peers (anti-entropy)");
     }
     return {};

@@ -19,20 +19,20 @@ QColor colorOf(TimerKind kind, const Theme& theme) {
         case TimerKind::Notification:
         case TimerKind::FinalizeWait:
         case TimerKind::ReadOnlyWait:
-        case TimerKind::Repeat:
+        case TimerKind::Retransmit:
         case TimerKind::Backoff:
         case TimerKind::Ask:
             return theme.vote;
         case TimerKind::Init:
         case TimerKind::Redial:
-        case TimerKind::Compare:
+        case TimerKind::AntiEntropy:
             return theme.sync;
         case TimerKind::LeaderTick:
         case TimerKind::ContainerTick:
             return theme.leading;
         case TimerKind::SessionTick:
             return theme.request;
-        case TimerKind::LearnerSilence:
+        case TimerKind::LeaderTimeout:
             return theme.following;
     }
     return theme.muted;

@@ -194,7 +194,7 @@ void TopologyCanvas::relayout() {
 void TopologyCanvas::placeNodes(bool glide) {
     m_glide.stop();
     const QSizeF area = QSizeF(size()) / m_fit;
-    const trace::Setting& setting = m_index.setting();
+    const trace::EnsembleSettings& setting = m_index.setting();
     m_to = setting.protocol == Protocol::Paxos ? paxosLayoutOf(setting.paxos, area, typeScale())
                                                : layoutOf(setting.membership, m_sides, area, typeScale());
     m_from = glide ? m_layout : m_to;

@@ -16,7 +16,7 @@ using command::NodeSelector;
 namespace {
 
 command::Cut cutOf(DirectedLink link, bool bothWays) {
-    return {command::only(link.first), command::only(link.second), bothWays};
+    return {command::selectNode(link.first), command::selectNode(link.second), bothWays};
 }
 
 }  // namespace
@@ -30,17 +30,17 @@ void TopologyCommands::addShortcuts(QWidget& widget, const std::function<Directe
     };
     // A link is cut or healed in its own direction. For a node, both directions of all its links are.
     const auto peers = [](DirectedLink item) {
-        return item.second ? command::only(item.second) : command::Selection{NodeSelector::all()};
+        return item.second ? command::selectNode(item.second) : command::Selection{NodeSelector::all()};
     };
     add(tr("Crash"), Qt::CTRL | Qt::Key_K, "kill N",
-        [](DirectedLink item) { return command::Kill{command::only(item.first)}; });
+        [](DirectedLink item) { return command::Kill{command::selectNode(item.first)}; });
     add(tr("Restart"), Qt::CTRL | Qt::SHIFT | Qt::Key_K, "restart N",
-        [](DirectedLink item) { return command::Restart{command::only(item.first)}; });
+        [](DirectedLink item) { return command::Restart{command::selectNode(item.first)}; });
     add(tr("Cut"), Qt::CTRL | Qt::Key_X, "cut A->B", [peers](DirectedLink item) {
-        return command::Cut{command::only(item.first), peers(item), !item.second};
+        return command::Cut{command::selectNode(item.first), peers(item), !item.second};
     });
     add(tr("Heal"), Qt::CTRL | Qt::Key_H, "heal A->B", [peers](DirectedLink item) {
-        return command::Heal{command::only(item.first), peers(item), !item.second};
+        return command::Heal{command::selectNode(item.first), peers(item), !item.second};
     });
 }
 
@@ -108,7 +108,7 @@ void TopologyCommands::fillMessageMenu(QMenu& menu, const FlightView& message) c
 
 void TopologyCommands::fillMoreFaults(QMenu& menu, const NodeView& node) const {
     menu.setToolTipsVisible(true);
-    const command::Selection it = command::only(node.id);
+    const command::Selection it = command::selectNode(node.id);
     offer(menu, tr("Power off"), command::PowerOff{it}, node.alive);
     fillDiskMenu(*menu.addMenu(tr("Disk")), node);
     menu.addSeparator();
@@ -128,13 +128,14 @@ void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
     offer(menu, tr("Cut %1 → %2").arg(from, to), cutOf(link, false), !there);
     offer(menu, tr("Cut %1 ↔ %2").arg(from, to), cutOf(link, true), !there || !back);
     menu.addSeparator();
-    offer(menu, tr("Heal %1 → %2").arg(from, to), command::Heal{command::only(a), command::only(b), false}, there);
-    offer(menu, tr("Heal %1 ↔ %2").arg(from, to), command::Heal{command::only(a), command::only(b), true},
+    offer(menu, tr("Heal %1 → %2").arg(from, to), command::Heal{command::selectNode(a), command::selectNode(b), false},
+          there);
+    offer(menu, tr("Heal %1 ↔ %2").arg(from, to), command::Heal{command::selectNode(a), command::selectNode(b), true},
           there || back);
     menu.addSeparator();
     command::MessageSelector messages;
-    messages.from = command::only(a);
-    messages.to = command::only(b);
+    messages.from = command::selectNode(a);
+    messages.to = command::selectNode(b);
     const auto ofLink = [&](const trace::HoldChanged& h) { return h.from == a && h.to == b && h.anyKind; };
     const bool held = std::any_of(m_index.holds().begin(), m_index.holds().end(), ofLink);
     const bool waits = std::any_of(m_index.flights().begin(), m_index.flights().end(), [&](const auto& f) {
@@ -146,19 +147,19 @@ void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
     menu.addSeparator();
     const bool delayed = m_index.delays().contains(link);
     offer(menu, delayed ? tr("Remove delay") : tr("Delay by 200 ms"),
-          command::Delay{command::only(a), command::only(b), false, VirtualTime::ofMs(delayed ? 0 : 200),
-                         command::Spread::None},
+          command::Delay{command::selectNode(a), command::selectNode(b), false, VirtualTime::ofMs(delayed ? 0 : 200),
+                         command::LatencyDistribution::None},
           true);
-    offer(menu, tr("Clog for 2 s"), command::Clog{command::only(a), command::only(b), false, VirtualTime::ofMs(2000)},
-          true);
-    offer(menu, tr("Break connection"), command::Reset{command::only(a), command::only(b), true}, true);
+    offer(menu, tr("Clog for 2 s"),
+          command::Clog{command::selectNode(a), command::selectNode(b), false, VirtualTime::ofMs(2000)}, true);
+    offer(menu, tr("Break connection"), command::Reset{command::selectNode(a), command::selectNode(b), true}, true);
 }
 
 void TopologyCommands::fillDiskMenu(QMenu& menu, const NodeView& node) const {
-    using What = command::DiskFault::What;
+    using What = command::DiskFault::Kind;
     menu.setToolTipsVisible(true);
     const auto fault = [&](const QString& text, What what, bool possible, std::uint32_t number = 0) {
-        offer(menu, text, command::DiskFault{command::only(node.id), what, number, {}}, possible);
+        offer(menu, text, command::DiskFault{command::selectNode(node.id), what, number, {}}, possible);
     };
     fault(tr("Power loss on next write"), What::PowerOff, node.alive);
     fault(tr("Full"), What::Full, !node.disk.has(trace::DiskState::Full));

@@ -65,7 +65,7 @@ QString conclusionOn(const ComparisonState& state, std::size_t cut) {
 }
 
 QString conclusionOf(const ComparisonState& state) {
-    const compare::Cut* cut = state.lastCut();
+    const compare::Partition* cut = state.lastCut();
     return cut ? conclusionOn(state, static_cast<std::size_t>(cut - state.cuts.data()))
                : CapText::tr("CAP is about what a system gives up during a network partition. None has occurred yet.");
 }

@@ -261,14 +261,14 @@ void ComparePage::showWhy() {
     for (const ComparedSystem& system : m_latest->systems) {
         if (!system.breach.empty()) addMenuTitle(*menu, anomalyText(system));
         for (const compare::Operation& op : system.breach) {
-            const VirtualTime seen = op.outcome == compare::Outcome::Ok ? op.ended : op.invokedAt;
+            const VirtualTime seen = op.outcome == compare::Outcome::Ok ? op.completedAt : op.invokedAt;
             add(operationText(op), {seen, op.key});
         }
         if (!system.lost.empty()) addMenuTitle(*menu, tr("%1: most recent lost writes").arg(systemName(system.plan)));
         const std::span last = std::span(system.lost).last(std::min(system.lost.size(), MaxListedLostWrites));
         const compare::LostWrite* example = exampleIn(system, *m_latest);
         const auto addLost = [&add](const compare::LostWrite& lost) {
-            add(lostWriteText(lost), {std::max(lost.at, lost.write.ended), lost.write.key});
+            add(lostWriteText(lost), {std::max(lost.at, lost.write.completedAt), lost.write.key});
         };
         if (example && example < last.data()) addLost(*example);  // the sentence leads here
         for (const compare::LostWrite& lost : last)

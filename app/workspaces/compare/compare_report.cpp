@@ -154,7 +154,7 @@ private:
     QString cuts() const {
         QString rows;
         for (const std::size_t i : lastingCuts()) {
-            const compare::Cut& cut = m_state->cuts[i];
+            const compare::Partition& cut = m_state->cuts[i];
             QStringList sides;
             for (const NodeSet& side : cut.sides)
                 sides << listed(side);

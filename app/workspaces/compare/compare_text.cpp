@@ -42,8 +42,8 @@ Gaps gapsIn(const compare::Availability& availability) {
     Gaps out;
     for (const auto& [node, all] : availability.byServer) {
         const auto found = availability.writes.find(node);
-        const compare::Share writes = found == availability.writes.end() ? compare::Share() : found->second;
-        const compare::Share reads{all.due - writes.due, all.succeeded - writes.succeeded};
+        const compare::SuccessRate writes = found == availability.writes.end() ? compare::SuccessRate() : found->second;
+        const compare::SuccessRate reads{all.due - writes.due, all.succeeded - writes.succeeded};
         const bool noWrite = writes.due > 0 && writes.succeeded == 0;
         const bool noRead = reads.due > 0 && reads.succeeded == 0;
         if (noWrite && noRead) out.silent.insert(node);
@@ -66,8 +66,8 @@ NodeSet leftBehind(const compare::Availability& availability) {
     return out;
 }
 
-compare::Share shareOf(const compare::Availability& availability, const NodeSet& nodes) {
-    compare::Share out;
+compare::SuccessRate shareOf(const compare::Availability& availability, const NodeSet& nodes) {
+    compare::SuccessRate out;
     for (const auto& [node, all] : availability.byServer) {
         if (!nodes.contains(node)) continue;
         out.due += all.due;
@@ -77,8 +77,8 @@ compare::Share shareOf(const compare::Availability& availability, const NodeSet&
 }
 
 MetricRow availabilityRow(const SystemMetrics& metrics) {
-    const compare::Share& lately = metrics.lately.together;
-    const compare::Share& whole = metrics.whole.together;
+    const compare::SuccessRate& lately = metrics.lately.overall;
+    const compare::SuccessRate& whole = metrics.whole.overall;
     MetricRow out{CompareText::tr("Availability"), {}, {}, {}, {}};
     out.tip = CompareText::tr(
                   "The percentage of requests in the last two seconds that succeeded before their deadline. Since the "
@@ -150,7 +150,7 @@ MetricRow oldReadsLine(const SystemMetrics& metrics) {
         "acknowledged before the read began.");
     out.details = metrics.oldReads.count == 0
                       ? CompareText::tr("no read missed an acknowledged write")
-                      : CompareText::tr("since the start; up to %1 stale").arg(ageOf(metrics.oldReads.oldest));
+                      : CompareText::tr("since the start; up to %1 stale").arg(ageOf(metrics.oldReads.maxStaleness));
     return out;
 }
 
@@ -162,8 +162,8 @@ bool isExchanging(const ComparisonState& state) {
 
 MetricRow lostLine(const ComparedSystem& system, const ComparisonState& state) {
     const SystemMetrics& metrics = system.metrics;
-    const compare::Lost& lost = metrics.lost;
-    const std::size_t gone = lost.withoutCrossed();
+    const compare::LostWriteCounts& lost = metrics.lost;
+    const std::size_t gone = lost.countExcludingConcurrent();
     MetricRow out{CompareText::tr("Lost writes"), QString::number(gone), {}, {}, {}};
     out.tip = CompareText::tr(
         "Acknowledged writes that no longer exist. A write is lost if it is overwritten by the other side of a "
@@ -181,11 +181,12 @@ MetricRow lostLine(const ComparedSystem& system, const ComparisonState& state) {
                         : CompareText::tr("%1 lost, %2 at risk", "numbers of writes").arg(gone).arg(metrics.atRisk);
         out.details = CompareText::tr("will be lost when the partition heals");
     } else if (const compare::LostWrite* last = exampleIn(system, state)) {
-        const QString text = last->to.empty()      ? CompareText::tr("key %1 = %2 on node %3 was lost")
-                             : last->toUnconfirmed ? CompareText::tr("key %1 = %2 on node %3 overwritten by unacked %4")
-                                                   : CompareText::tr("key %1 = %2 on node %3 overwritten by %4");
+        const QString text = last->replacedBy.empty() ? CompareText::tr("key %1 = %2 on node %3 was lost")
+                             : last->toUnacknowledged
+                                 ? CompareText::tr("key %1 = %2 on node %3 overwritten by unacked %4")
+                                 : CompareText::tr("key %1 = %2 on node %3 overwritten by %4");
         out.details = text.arg(last->write.key).arg(spelt(last->write.value)).arg(last->write.node.value);
-        if (!last->to.empty()) out.details = out.details.arg(spelt(last->to));
+        if (!last->replacedBy.empty()) out.details = out.details.arg(spelt(last->replacedBy));
     } else if (metrics.settled > 0 && !metrics.siblings.empty()) {
         QStringList values;
         for (const std::string& value : metrics.siblings)
@@ -218,7 +219,7 @@ MetricRow latencyLine(const SystemMetrics& metrics) {
 /// The part of a sentence that says where the system answered these requests; empty: nobody knows yet.
 QString availabilityClause(const ComparedSystem& system, const compare::Availability& availability) {
     const QString name = systemCalled(system.plan);
-    if (availability.together.due == 0)
+    if (availability.overall.due == 0)
         return availability.stopped.empty() ? QString() : CompareText::tr("%1 had no running nodes").arg(name);
     const Gaps gaps = gapsIn(availability);
     const auto isAll = [&availability](const NodeSet& nodes) {
@@ -266,15 +267,15 @@ QString risk(const ComparedSystem& system) {
 }
 
 QString totalLoss(const ComparedSystem& system) {
-    const int count = static_cast<int>(system.metrics.lost.withoutCrossed());
+    const int count = static_cast<int>(system.metrics.lost.countExcludingConcurrent());
     return CompareText::tr("%1 lost %n acknowledged write(s)", nullptr, count).arg(systemCalled(system.plan));
 }
 
 QString loss(const ComparedSystem& system) {
-    const compare::Lost& lost = system.metrics.lost;
-    const int count = static_cast<int>(lost.withoutCrossed());
+    const compare::LostWriteCounts& lost = system.metrics.lost;
+    const int count = static_cast<int>(lost.countExcludingConcurrent());
     if (count == 0) return CompareText::tr("%1 lost no acknowledged writes").arg(systemCalled(system.plan));
-    if (lost.toOtherSide == lost.withoutCrossed())
+    if (lost.toOtherSide == lost.countExcludingConcurrent())
         return CompareText::tr("%1 lost %n acknowledged write(s) to the partition", nullptr, count)
             .arg(systemCalled(system.plan));
     QString all = totalLoss(system);
@@ -285,7 +286,7 @@ QString loss(const ComparedSystem& system) {
 /// Like loss(), but separates the last partition, which the CAP conclusion describes, from the rest of the run.
 QString lossAfterHealing(const ComparedSystem& system) {
     const std::size_t last = system.metrics.cuts.back().lost;
-    if (last == system.metrics.lost.withoutCrossed()) return loss(system);
+    if (last == system.metrics.lost.countExcludingConcurrent()) return loss(system);
     return last == 0 ? CompareText::tr("%1 in total, none due to the last partition").arg(totalLoss(system))
                      : CompareText::tr("%1 in total, %2 due to the last partition").arg(totalLoss(system)).arg(last);
 }
@@ -314,14 +315,14 @@ QString together(const ComparisonState& state, QString (*part)(const ComparedSys
 /// The writes that were lost, also without a cut; while none is, the time that a write takes.
 QString price(const ComparisonState& state) {
     const bool isPaid = std::ranges::any_of(
-        state.systems, [](const ComparedSystem& system) { return system.metrics.lost.withoutCrossed() > 0; });
+        state.systems, [](const ComparedSystem& system) { return system.metrics.lost.countExcludingConcurrent() > 0; });
     return together(state, isPaid ? loss : writeTime);
 }
 
 /// A sentence on what the systems answered, and the time of which that is true.
 QString recentAvailabilitySentence(const ComparisonState& state) {
     const bool isWhole = std::ranges::all_of(state.systems, [](const ComparedSystem& system) {
-        const compare::Share& lately = system.metrics.lately.together;
+        const compare::SuccessRate& lately = system.metrics.lately.overall;
         return lately.due > 0 && lately.succeeded == lately.due && lately.excluded == 0;
     });
     const auto recentClause = [](const ComparedSystem& system) {
@@ -373,17 +374,17 @@ const compare::LostWrite* exampleIn(const ComparedSystem& system, const Comparis
 
 QString lostWriteText(const compare::LostWrite& lost) {
     const QString what =
-        lost.to.empty() ? CompareText::tr("key %1 = %2, acknowledged by node %3, was lost")
-        : lost.toUnconfirmed
+        lost.replacedBy.empty() ? CompareText::tr("key %1 = %2, acknowledged by node %3, was lost")
+        : lost.toUnacknowledged
             ? CompareText::tr("key %1 = %2, acknowledged by node %3, was overwritten by the unacknowledged write %4")
         : lost.toEarlier
             ? CompareText::tr("key %1 = %2, acknowledged by node %3, was overwritten by the earlier write %4")
             : CompareText::tr("key %1 = %2, acknowledged by node %3, was overwritten by %4");
     const QString text = what.arg(lost.write.key).arg(spelt(lost.write.value)).arg(lost.write.node.value);
-    return lost.to.empty() ? text : text.arg(spelt(lost.to));
+    return lost.replacedBy.empty() ? text : text.arg(spelt(lost.replacedBy));
 }
 
-QString sizesOf(const compare::Cut& cut) {
+QString sizesOf(const compare::Partition& cut) {
     std::vector<int> sizes;
     for (const NodeSet& side : cut.sides)
         sizes.push_back(side.size());
@@ -398,7 +399,7 @@ std::vector<MetricRow> metricRowsOf(const ComparedSystem& system, const Comparis
     const SystemMetrics& metrics = system.metrics;
     std::vector<MetricRow> out{availabilityRow(metrics), consistencyLine(metrics), oldReadsLine(metrics),
                                lostLine(system, state), latencyLine(metrics)};
-    if (metrics.writes.count + metrics.reads.count + metrics.whole.together.due > 0) return out;
+    if (metrics.writes.count + metrics.reads.count + metrics.whole.overall.due > 0) return out;
     for (MetricRow& line : out)  // nobody has been answered yet, so there is nothing to judge
         line = {line.name, CompareText::tr("...", "unknown"), {}, line.tip, {}};
     return out;
@@ -430,7 +431,8 @@ QString verdictOf(const ComparedSystem& system) {
         asSentence(availabilityClause(system, system.metrics.whole)),
         asSentence(CompareText::tr("observed consistency: %1 (%2)", "consistency model, explanation")
                        .arg(consistencyLine(system.metrics).value, consistencyLine(system.metrics).details)),
-        system.metrics.lost.withoutCrossed() == 0 && system.metrics.atRisk > 0 ? QString() : asSentence(loss(system)),
+        system.metrics.lost.countExcludingConcurrent() == 0 && system.metrics.atRisk > 0 ? QString()
+                                                                                         : asSentence(loss(system)),
         system.metrics.atRisk > 0 ? asSentence(risk(system)) : QString(), asSentence(writeTime(system))};
     out.removeAll(QString());
     return out.join(u' ').replace(u"。 "_s, u"。"_s);
@@ -438,7 +440,7 @@ QString verdictOf(const ComparedSystem& system) {
 
 QString faultText(const ComparisonState& state) {
     if (state.faults.isEmpty()) return {};
-    if (const compare::Cut* cut = state.cut())
+    if (const compare::Partition* cut = state.cut())
         return CompareText::tr("Partition %1", "sizes of the sides").arg(sizesOf(*cut));
     if (isOnlyFar(state)) {
         const std::map<NodeId, VirtualTime>& all = state.distance().toQuorum;
@@ -462,7 +464,7 @@ QString anomalyText(const ComparedSystem& system) {
         system.metrics.consistency == compare::Consistency::None
             ? CompareText::tr("%1 violated monotonic reads: a client had already seen a newer value",
                               "within a sentence")
-        : compare::oldReadsIn(system.breach).count > 0
+        : compare::countStaleReads(system.breach).count > 0
             ? CompareText::tr(
                   "%1 is not linearizable: the last read returned a value that had already been overwritten")
             : CompareText::tr("%1 is not linearizable: no order of these operations is consistent with real time");
@@ -478,7 +480,7 @@ QString operationText(const compare::Operation& op) {
         op.isWrite ? CompareText::tr("node %1 writes key %2 = %3") : CompareText::tr("node %1 reads key %2 = %3");
     const QString text = what.arg(op.node.value).arg(op.key).arg(value);
     if (op.outcome != compare::Outcome::Ok) return CompareText::tr("from %1 s: %2").arg(second(op.invokedAt), text);
-    return CompareText::tr("%1 to %2 s: %3").arg(second(op.invokedAt), second(op.ended), text);
+    return CompareText::tr("%1 to %2 s: %3").arg(second(op.invokedAt), second(op.completedAt), text);
 }
 
 Sentence sentenceOf(const ComparisonState& state, bool hasBegun, const QString& event) {

@@ -15,7 +15,7 @@ QString lostWriteText(const compare::LostWrite& lost);
 /// lost to the other side of a cut. Null: none is lost.
 const compare::LostWrite* exampleIn(const ComparedSystem& system, const ComparisonState& state);
 /// Sizes of the sides of a cut, the largest first: "3 | 2".
-QString sizesOf(const compare::Cut& cut);
+QString sizesOf(const compare::Partition& cut);
 /// The meters of one of the systems at that moment.
 std::vector<MetricRow> metricRowsOf(const ComparedSystem& system, const ComparisonState& state);
 /// `servers`: number of all servers.

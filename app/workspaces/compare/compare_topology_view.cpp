@@ -180,8 +180,8 @@ void CompareTopologyView::fillMenu(QMenu& menu, NodeId node) {
 }
 
 void CompareTopologyView::fillMenu(QMenu& menu, DirectedLink link) {
-    const command::Selection one = command::only(link.first);
-    const command::Selection other = command::only(link.second);
+    const command::Selection one = command::selectNode(link.first);
+    const command::Selection other = command::selectNode(link.second);
     const DirectedLink ends = std::minmax(link.first, link.second);
     const auto item = std::ranges::find_if(
         m_scene.links, [&ends](const LinkItem& each) { return DirectedLink(each.from, each.to) == ends; });
@@ -189,8 +189,9 @@ void CompareTopologyView::fillMenu(QMenu& menu, DirectedLink link) {
     const bool isLong = item != m_scene.links.end() && item->isFaulty();
     offer(menu, isCut ? FaultAct{Icon::Heal, tr("Heal"), command::Heal{one, other, true}}
                       : FaultAct{Icon::Split, tr("Cut"), command::Cut{one, other, true}});
-    offer(menu, {Icon::Slow, isLong ? tr("Remove delay") : tr("Delay by 100 ms each way"),
-                 command::Delay{one, other, true, isLong ? VirtualTime() : Farther, command::Spread::None}});
+    offer(menu,
+          {Icon::Slow, isLong ? tr("Remove delay") : tr("Delay by 100 ms each way"),
+           command::Delay{one, other, true, isLong ? VirtualTime() : Farther, command::LatencyDistribution::None}});
 }
 
 /// The menu of what is under the mouse. By keyboard, each node has a menu of its own.

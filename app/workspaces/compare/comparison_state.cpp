@@ -19,12 +19,12 @@ constexpr std::size_t AReadAndAWrite = 2;  ///< number of requests to a server t
 constexpr VirtualTime MinSpanLength = VirtualTime::ofMs(500);
 
 bool isDone(const compare::Operation& op, VirtualTime deadline) {
-    return op.outcome == compare::Outcome::Ok && op.ended - op.invokedAt <= deadline;
+    return op.outcome == compare::Outcome::Ok && op.completedAt - op.invokedAt <= deadline;
 }
 
 /// Whether the request failed because its server was crashed or frozen. availabilityOf() excludes the same requests.
 bool isExcluded(const compare::Operation& op, VirtualTime deadline) {
-    return !isDone(op, deadline) && op.stopped - op.invokedAt < deadline;
+    return !isDone(op, deadline) && op.serverStoppedAt - op.invokedAt < deadline;
 }
 
 bool hasRunningNode(const Scene& scene, const NodeSet& side) {
@@ -34,13 +34,13 @@ bool hasRunningNode(const Scene& scene, const NodeSet& side) {
 
 /// Whether nobody can know at that moment if the operation will be done in time.
 bool isPending(const compare::Operation& op, VirtualTime deadline, VirtualTime now) {
-    return op.ended > now && now - op.invokedAt < deadline;
+    return op.completedAt > now && now - op.invokedAt < deadline;
 }
 
 /// The time since which there are these sides, or have been others.
-VirtualTime sidesSince(const std::vector<compare::Cut>& cuts, VirtualTime now) {
+VirtualTime sidesSince(const std::vector<compare::Partition>& cuts, VirtualTime now) {
     VirtualTime out;
-    for (const compare::Cut& cut : cuts) {
+    for (const compare::Partition& cut : cuts) {
         if (cut.since <= now) out = cut.since;
         if (cut.until <= now) out = cut.until;
     }
@@ -52,9 +52,9 @@ std::optional<QStringList> seenAt(const NodeSet& servers, std::uint32_t key, con
                                   VirtualTime deadline, VirtualTime since, VirtualTime now) {
     for (auto op = history.rbegin(); op != history.rend() && op->invokedAt >= since; ++op) {
         if (op->isWrite || op->key != key || !servers.contains(op->node) || op->invokedAt > now) continue;
-        if (op->outcome == compare::Outcome::Ok && op->ended <= now) {
+        if (op->outcome == compare::Outcome::Ok && op->completedAt <= now) {
             QStringList out{spelt(op->value)};
-            for (const std::string& value : op->beside)
+            for (const std::string& value : op->siblings)
                 out << spelt(value);
             return out;
         }
@@ -100,22 +100,22 @@ std::vector<std::string> lastSiblings(const compare::History& history, const com
     std::vector<std::string> out;
     for (auto op = history.rbegin(); op != history.rend() && out.empty(); ++op) {
         const auto* write = op->isWrite ? lineage.find(compare::pathOf(op->key), op->value) : nullptr;
-        if (!write || write->onTop.size() < 2) continue;
-        for (const compare::Lineage::Id below : write->onTop)
+        if (!write || write->parents.size() < 2) continue;
+        for (const compare::Lineage::Id below : write->parents)
             out.push_back(lineage.writes()[below].value);
     }
     return out;
 }
 
-/// `ages`: agesOfReads() of the history. The writes that are lost or at risk are left at 0.
-CutCost costOf(const compare::Cut& cut, const compare::History& history, const std::vector<VirtualTime>& ages,
+/// `ages`: readStaleness() of the history. The writes that are lost or at risk are left at 0.
+CutCost costOf(const compare::Partition& cut, const compare::History& history, const std::vector<VirtualTime>& ages,
                VirtualTime deadline, VirtualTime now) {
     const VirtualTime end = std::min(cut.until, now);
     const compare::Availability requested = compare::availabilityOf(history, deadline, cut.since, end);
     CutCost out;
-    out.requests = requested.together;
+    out.requests = requested.overall;
     out.stopped = requested.stopped;
-    out.isTelling = requested.together.due > 0 && std::ranges::all_of(requested.byServer, [](const auto& server) {
+    out.isTelling = requested.overall.due > 0 && std::ranges::all_of(requested.byServer, [](const auto& server) {
                         return server.second.due >= AReadAndAWrite;
                     });
     for (const auto& [node, writes] : requested.writes)
@@ -123,7 +123,7 @@ CutCost costOf(const compare::Cut& cut, const compare::History& history, const s
     std::map<std::uint32_t, NodeSet> writers;  // by register
     for (std::size_t i = 0; i < history.size() && history[i].invokedAt < end; ++i) {
         const compare::Operation& op = history[i];
-        if (op.invokedAt < cut.since || op.ended > end || op.outcome != compare::Outcome::Ok) continue;
+        if (op.invokedAt < cut.since || op.completedAt > end || op.outcome != compare::Outcome::Ok) continue;
         if (ages[i] > VirtualTime{}) ++out.oldReads;
         if (op.isWrite) writers[op.key].insert(op.node);
     }
@@ -135,15 +135,15 @@ CutCost costOf(const compare::Cut& cut, const compare::History& history, const s
 
 /// A lost write counts for the first cut that lasted until its answer or longer.
 std::vector<CutCost> costsOf(const compare::System& system, VirtualTime deadline) {
-    const std::vector<compare::Cut>& cuts = system.cuts();
+    const std::vector<compare::Partition>& cuts = system.partitions();
     if (cuts.empty()) return {};
-    const std::vector<VirtualTime> ages = compare::agesOfReads(system.history());
+    const std::vector<VirtualTime> ages = compare::readStaleness(system.history());
     std::vector<CutCost> out;
-    for (const compare::Cut& cut : cuts)
+    for (const compare::Partition& cut : cuts)
         out.push_back(costOf(cut, system.history(), ages, deadline, system.simulator().now()));
     for (const compare::LostWrite& lost : compare::lostWrites(system.history(), system.lineage(), cuts)) {
-        const auto cut = std::ranges::find_if(cuts, [&lost](const compare::Cut& each) {
-            return each.since < each.until && each.until >= lost.write.ended;
+        const auto cut = std::ranges::find_if(cuts, [&lost](const compare::Partition& each) {
+            return each.since < each.until && each.until >= lost.write.completedAt;
         });
         if (lost.toOtherSide && cut != cuts.end()) ++out[static_cast<std::size_t>(cut - cuts.begin())].lost;
     }
@@ -155,7 +155,7 @@ std::vector<CutCost> costsOf(const compare::System& system, VirtualTime deadline
 SystemMetrics metricsOf(const compare::System& system, VirtualTime deadline) {
     const compare::History& history = system.history();
     const compare::Lineage& lineage = system.lineage();
-    const std::vector<compare::Cut>& cuts = system.cuts();
+    const std::vector<compare::Partition>& cuts = system.partitions();
     const VirtualTime now = system.simulator().now();
     SystemMetrics out;
     // Without its first moment the span has the same number of requests at any time.
@@ -170,13 +170,13 @@ SystemMetrics metricsOf(const compare::System& system, VirtualTime deadline) {
             break;
         }
     out.whole = compare::availabilityOf(history, deadline, {}, now);
-    out.consistency = compare::consistencyOf(history, lineage);
-    out.oldReads = compare::oldReadsIn(history);
+    out.consistency = compare::classifyConsistency(history, lineage);
+    out.oldReads = compare::countStaleReads(history);
     out.cuts = costsOf(system, deadline);
     if (!cuts.empty() && cuts.back().until.isNever())
         out.atRisk = out.cuts.back().atRisk = compare::atRisk(history, lineage, cuts.back().sides).size();
-    out.lost = compare::lostIn(history, lineage, cuts);
-    out.settled = lineage.settled();
+    out.lost = compare::countLostWrites(history, lineage, cuts);
+    out.settled = lineage.mergeCount();
     out.siblings = out.settled > 0 ? lastSiblings(history, lineage) : std::vector<std::string>();
     out.writes = compare::latencyOf(history, true, changed);
     out.reads = compare::latencyOf(history, false, changed);
@@ -186,11 +186,13 @@ SystemMetrics metricsOf(const compare::System& system, VirtualTime deadline) {
     return out;
 }
 
-std::vector<AvailabilitySpan> availabilitySpans(const compare::History& history, const std::vector<compare::Cut>& cuts,
-                                                VirtualTime deadline, VirtualTime now) {
+std::vector<AvailabilitySpan> availabilitySpans(const compare::History& history,
+                                                const std::vector<compare::Partition>& cuts, VirtualTime deadline,
+                                                VirtualTime now) {
     const auto waitedForHealing = [&cuts](const compare::Operation& op) {
-        return std::ranges::any_of(
-            cuts, [&op](const compare::Cut& cut) { return op.invokedAt < cut.until && cut.until <= op.ended; });
+        return std::ranges::any_of(cuts, [&op](const compare::Partition& cut) {
+            return op.invokedAt < cut.until && cut.until <= op.completedAt;
+        });
     };
     std::vector<AvailabilitySpan> out;
     for (auto op = history.begin(); op != history.end();) {
@@ -220,7 +222,7 @@ std::vector<AvailabilitySpan> availabilitySpans(const compare::History& history,
         // A slice in which a cut begins or ends is of two kinds, and tells nothing about either.
         const auto isInside = [&span](VirtualTime at) { return span.from <= at && at < span.until; };
         const bool isMixed = std::ranges::any_of(
-            cuts, [&](const compare::Cut& cut) { return isInside(cut.since) || isInside(cut.until); });
+            cuts, [&](const compare::Partition& cut) { return isInside(cut.since) || isInside(cut.until); });
         if (isMixed && !out.empty() && out.back().until == span.from) {
             out.back().until = span.until;
             continue;
@@ -239,13 +241,13 @@ std::vector<AvailabilitySpan> availabilitySpans(const compare::History& history,
     return out;
 }
 
-const compare::Cut* ComparisonState::lastCut() const {
-    const auto next = std::ranges::upper_bound(cuts, now, {}, &compare::Cut::since);
+const compare::Partition* ComparisonState::lastCut() const {
+    const auto next = std::ranges::upper_bound(cuts, now, {}, &compare::Partition::since);
     return next == cuts.begin() ? nullptr : &*(next - 1);
 }
 
-const compare::Cut* ComparisonState::cut() const {
-    const compare::Cut* last = lastCut();
+const compare::Partition* ComparisonState::cut() const {
+    const compare::Partition* last = lastCut();
     return last && now < last->until ? last : nullptr;
 }
 
@@ -254,8 +256,8 @@ VirtualTime ComparisonState::nextCommand() const {
     return next == plan.script.end() ? VirtualTime::never() : next->at;
 }
 
-const compare::Distances& ComparisonState::distance() const {
-    return *(std::ranges::upper_bound(distances, now, {}, &compare::Distances::since) - 1);
+const compare::QuorumDistances& ComparisonState::distance() const {
+    return *(std::ranges::upper_bound(distances, now, {}, &compare::QuorumDistances::since) - 1);
 }
 
 ComparedSystem comparedSystemOf(const compare::System& system, const TraceIndex& index, VirtualTime deadline,
@@ -271,7 +273,7 @@ ComparedSystem comparedSystemOf(const compare::System& system, const TraceIndex&
         sides.push_back(side.nodes);
     if (sides.empty()) sides.push_back(index.membership().all());
     for (const NodeSet& side : sides)
-        out.values.push_back(seenAt(side, key, system.history(), deadline, sidesSince(system.cuts(), now), now));
+        out.values.push_back(seenAt(side, key, system.history(), deadline, sidesSince(system.partitions(), now), now));
     // One register is read too seldom to tell in time that a side no longer answers.
     for (std::size_t i = 0; i < out.scene.sides.size(); ++i)
         if (out.scene.sides[i].state == SideStatus::Refuses) out.values[i] = QStringList();
@@ -279,10 +281,11 @@ ComparedSystem comparedSystemOf(const compare::System& system, const TraceIndex&
         if (!hasRunningNode(out.scene, sides[i])) out.values[i].reset();
     for (const auto& [id, node] : index.nodes())
         out.acts[id] = faultActsOf(node, index.shown());
-    out.availability = availabilitySpans(system.history(), system.cuts(), deadline, system.simulator().now());
-    out.served = compare::servedBy(system);
-    out.lost = compare::lostWrites(system.history(), system.lineage(), system.cuts());
-    std::erase_if(out.lost, [now](const compare::LostWrite& lost) { return lost.isCrossed() || lost.at > now; });
+    out.availability = availabilitySpans(system.history(), system.partitions(), deadline, system.simulator().now());
+    out.served = compare::metricsByDistance(system);
+    out.lost = compare::lostWrites(system.history(), system.lineage(), system.partitions());
+    std::erase_if(out.lost,
+                  [now](const compare::LostWrite& lost) { return lost.isConcurrentOverwrite() || lost.at > now; });
     return out;
 }
 

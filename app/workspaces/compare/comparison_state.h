@@ -12,7 +12,7 @@
 #include "app/views/faults/fault_panel.h"
 #include "app/views/topology/fault_acts.h"
 #include "app/views/topology/scene.h"
-#include "engine/simulation/compare/breach.h"
+#include "engine/simulation/compare/anomaly.h"
 #include "engine/simulation/compare/comparison.h"
 
 namespace qs::app {
@@ -35,14 +35,14 @@ struct ComparedFault {
 
 /// The price of one cut in one system.
 struct CutCost {
-    compare::Share requests;   ///< the requests that were both sent and due during the cut
-    NodeSet stopped;           ///< servers whose requests `asked` excludes because they were crashed or frozen
-    bool isTelling = false;    ///< each server that had requests among them had a read and a write
-    NodeSet noWrite;           ///< servers that confirmed none of the writes among them
-    bool isForked = false;     ///< servers on two sides confirmed writes of the same register
-    std::size_t oldReads = 0;  ///< reads that were sent and answered during the cut
-    std::size_t lost = 0;      ///< confirmed writes that gave way to another side
-    std::size_t atRisk = 0;    ///< 0 once the cut has ended
+    compare::SuccessRate requests;  ///< the requests that were both sent and due during the cut
+    NodeSet stopped;                ///< servers whose requests `asked` excludes because they were crashed or frozen
+    bool isTelling = false;         ///< each server that had requests among them had a read and a write
+    NodeSet noWrite;                ///< servers that confirmed none of the writes among them
+    bool isForked = false;          ///< servers on two sides confirmed writes of the same register
+    std::size_t oldReads = 0;       ///< reads that were sent and answered during the cut
+    std::size_t lost = 0;           ///< confirmed writes that gave way to another side
+    std::size_t atRisk = 0;         ///< 0 once the cut has ended
 };
 
 /// The figures of one system. engine/simulation/compare/metrics.h defines each of them.
@@ -53,9 +53,9 @@ struct SystemMetrics {
     bool isSinceChange = false;  ///< `lately` begins with a fault or a healing, and not two seconds ago
     compare::Availability whole;
     compare::Consistency consistency = compare::Consistency::Linearizable;
-    compare::OldReads oldReads;
+    compare::StaleReads oldReads;
     std::size_t atRisk = 0;  ///< 0 while there is no cut
-    compare::Lost lost;
+    compare::LostWriteCounts lost;
     std::vector<CutCost> cuts;          ///< one for each cut so far, in the order of ComparisonState::cuts
     std::size_t settled = 0;            ///< writes in the place of several that stood beside each other
     std::vector<std::string> siblings;  ///< the values that the last of these took the place of
@@ -81,8 +81,9 @@ struct AvailabilitySpan {
 };
 /// The spans up to `now`, in the order of their times. They end before the first request whose answer is not due yet.
 /// An answer that had to wait for a cut to heal counts as none.
-std::vector<AvailabilitySpan> availabilitySpans(const compare::History& history, const std::vector<compare::Cut>& cuts,
-                                                VirtualTime deadline, VirtualTime now);
+std::vector<AvailabilitySpan> availabilitySpans(const compare::History& history,
+                                                const std::vector<compare::Partition>& cuts, VirtualTime deadline,
+                                                VirtualTime now);
 
 struct ComparedSystem {
     compare::SystemPlan plan;
@@ -97,30 +98,31 @@ struct ComparedSystem {
     std::vector<AvailabilitySpan> availability;  ///< of the whole run, also while the past is shown
     /// The operations because of which the run so far is no more consistent than the meter says; may be empty.
     compare::History breach;
-    std::vector<compare::Served> served;   ///< how distance told, in the whole run
-    std::vector<compare::LostWrite> lost;  ///< up to the moment shown; Lost::withoutCrossed() of them
+    std::vector<compare::DistanceMetrics> served;  ///< how distance told, in the whole run
+    std::vector<compare::LostWrite>
+        lost;  ///< up to the moment shown; LostWriteCounts::countExcludingConcurrent() of them
 };
 
 struct ComparisonState {
-    VirtualTime now;                 ///< the moment that is shown
-    VirtualTime newest;              ///< the moment up to which the systems have run
-    bool isOver = false;             ///< the plan has come to its end
-    compare::Plan plan;              ///< with all commands so far
-    std::vector<compare::Cut> cuts;  ///< all so far, in the order of their times
-    std::vector<compare::Distances> distances;
+    VirtualTime now;                       ///< the moment that is shown
+    VirtualTime newest;                    ///< the moment up to which the systems have run
+    bool isOver = false;                   ///< the plan has come to its end
+    compare::Plan plan;                    ///< with all commands so far
+    std::vector<compare::Partition> cuts;  ///< all so far, in the order of their times
+    std::vector<compare::QuorumDistances> distances;
     QList<ActiveFault> faults;         ///< the same in all systems
     std::vector<ComparedFault> story;  ///< the faults of the whole run, in the order of their times
     std::vector<ComparedSystem> systems;
 
     bool isPast() const { return now < newest; }
     /// The last cut that had begun, which may be healed; null: there was none.
-    const compare::Cut* lastCut() const;
+    const compare::Partition* lastCut() const;
     /// The cut that divides the servers; null: none does.
-    const compare::Cut* cut() const;
+    const compare::Partition* cut() const;
     /// Time of the next command that is already planned, such as the next break of a link that flaps; never(): none is.
     VirtualTime nextCommand() const;
     /// The distances in force.
-    const compare::Distances& distance() const;
+    const compare::QuorumDistances& distance() const;
 };
 using ComparisonStatePtr = std::shared_ptr<const ComparisonState>;
 

@@ -32,12 +32,12 @@ DistancePlots::DistancePlots(QWidget* parent) : QWidget(parent) {
     setFocusPolicy(Qt::TabFocus);
 }
 
-std::array<DistancePlots::Plot, 2> DistancePlots::plotsOf(const std::vector<compare::Served>& served) {
+std::array<DistancePlots::Plot, 2> DistancePlots::plotsOf(const std::vector<compare::DistanceMetrics>& served) {
     std::array<Plot, 2> out{Plot{tr("write latency (ms)"), tr("quorum round trip (ms)"), {}, {}},
                             Plot{tr("max staleness, no partition (ms)"), tr("write latency (ms)"), {}, {}}};
-    for (const compare::Served& each : served) {
+    for (const compare::DistanceMetrics& each : served) {
         const double write = millis(each.writes.median);
-        const double age = millis(each.oldReads.oldest);
+        const double age = millis(each.staleReads.maxStaleness);
         const QString text = tr("Node %1: quorum round trip %2 ms, write latency %3 ms, reads up to %4 ms stale")
                                  .arg(each.node.value)
                                  .arg(millis(each.distance), 0, 'f', 0)

@@ -34,7 +34,7 @@ private:
         std::vector<Mark> marks;
         QSizeF range;  ///< the axes begin at 0 and end here
     };
-    static std::array<Plot, 2> plotsOf(const std::vector<compare::Served>& served);
+    static std::array<Plot, 2> plotsOf(const std::vector<compare::DistanceMetrics>& served);
     QRectF roomOf(std::size_t plot) const;
     static QPointF pixelOf(QPointF mark, const Plot& plot, const QRectF& room);
     void paintAxes(QPainter& p, const Plot& plot, const QRectF& room) const;

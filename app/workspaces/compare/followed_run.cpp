@@ -12,7 +12,7 @@ namespace {
 bool isFinal(const compare::History& breach, const SystemMetrics& metrics) {
     if (breach.empty()) return false;
     return metrics.consistency == compare::Consistency::None || metrics.oldReads.count == 0 ||
-           compare::oldReadsIn(breach).count > 0;
+           compare::countStaleReads(breach).count > 0;
 }
 
 /// `before`: the same a moment ago. A broken promise stays broken, so it is not looked for again.
@@ -20,8 +20,8 @@ compare::History breachIn(const compare::System& system, compare::Consistency no
                           bool isSame) {
     if (now == compare::Consistency::Linearizable) return {};
     if (isSame) return before;
-    return now == compare::Consistency::None ? compare::stepBackIn(system.history(), system.lineage())
-                                             : compare::breachOf(system.history());
+    return now == compare::Consistency::None ? compare::findMonotonicityAnomaly(system.history(), system.lineage())
+                                             : compare::findLinearizabilityAnomaly(system.history());
 }
 
 }  // namespace
@@ -52,7 +52,7 @@ void FollowedRun::collectTraces() {
 }
 
 void FollowedRun::execute(const std::vector<compare::TimedCommand>& orders) {
-    m_comparison.dropLater();
+    m_comparison.dropFutureCommands();
     for (const compare::TimedCommand& timed : orders)
         m_comparison.add({m_comparison.now() + timed.at, timed.command});
 }
@@ -100,7 +100,7 @@ std::vector<ComparedFault> FollowedRun::story() {
         if (m_told + 1 < script.size() && script[m_told + 1].at == at) continue;
         ComparisonState partial;
         partial.now = at;
-        partial.cuts = system.cuts();
+        partial.cuts = system.partitions();
         partial.distances = system.distances();
         m_indices.front().seekToTime(at);
         partial.faults = activeFaults(m_indices.front());
@@ -116,7 +116,7 @@ std::vector<ComparedFault> FollowedRun::story() {
 }
 
 scenario::Scenario FollowedRun::alone(std::size_t system, VirtualTime until) const {
-    scenario::Scenario out = m_comparison.systems()[system].alone(until);
+    scenario::Scenario out = m_comparison.systems()[system].toScenario(until);
     out.name = m_comparison.plan().name;
     return out;
 }
@@ -129,7 +129,7 @@ ComparisonStatePtr FollowedRun::buildState(std::optional<HistoryCursor> past) {
     out->now = past ? std::min(past->at, out->newest) : out->newest;
     out->isOver = isOver();
     out->plan = m_comparison.plan();
-    out->cuts = m_comparison.systems().front().cuts();
+    out->cuts = m_comparison.systems().front().partitions();
     out->distances = m_comparison.systems().front().distances();
     out->story = story();
     const Figures& figures = *std::ranges::lower_bound(m_figures, out->now, {}, &Figures::at);

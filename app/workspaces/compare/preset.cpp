@@ -117,7 +117,7 @@ std::vector<std::pair<Preset, QString>> presetMenu() {
 std::vector<compare::TimedCommand> ordersOf(Preset preset, const ComparisonState& state) {
     const NodeGroups groups = nodeGroupsOf(state);
     const std::vector<NodeSet> sides = sidesOf(preset, groups);
-    const compare::Cut* cut = state.cut();
+    const compare::Partition* cut = state.cut();
     if (cut && std::ranges::is_permutation(sides, cut->sides)) return {};
     std::vector<compare::TimedCommand> out = cutInto(sides);
     if (preset == Preset::FlappingLink) out = flapping(groups);

@@ -41,14 +41,14 @@ SystemTexts SystemTexts::forZab(const compare::SystemPlan& system) {
 }
 
 SystemTexts SystemTexts::forStore(const StoreRules& rules) {
-    if (!rules.isAlone())
-        return {tr("Leaderless r=%1 w=%2").arg(rules.reads).arg(rules.writes),
+    if (!rules.isAlwaysAvailable())
+        return {tr("Leaderless r=%1 w=%2").arg(rules.readQuorum).arg(rules.writeQuorum),
                 tr("the leaderless store", "within a sentence"),
-                tr("needs %n node(s)", nullptr, std::max(rules.reads, rules.writes)),
+                tr("needs %n node(s)", nullptr, std::max(rules.readQuorum, rules.writeQuorum)),
                 tr("There is no leader. The read quorum is %1 and the write quorum is %2, so a side with fewer nodes "
                    "cannot serve that kind of request. An unacknowledged write can still take effect.")
-                        .arg(rules.reads)
-                        .arg(rules.writes) +
+                        .arg(rules.readQuorum)
+                        .arg(rules.writeQuorum) +
                     u' ' +
                     (rules.keepsSiblings ? tr("Concurrent writes are kept as siblings.")
                                          : tr("The write with the latest timestamp wins (last-writer-wins). With clock "

@@ -182,7 +182,7 @@ void CallReader::readExpiry(const Call& call, const trace::SessionExpired& expir
 
 /// A connection that never got its session was an attempt to connect.
 void CallReader::readEnd(const Call& call, const trace::ClientDisconnected& gone, CallText& out) const {
-    const Text& why = m_run.index.tables().said(gone.reason);
+    const Text& why = m_run.index.tables().translatableText(gone.reason);
     const ConnectionSpan* span = m_run.clients.sessions.connection(gone.connection);
     const bool isAttempt = !gone.session || (span && !span->session);
     out.verb = isAttempt ? QStringLiteral("connect") : QStringLiteral("disconnect");
@@ -196,7 +196,7 @@ void CallReader::readEnd(const Call& call, const trace::ClientDisconnected& gone
         out.result = why.phrase == Phrase::SessionExpired
                          ? CallTexts::tr("rejected: session expired")
                          : CallTexts::tr("rejected, restart the client: %1").arg(inWindowLanguage(why));
-    } else if (isAttempt && (why.phrase == Phrase::SessionCameBack || why.phrase == Phrase::ClientClosed)) {
+    } else if (isAttempt && (why.phrase == Phrase::SessionReconnected || why.phrase == Phrase::ClientClosed)) {
         out.result = CallTexts::tr("earlier attempt, abandoned");
     } else if (why.phrase == Phrase::ClientClosed) {
         out.result = CallTexts::tr("closed; session still alive");

@@ -26,8 +26,8 @@ constexpr int ChallengeRefreshMs = 50;
 constexpr int MoveMs = 900;  ///< time for which a move of the program can be watched
 constexpr int LookMs = 20;
 constexpr int SlowSearchMs = 200;  ///< a search that takes longer is told to the user
-constexpr std::array RulesOffered{ProtocolVariant::None, ProtocolVariant::Notes, ProtocolVariant::Forgetful,
-                                  ProtocolVariant::Half};
+constexpr std::array RulesOffered{ProtocolVariant::None, ProtocolVariant::IgnoreAccepted, ProtocolVariant::Forgetful,
+                                  ProtocolVariant::HalfQuorum};
 
 }  // namespace
 

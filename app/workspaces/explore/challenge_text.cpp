@@ -19,11 +19,11 @@ QString ChallengeText::goal(Challenge::Kind kind) {
 
 QString ChallengeText::rules(ProtocolVariant variant, const Challenge& challenge) {
     switch (variant) {
-        case ProtocolVariant::Notes:
+        case ProtocolVariant::IgnoreAccepted:
             return tr("Accepted values are ignored");
         case ProtocolVariant::Forgetful:
             return tr("Promises are lost in a crash");
-        case ProtocolVariant::Half: {
+        case ProtocolVariant::HalfQuorum: {
             const int acceptors = challenge.acceptorsUnder(variant);
             return tr("Quorum is only %1 of %2 acceptors").arg(acceptors / 2).arg(acceptors);
         }

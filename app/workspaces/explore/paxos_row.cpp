@@ -34,7 +34,7 @@ PaxosRow::PaxosRow(const Context& context, Proposing& proposing, const Challenge
     connect(m_crash->menu(), &QMenu::aboutToShow, this, &PaxosRow::fillCrashes);
     connect(m_propose, &LargeButton::clicked, &m_proposing, &Proposing::proposeNext);
     connect(m_crash, &LargeButton::clicked, this, [this] {
-        if (const NodeId node = victim()) m_context.sink.submit(command::Kill{command::only(node)});
+        if (const NodeId node = victim()) m_context.sink.submit(command::Kill{command::selectNode(node)});
     });
     connect(&context.run.state, &ViewState::changed, this, &PaxosRow::refresh);
     connect(&context.live, &LiveStatus::hintChanged, this, &PaxosRow::refresh);
@@ -109,7 +109,7 @@ void PaxosRow::fillCrashes() {
     QMenu& menu = *m_crash->menu();
     menu.clear();
     for (const auto& [id, node] : index.live().nodes()) {
-        const command::Kill command{command::only(id)};
+        const command::Kill command{command::selectNode(id)};
         QAction* action =
             menu.addAction(nameOf(id, index.tables()), this, [this, command] { m_context.sink.submit(command); });
         action->setEnabled(node.alive && m_context.sink.whyNot(command).isEmpty());

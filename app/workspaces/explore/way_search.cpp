@@ -38,7 +38,7 @@ void WaySearch::work(const std::stop_token& ends) {
         const explorer::PaxosCoach coach = *std::exchange(m_coach, {});
         const std::stop_token stop = m_stop.get_token();
         lock.unlock();
-        Way way = coach.way(stop);
+        Way way = coach.solve(stop);
         lock.lock();
         if (!stop.stop_requested()) m_result = std::move(way);
     }

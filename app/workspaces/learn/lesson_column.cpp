@@ -168,7 +168,7 @@ void LessonColumn::makeFoot(QVBoxLayout& column) {
 }
 
 void LessonColumn::goOn() {
-    if (m_lesson.position().stage == Stage::Over) return emit listRequested();
+    if (m_lesson.position().stage == Stage::Finished) return emit listRequested();
     m_lesson.next();
 }
 
@@ -183,7 +183,7 @@ void LessonColumn::refresh() {
     // Qt would hand the keyboard on to Back as soon as the choices are disabled.
     if (hadKeyboard && position.stage == Stage::Playing) setFocus(Qt::OtherFocusReason);
     if (position.page != m_filled) fillPage();
-    if (position.stage == Stage::Explained) keepProgress();
+    if (position.stage == Stage::Explanation) keepProgress();
     refreshChoices();
     refreshText();
     refreshButtons();
@@ -196,7 +196,7 @@ void LessonColumn::keepProgress() {
     const int guess = m_lesson.guess();
     keepPagesDone(m_lesson.lesson().file, page);
     keepGuess(m_lesson.lesson().file, page,
-              guess >= 0 && m_lesson.page()->choices.at(static_cast<std::size_t>(guess)).isRight());
+              guess >= 0 && m_lesson.page()->choices.at(static_cast<std::size_t>(guess)).isCorrect());
 }
 
 void LessonColumn::setTime(Time time) {
@@ -254,23 +254,23 @@ void LessonColumn::fillPage() {
 void LessonColumn::refreshChoices() {
     const Stage stage = m_lesson.position().stage;
     const bool open = stage == Stage::Question || stage == Stage::Task;
-    const bool judged = stage == Stage::Explained;
+    const bool judged = stage == Stage::Explanation;
     for (int i = 0; i < m_choices.size(); ++i) {
         ChoiceButton& button = *m_choices.at(i);
-        const bool right = m_lesson.page()->choices.at(static_cast<std::size_t>(i)).isRight();
+        const bool right = m_lesson.page()->choices.at(static_cast<std::size_t>(i)).isCorrect();
         const bool chosen = m_lesson.guess() == i;
         using Verdict = ChoiceButton::Verdict;
         button.setVerdict(!judged ? Verdict::Open : right ? Verdict::Right : chosen ? Verdict::Wrong : Verdict::Open);
         button.setChecked(chosen);
         button.setEnabled(open);
-        button.setVisible(stage != Stage::Over);
+        button.setVisible(stage != Stage::Finished);
     }
 }
 
 void LessonColumn::refreshText() {
     const LessonPage* page = m_lesson.page();
     const Stage stage = m_lesson.position().stage;
-    const bool hasTask = page && !page->task.text.empty() && stage != Stage::Over && stage != Stage::Failed;
+    const bool hasTask = page && !page->task.text.empty() && stage != Stage::Finished && stage != Stage::Failed;
     m_task->setVisible(hasTask);
     m_task->setState(stage == Stage::Question ? TaskCard::State::Later
                      : stage == Stage::Task   ? TaskCard::State::Now
@@ -285,16 +285,16 @@ void LessonColumn::refreshText() {
         text = m_lesson.mayGoOn() ? tr("Click Next to see what happens.") : tr("Paused until you answer.");
     } else if (stage == Stage::Playing) {
         text = tr("Watch the simulation to see the answer.");
-    } else if (stage == Stage::Explained) {
+    } else if (stage == Stage::Explanation) {
         const auto guess = static_cast<std::size_t>(std::max(0, m_lesson.guess()));
         const Choice& chosen = page->choices.at(guess);
-        verdict = chosen.isRight() ? tr("Correct.") : tr("Not quite.");
-        if (!chosen.isRight()) text = inWindowLanguage(chosen.because) + u"\n\n"_s;
+        verdict = chosen.isCorrect() ? tr("Correct.") : tr("Not quite.");
+        if (!chosen.isCorrect()) text = inWindowLanguage(chosen.feedback) + u"\n\n"_s;
         text += inWindowLanguage(page->explanation);
     } else if (stage == Stage::Failed) {
         verdict = tr("The simulation did not go as this step expected.");
         text = tr("Click Back to replay the step.");
-    } else if (stage == Stage::Over) {
+    } else if (stage == Stage::Finished) {
         m_question->setWrappedText(tr("Lesson complete."));
         m_situation->hide();
         verdict = tr("You answered %1 of %2 correctly.")
@@ -313,10 +313,10 @@ void LessonColumn::refreshText() {
 void LessonColumn::refreshButtons() {
     const Stage stage = m_lesson.position().stage;
     const bool last = m_lesson.position().page == m_lesson.lesson().pages.size();
-    m_next->setText(stage == Stage::Over                ? tr("All lessons")
-                    : last && stage == Stage::Explained ? tr("Finish")
-                                                        : tr("Next"));
-    m_next->setEnabled(stage == Stage::Over || m_lesson.mayGoOn());
+    m_next->setText(stage == Stage::Finished              ? tr("All lessons")
+                    : last && stage == Stage::Explanation ? tr("Finish")
+                                                          : tr("Next"));
+    m_next->setEnabled(stage == Stage::Finished || m_lesson.mayGoOn());
     m_next->setToolTip(stage == Stage::Question && m_lesson.guess() < 0 ? tr("Select an answer first.")
                        : stage == Stage::Task                           ? tr("Complete the task first.")
                                                                         : QString());
@@ -331,9 +331,9 @@ void LessonColumn::refreshButtons() {
 
 /// Hides what a low window has no room for once the guess is judged: the other choices, the task and the situation.
 void LessonColumn::makeRoom() {
-    if (m_lesson.position().stage != Stage::Explained) return;
+    if (m_lesson.position().stage != Stage::Explanation) return;
     const auto stays = [&](int i) {
-        return i == m_lesson.guess() || m_lesson.page()->choices.at(static_cast<std::size_t>(i)).isRight();
+        return i == m_lesson.guess() || m_lesson.page()->choices.at(static_cast<std::size_t>(i)).isCorrect();
     };
     const auto showAll = [&](bool all) {
         for (int i = 0; i < m_choices.size(); ++i)

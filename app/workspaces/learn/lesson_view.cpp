@@ -65,7 +65,7 @@ void LessonView::changeEvent(QEvent* event) {
 void LessonView::follow() {
     const LessonPosition& position = m_lesson.position();
     const Stage before = std::exchange(m_stage, position.stage);
-    if (before == Stage::Explained && position.stage == Stage::Failed)
+    if (before == Stage::Explanation && position.stage == Stage::Failed)
         return m_hooks.open(m_lesson.lesson().file, static_cast<int>(position.page));
     showHint();
 }

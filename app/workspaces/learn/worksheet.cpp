@@ -43,10 +43,10 @@ QString answerTo(const LessonPage& page, int number) {
     QString wrong;
     QString right;
     for (const Choice& each : page.choices) {
-        if (each.isRight()) right = toHtml(each.label);
-        if (!each.isRight())
+        if (each.isCorrect()) right = toHtml(each.label);
+        if (!each.isCorrect())
             wrong += u"<p style='margin-left:16px; margin-top:4px'><i>%1</i> %2</p>"_s.arg(
-                LessonColumn::tr("Why not \"%1\"?").arg(toHtml(each.label)), toHtml(each.because));
+                LessonColumn::tr("Why not \"%1\"?").arg(toHtml(each.label)), toHtml(each.feedback));
     }
     return u"<p style='margin-top:16px'><b>%1. %2</b></p><p style='margin-top:4px'>%3</p>"_s.arg(number).arg(
                right, toHtml(page.explanation)) +

@@ -158,8 +158,8 @@ private:
             out.state = !entry.holds   ? tr("waiting, isolated")
                         : isElection() ? tr("leader, isolated")
                                        : tr("holder, isolated");
-        if (own && own->state == trace::ClientState::Frozen) out.state = tr("frozen");
-        if (own && own->state == trace::ClientState::Dead) out.state = tr("crashed");
+        if (own && own->state == trace::ClientProcessState::Frozen) out.state = tr("frozen");
+        if (own && own->state == trace::ClientProcessState::Dead) out.state = tr("crashed");
         if (own && entry.holds && isTold) out.since = secondsSince(own->heldSince);
         const qreal timeout = std::max(1, entry.timeoutMs);
         out.showLife(entry.life, entry.timeoutMs);
@@ -202,7 +202,7 @@ private:
 
     /// Whether the client has written lately. A holder without a connection stops by itself.
     bool isWriting(const RecipeClient& client) const {
-        return client.state == trace::ClientState::Running && m_index.now() - client.wroteAt < WritesAgain;
+        return client.state == trace::ClientProcessState::Running && m_index.now() - client.wroteAt < WritesAgain;
     }
     QString token(Zxid zxid) const { return zxid == Zxid{} ? tr("none", "a token") : toText(zxid); }
 
@@ -228,7 +228,7 @@ private:
         }
         file.title = tr("Shared resource");
         file.token = tr("Highest token seen: %1").arg(token(m_tracker.highest()));
-        file.hasFence = m_group->hasFence;
+        file.hasFence = m_group->usesFencing;
         file.fenceBox = m_at.box(m_at.margin + 16, m_at.fileTop() + m_at.file / 2 + 12, {fileWidth() - 24, 24});
         m_out.file = file;
         const RecipeClient* own = m_tracker.clientOf(holder.session);
@@ -297,7 +297,7 @@ private:
     }
 
     QString beliefOf(const RecipeClient& client) const {
-        if (client.state == trace::ClientState::Frozen)
+        if (client.state == trace::ClientProcessState::Frozen)
             return (isElection() ? tr("Frozen for %1. It still believes it is the leader.")
                                  : tr("Frozen for %1. It still believes it holds the lock."))
                 .arg(secondsSince(client.since));

@@ -73,7 +73,7 @@ RecipePage::RecipePage(const Context& context, std::shared_ptr<ShownRecipe> show
     vbox(this, NoMargins, {m_head, {body, 1}})->setSpacing(0);
     connect(m_canvas, &RecipeCanvas::fenceChosen, this, [this](bool on) {
         command::RunRecipe lock{Recipe::Lock, m_shown->path};
-        lock.hasFence = on;
+        lock.usesFencing = on;
         m_context.sink.submit(lock);
     });
     connect(m_canvas, &RecipeCanvas::resumeRequested, this, m_hooks.goOn);
@@ -277,8 +277,8 @@ RecipePage::Waiting RecipePage::waiting() const {
         readers.insert(each.session);
     const auto isThere = [&](const auto& each) {
         const RecipeClient& client = each.second;
-        if (client.recipe != m_shown->recipe || client.state == trace::ClientState::Dead) return false;
-        if (client.state == trace::ClientState::Frozen) return true;
+        if (client.recipe != m_shown->recipe || client.state == trace::ClientProcessState::Dead) return false;
+        if (client.state == trace::ClientProcessState::Frozen) return true;
         const bool hasSession = client.session && node->tree.sessions().find(client.session);
         const bool needsMore = isQueue() || m_shown->recipe == Recipe::Registry;
         return hasSession &&

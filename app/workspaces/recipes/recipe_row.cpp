@@ -12,7 +12,7 @@
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
-using command::ClientAct;
+using command::ClientAction;
 using command::Recipe;
 
 namespace {
@@ -104,35 +104,36 @@ RecipeRow::Offer RecipeRow::freeze(const std::string& client, const QString& why
     VirtualTime since;
     for (const auto& [name, each] : tracker().clients()) {
         const bool isIts = each.session && each.recipe == m_shown->recipe;
-        if (!isIts || each.state != trace::ClientState::Frozen || each.since < since) continue;
+        if (!isIts || each.state != trace::ClientProcessState::Frozen || each.since < since) continue;
         frozen = name;
         since = each.since;
     }
     if (!frozen.empty())
-        return {{ClientAct{ClientAct::What::Thaw, frozen}}, {}, tr("Thaw %1", "a frozen client").arg(spelt(frozen))};
+        return {
+            {ClientAction{ClientAction::Kind::Thaw, frozen}}, {}, tr("Thaw %1", "a frozen client").arg(spelt(frozen))};
     if (client.empty()) return {{}, why};
-    return {{ClientAct{ClientAct::What::Freeze, client}}};
+    return {{ClientAction{ClientAction::Kind::Freeze, client}}};
 }
 
 // --- Lock and election ---------------------------------------------------------------------------------------------
 
-RecipeRow::Offer RecipeRow::actOnHolder(Recipe recipe, ClientAct::What what) const {
-    if (what == ClientAct::What::Freeze) {
+RecipeRow::Offer RecipeRow::actOnHolder(Recipe recipe, ClientAction::Kind what) const {
+    if (what == ClientAction::Kind::Freeze) {
         if (Offer thaw = freeze({}, {}); !thaw.commands.empty()) return thaw;
     }
     const bool isLock = recipe == Recipe::Lock;
     const std::string holder = tracker().holder(recipe);
     if (holder.empty())
         return {{}, isLock ? tr("No built-in client holds the lock.") : tr("No built-in client is the leader.")};
-    Offer out{{ClientAct{what, isLock ? std::string() : holder}}};
-    if (what != ClientAct::What::Kill && tracker().clients().at(holder).state == trace::ClientState::Frozen)
+    Offer out{{ClientAction{what, isLock ? std::string() : holder}}};
+    if (what != ClientAction::Kind::Kill && tracker().clients().at(holder).state == trace::ClientProcessState::Frozen)
         out.why = isLock ? tr("The holder is frozen.") : tr("The leader is frozen.");
     return out;
 }
 
 void RecipeRow::addQueues() {
-    using enum ClientAct::What;
-    const auto addOnHolder = [this](Recipe recipe, ClientAct::What what, Icon icon, const QString& name,
+    using enum ClientAction::Kind;
+    const auto addOnHolder = [this](Recipe recipe, ClientAction::Kind what, Icon icon, const QString& name,
                                     const QString& text) {
         addAct(recipe, icon, name, text, [this, recipe, what] { return actOnHolder(recipe, what); });
     };
@@ -153,7 +154,8 @@ std::string RecipeRow::service() const {
     const NodeView* node = newestNode(m_context.run.index);
     std::string out;
     for (const auto& [name, each] : tracker().clients()) {
-        const bool isIts = each.session && each.recipe == Recipe::Registry && each.state == trace::ClientState::Running;
+        const bool isIts =
+            each.session && each.recipe == Recipe::Registry && each.state == trace::ClientProcessState::Running;
         if (isIts && node && !node->tree.ephemeralsOf(each.session).empty()) out = name;
     }
     return out;
@@ -163,7 +165,7 @@ std::string RecipeRow::reader(tree::WatchKind kind) const {
     std::string out;
     for (const Belief& each : beliefsAbout(m_shown->path, kind, m_context.run.index, m_context.run.clients)) {
         const RecipeClient* own = tracker().clientOf(each.session);
-        if (own && own->state == trace::ClientState::Running)
+        if (own && own->state == trace::ClientProcessState::Running)
             out = m_context.run.clients.requests.clientOf(each.session);
     }
     return out;
@@ -173,7 +175,7 @@ void RecipeRow::addRegistry() {
     addAct(Recipe::Registry, Icon::Fault, u"registryCrash"_s, tr("Crash instance"), [this] {
         const std::string name = service();
         if (name.empty()) return Offer{{}, tr("No built-in client is providing a service.")};
-        return Offer{{ClientAct{ClientAct::What::Kill, name}}};
+        return Offer{{ClientAction{ClientAction::Kind::Kill, name}}};
     });
     addAct(Recipe::Registry, Icon::Freeze, u"registryFreeze"_s, tr("Freeze consumer"), [this] {
         return freeze(reader(tree::WatchKind::ChildWatch), tr("No built-in client is watching the registry."));
@@ -229,10 +231,10 @@ void RecipeRow::addNames() {
     addAct(Recipe::Names, Icon::Add, u"namesTake"_s, tr("Assign names"), [this] {
         const trace::RecipeChanged* group = tracker().group(Recipe::Names);
         if (!group) return Offer{{usualRun(Recipe::Names)}};
-        if (group->each >= command::RunRecipe::MaxNames)
+        if (group->namesPerClient >= command::RunRecipe::MaxNames)
             return Offer{{}, tr("Every client has the maximum number of names.")};
         command::RunRecipe wanted{Recipe::Names, m_context.run.index.tables().text(group->path)};
-        wanted.each = group->each + 1;
+        wanted.namesPerClient = group->namesPerClient + 1;
         return Offer{{wanted}};
     });
     addAct(Recipe::Names, Icon::Close, u"namesDelete"_s, tr("Delete parent"), [this] { return deleteParent(); });

@@ -53,7 +53,7 @@ private:
     /// The last running client of this program that reads what is shown, with such a watch; empty: there is none.
     std::string reader(tree::WatchKind kind) const;
     /// Applies `what` to the lock holder or the elected leader. Freeze thaws a frozen client if there is one.
-    Offer actOnHolder(command::Recipe recipe, command::ClientAct::What what) const;
+    Offer actOnHolder(command::Recipe recipe, command::ClientAction::Kind what) const;
     Offer publish(int values) const;
     Offer deleteParent() const;
 

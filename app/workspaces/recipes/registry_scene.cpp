@@ -22,7 +22,7 @@ QString beliefOf(const RegistryConsumer& consumer) {
 }
 
 RecipeCard cardOf(const ListedService& service, const QRectF& box) {
-    using enum trace::ClientState;
+    using enum trace::ClientProcessState;
     RecipeCard out;
     out.box = box;
     out.who = service.name;

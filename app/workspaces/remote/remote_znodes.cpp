@@ -30,7 +30,7 @@
 #include "app/views/znodes/editor/znode_editor.h"
 #include "app/workspaces/remote/client_znode_source.h"
 #include "app/workspaces/remote/subtree_walk.h"
-#include "engine/client/session/commanded.h"
+#include "engine/client/session/command_adapter.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
 namespace qs::app {
@@ -284,7 +284,7 @@ void RemoteZnodes::goToServerPath(const QString& path) {
 
 /// Chooses the znode. The names on the way to it are read first, one level after the other.
 void RemoteZnodes::goTo(const std::string& path) {
-    if (const char* problem = tree::shapeProblem(path))
+    if (const char* problem = tree::validatePathStructure(path))
         return emit said(
             tr("%1 is not a valid path: %2.").arg(QString::fromStdString(path), QString::fromUtf8(problem)));
     constexpr int MaxDepth = 1000;  // The path can come from a server, and each level costs a pass over all of it.

@@ -24,7 +24,7 @@ DurationBox::DurationBox(const sim::Bounds<VirtualTime>& may, QWidget* parent) :
 
 std::optional<VirtualTime> DurationBox::value() const {
     const auto read = parseDuration(text().trimmed().toStdString());
-    return read && m_may.contain(*read) ? read : std::nullopt;
+    return read && m_may.contains(*read) ? read : std::nullopt;
 }
 
 void DurationBox::setValue(VirtualTime value) {

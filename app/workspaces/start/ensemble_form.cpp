@@ -180,7 +180,7 @@ FilledForm EnsembleForm::read() const {
     simulator.firstSequence = m_firstSequence->value();
     readList(*m_weights, scenario::parseWeights, simulator.weights, out);
     readList(*m_groups, scenario::parseGroups, simulator.groups, out);
-    const Text unfit = simulator.membership().problem();
+    const Text unfit = simulator.membership().validate();
     if (!unfit.empty()) out.refuse(tr("Weights and groups: %1.").arg(inWindowLanguage(unfit)));
     return out;
 }

@@ -9,7 +9,7 @@ namespace qs::app {
 using namespace Qt::StringLiterals;
 
 QString scenarioLine(const NewEnsemble& wanted) {
-    return QString::fromStdString(scenario::ensembleLine(wanted.simulator));
+    return QString::fromStdString(scenario::formatEnsembleLine(wanted.simulator));
 }
 
 std::optional<QString> commandLine(const NewEnsemble& wanted) {
@@ -17,7 +17,8 @@ std::optional<QString> commandLine(const NewEnsemble& wanted) {
     sayable.voters = wanted.simulator.voters;
     sayable.observers = wanted.simulator.observers;
     sayable.seed = wanted.simulator.seed;
-    if (scenario::ensembleLine(sayable) != scenario::ensembleLine(wanted.simulator) || wanted.clientPort == 0)
+    if (scenario::formatEnsembleLine(sayable) != scenario::formatEnsembleLine(wanted.simulator) ||
+        wanted.clientPort == 0)
         return {};
     const QString line = u"quorumscope --replicas %1 --observers %2 --seed %3 --client-port %4"_s.arg(sayable.voters)
                              .arg(sayable.observers)

@@ -31,9 +31,9 @@ PaxosForm::PaxosForm(QWidget* parent)
                         {tr("R&ules"), u"newRules"_s,
                          tr("A buggy variant can choose two different values. Scenario option: variant=")},
                         {{tr("correct Paxos"), static_cast<int>(ProtocolVariant::None)},
-                         {tr("ignore accepted values"), static_cast<int>(ProtocolVariant::Notes)},
+                         {tr("ignore accepted values"), static_cast<int>(ProtocolVariant::IgnoreAccepted)},
                          {tr("lose promises in a crash"), static_cast<int>(ProtocolVariant::Forgetful)},
-                         {tr("half is a quorum"), static_cast<int>(ProtocolVariant::Half)}})),
+                         {tr("half is a quorum"), static_cast<int>(ProtocolVariant::HalfQuorum)}})),
       m_backoff(addChoice(
           Right,
           {tr("Bac&koff after rejection"), u"newBackoff"_s,
@@ -71,15 +71,16 @@ FilledForm PaxosForm::read() const {
     sim::SimulatorConfig& simulator = out.value.simulator;
     simulator.protocol = Protocol::Paxos;
     simulator.variant = static_cast<ProtocolVariant>(m_rules->currentData().toInt());
-    simulator.paxos.rules = m_together->isChecked()
-                                ? PaxosRules::together(m_acceptors->value())
-                                : PaxosRules::apart(m_proposers->value(), m_acceptors->value(), m_learners->value());
+    simulator.paxos.rules =
+        m_together->isChecked()
+            ? PaxosRules::withCombinedRoles(m_acceptors->value())
+            : PaxosRules::withSeparateRoles(m_proposers->value(), m_acceptors->value(), m_learners->value());
     simulator.paxos.rules.variant = simulator.variant;
     simulator.paxos.backoff = static_cast<Backoff>(m_backoff->currentData().toInt());
     out.value.clientPort = 0;
     out.readDuration(*m_retry, simulator.paxos.retry);
     m_simulator.readInto(out);
-    if (simulator.variant == ProtocolVariant::Half && m_acceptors->value() % 2 != 0)
+    if (simulator.variant == ProtocolVariant::HalfQuorum && m_acceptors->value() % 2 != 0)
         out.refuse(tr("The \"half is a quorum\" variant requires an even number of acceptors."));
     return out;
 }

@@ -48,7 +48,7 @@ Result<BegunWith> readOwn(const QSettings& from) {
     const OwnServers own{from.value(u"voters"_s).toInt(), from.value(u"observers"_s).toInt(),
                          static_cast<quint16>(from.value(u"port"_s).toUInt()), from.value(u"folder"_s).toString(),
                          from.value(u"ownLines"_s).toString()};
-    if (!sim::bounds::Voters.contain(own.voters) || !sim::bounds::Observers.contain(own.observers))
+    if (!sim::bounds::Voters.contains(own.voters) || !sim::bounds::Observers.contains(own.observers))
         return Error{from.group().toStdString(), "the number of voters or observers is out of range"};
     return BegunWith(LocalEnsembleOptions{own, replicaProgram(), from.value(u"keepRunning"_s).toBool()});
 }

@@ -51,11 +51,11 @@ StoreForm::StoreForm(QWidget* parent)
 void StoreForm::setValue(const NewEnsemble& value) {
     const sim::SimulatorConfig& simulator = value.simulator;
     m_servers->setValue(simulator.voters);
-    m_reads->setValue(simulator.eventual.rules.reads);
-    m_writes->setValue(simulator.eventual.rules.writes);
+    m_reads->setValue(simulator.eventual.rules.readQuorum);
+    m_writes->setValue(simulator.eventual.rules.writeQuorum);
     m_handoff->setChecked(simulator.eventual.handoff);
     m_conflicts->setCurrentIndex(simulator.eventual.rules.keepsSiblings ? 1 : 0);
-    m_entropy->setValue(simulator.eventual.entropy);
+    m_entropy->setValue(simulator.eventual.antiEntropy);
     m_grace->setValue(simulator.eventual.grace);
     m_simulator.setValue(value);
 }
@@ -67,7 +67,7 @@ FilledForm StoreForm::read() const {
     simulator.voters = m_servers->value();
     simulator.eventual.rules = {m_reads->value(), m_writes->value(), m_conflicts->currentIndex() == 1};
     simulator.eventual.handoff = m_handoff->isChecked();
-    out.readDuration(*m_entropy, simulator.eventual.entropy);
+    out.readDuration(*m_entropy, simulator.eventual.antiEntropy);
     out.readDuration(*m_grace, simulator.eventual.grace);
     m_simulator.readInto(out);
     if (std::max(m_reads->value(), m_writes->value()) > simulator.voters)

@@ -23,6 +23,6 @@ struct Contender {
 };
 
 /// The contender with that name; none: the name has no sequence number at its end.
-std::optional<Contender> contenderOf(std::string_view name);
+std::optional<Contender> parseContender(std::string_view name);
 
 }  // namespace qs::recipe

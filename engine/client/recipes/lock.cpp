@@ -14,9 +14,9 @@ using client::Verb;
 namespace {
 
 /// Part of the names of the znodes, between the name of the client and the sequence number.
-constexpr std::string_view Mark = "__lock__";
+constexpr std::string_view Marker = "__lock__";
 /// Part of the names of all znodes that stand in the queue, those of kazoo's readers included.
-constexpr std::string_view AnyMark = "lock__";
+constexpr std::string_view CommonMarker = "lock__";
 
 }  // namespace
 
@@ -26,10 +26,10 @@ Lock::Lock(std::string client, std::string path, Work work, bool wakesAll)
 // --- The queue -----------------------------------------------------------------------------------------------------
 
 void Lock::begin(Actions& out) {
-    m_own.clear();
-    m_stage = Stage::Entering;
+    m_ownZnode.clear();
+    m_stage = Stage::Creating;
     sendRequest({.verb = Verb::Create,
-                 .path = pathOf(client() + std::string(Mark)),
+                 .path = pathOf(client() + std::string(Marker)),
                  .data = client(),
                  .ephemeral = true,
                  .sequential = true},
@@ -38,41 +38,41 @@ void Lock::begin(Actions& out) {
 
 /// After a lost answer the znode may exist or not. The list of the children tells, as it holds the client's name.
 void Lock::resume(Actions& out) {
-    m_stage == Stage::Leaving ? leaveQueue(out) : list(out);
+    m_stage == Stage::Deleting ? leaveQueue(out) : list(out);
 }
 
-void Lock::onEnd(Actions& out) {
-    disbelieve(out);
-    m_own.clear();
-    m_stage = Stage::Away;
+void Lock::onSessionEnded(Actions& out) {
+    clearToken(out);
+    m_ownZnode.clear();
+    m_stage = Stage::NoSession;
 }
 
 void Lock::onEvent(const client::WatchEvent& event, Actions& out) {
     if (m_stage == Stage::Waiting && event.path == m_watched) list(out);
 }
 
-void Lock::go(Stage stage, Verb verb, std::string path, Actions& out, bool watch) {
+void Lock::enterStage(Stage stage, Verb verb, std::string path, Actions& out, bool watch) {
     m_stage = stage;
     sendRequest(verb, std::move(path), out, watch);
 }
 
 void Lock::leaveQueue(Actions& out) {
-    disbelieve(out);
-    go(Stage::Leaving, Verb::Delete, pathOf(m_own), out);
+    clearToken(out);
+    enterStage(Stage::Deleting, Verb::Delete, pathOf(m_ownZnode), out);
 }
 
-void Lock::disbelieve(Actions& out) {
-    if (std::exchange(m_token, {}) != Zxid{}) out.emplace_back(Believe{});
+void Lock::clearToken(Actions& out) {
+    if (std::exchange(m_token, {}) != Zxid{}) out.emplace_back(TokenChanged{});
 }
 
 void Lock::onResponse(const client::Response& response, Actions& out) {
     const bool gone = response.error == tree::ErrorCode::NoNode;
     switch (m_stage) {
-        case Stage::Entering:
-            if (gone) return makePath(out);
-            m_own = tree::baseName(response.path);
+        case Stage::Creating:
+            if (gone) return createPath(out);
+            m_ownZnode = tree::baseName(response.path);
             return list(out);
-        case Stage::Leaving:
+        case Stage::Deleting:
             return begin(out);
         case Stage::Listing:
             return onChildren(response.children, out);
@@ -84,9 +84,9 @@ void Lock::onResponse(const client::Response& response, Actions& out) {
             return setWakesAll(m_wakesAll, out);
         case Stage::Unwatching:
             return list(out);
-        case Stage::Away:
+        case Stage::NoSession:
         case Stage::Holding:
-        case Stage::Refused:
+        case Stage::Rejected:
         case Stage::Waiting:
             return;
     }
@@ -95,25 +95,26 @@ void Lock::onResponse(const client::Response& response, Actions& out) {
 void Lock::onChildren(const std::vector<std::string>& names, Actions& out) {
     std::vector<std::pair<std::int64_t, std::string_view>> queue;
     for (const std::string& name : names) {
-        const auto contender = contenderOf(name);
-        if (contender && name.find(AnyMark) != std::string::npos) queue.emplace_back(contender->number, name);
+        const auto contender = parseContender(name);
+        if (contender && name.find(CommonMarker) != std::string::npos) queue.emplace_back(contender->number, name);
     }
     std::ranges::sort(queue);
-    const std::string own = client() + std::string(Mark);
-    const auto position = std::ranges::find_if(
-        queue, [&](const auto& each) { return m_own.empty() ? each.second.starts_with(own) : each.second == m_own; });
+    const std::string own = client() + std::string(Marker);
+    const auto position = std::ranges::find_if(queue, [&](const auto& each) {
+        return m_ownZnode.empty() ? each.second.starts_with(own) : each.second == m_ownZnode;
+    });
     if (position == queue.end()) return begin(out);
-    m_own = position->second;
-    if (position == queue.begin()) return go(Stage::Confirming, Verb::Exists, pathOf(m_own), out);
+    m_ownZnode = position->second;
+    if (position == queue.begin()) return enterStage(Stage::Confirming, Verb::Exists, pathOf(m_ownZnode), out);
     m_watchesHolder = m_wakesAll;
     m_watched = pathOf(std::string((m_wakesAll ? queue.begin() : std::prev(position))->second));
-    go(Stage::Watching, Verb::Get, m_watched, out, true);
+    enterStage(Stage::Watching, Verb::Get, m_watched, out, true);
 }
 
 void Lock::setWakesAll(bool wakesAll, Actions& out) {
     m_wakesAll = wakesAll;
     if (m_stage == Stage::Waiting && m_watchesHolder != wakesAll)
-        go(Stage::Unwatching, Verb::RemoveWatches, m_watched, out);
+        enterStage(Stage::Unwatching, Verb::RemoveWatches, m_watched, out);
 }
 
 // --- The holder ----------------------------------------------------------------------------------------------------
@@ -121,22 +122,22 @@ void Lock::setWakesAll(bool wakesAll, Actions& out) {
 void Lock::hold(Zxid token, Actions& out) {
     m_stage = Stage::Holding;
     m_token = token;
-    out.emplace_back(Believe{m_token});
+    out.emplace_back(TokenChanged{m_token});
     if (m_work == Work::Writes) work(true, out);
 }
 
 void Lock::work(bool connected, Actions& out) {
-    if (m_stage == Stage::Refused) return leaveQueue(out);
+    if (m_stage == Stage::Rejected) return leaveQueue(out);
     if (m_token == Zxid{}) return;
-    out.emplace_back(Rest{m_token});
+    out.emplace_back(ScheduleWork{m_token});
     if (connected) out.emplace_back(WriteFile{m_token});
 }
 
-void Lock::onWritten(bool refused, Actions& out) {
-    if (!refused) return;
-    disbelieve(out);
-    m_stage = Stage::Refused;
-    out.emplace_back(Rest{});
+void Lock::onWritten(bool rejected, Actions& out) {
+    if (!rejected) return;
+    clearToken(out);
+    m_stage = Stage::Rejected;
+    out.emplace_back(ScheduleWork{});
 }
 
 void Lock::release(Actions& out) {

@@ -17,7 +17,7 @@ namespace qs::recipe {
 class Lock final : public Member {
 public:
     /// Time between two writes of the holder.
-    static constexpr VirtualTime Pause = VirtualTime::ofMs(1000);
+    static constexpr VirtualTime WriteInterval = VirtualTime::ofMs(1000);
 
     /// Occupation of the holder: it writes to the file that the lock protects, or only leads.
     enum class Work : std::uint8_t { Writes, Leads };
@@ -30,7 +30,7 @@ public:
     void work(bool connected, Actions& out);
     /// Takes in the outcome of the last WriteFile. After a refusal the client rests, gives up its place and joins the
     /// queue anew.
-    void onWritten(bool refused, Actions& out);
+    void onWritten(bool rejected, Actions& out);
     /// Gives the lock back, and joins the queue anew. Requires: token() is not 0.
     void release(Actions& out);
     /// Sets whether the client watches the znode of the holder, so that each release wakes it, or the znode before its
@@ -42,34 +42,34 @@ public:
 
 private:
     enum class Stage : std::uint8_t {
-        Away,        ///< there is no session
-        Entering,    ///< creates its znode
+        NoSession,   ///< there is no session
+        Creating,    ///< creates its znode
         Listing,     ///< reads the queue
         Confirming,  ///< is the first, and reads the czxid of its znode
         Holding,
-        Refused,     ///< the fence has kept out the client, which rests before it gives up its place
+        Rejected,    ///< the fence has kept out the client, which rests before it gives up its place
         Watching,    ///< sets the watch
         Waiting,     ///< the watch is set
         Unwatching,  ///< removes the watch, to set another one
-        Leaving,     ///< deletes its znode
+        Deleting,    ///< deletes its znode
     };
 
     void begin(Actions& out) override;
     void resume(Actions& out) override;
     void onResponse(const client::Response& response, Actions& out) override;
     void onEvent(const client::WatchEvent& event, Actions& out) override;
-    void onEnd(Actions& out) override;
+    void onSessionEnded(Actions& out) override;
     void onChildren(const std::vector<std::string>& names, Actions& out);
     void hold(Zxid token, Actions& out);
-    void go(Stage stage, client::Verb verb, std::string path, Actions& out, bool watch = false);
-    void list(Actions& out) { go(Stage::Listing, client::Verb::List, path(), out); }
+    void enterStage(Stage stage, client::Verb verb, std::string path, Actions& out, bool watch = false);
+    void list(Actions& out) { enterStage(Stage::Listing, client::Verb::List, path(), out); }
     void leaveQueue(Actions& out);
-    void disbelieve(Actions& out);
+    void clearToken(Actions& out);
 
     Work m_work;
     bool m_wakesAll;
-    Stage m_stage = Stage::Away;
-    std::string m_own;             ///< name of the client's znode; empty: it has none, or does not know it yet
+    Stage m_stage = Stage::NoSession;
+    std::string m_ownZnode;        ///< name of the client's znode; empty: it has none, or does not know it yet
     std::string m_watched;         ///< path of the znode that the client watches
     bool m_watchesHolder = false;  ///< value of m_wakesAll by which m_watched was chosen
     Zxid m_token;

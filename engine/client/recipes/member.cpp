@@ -26,58 +26,58 @@ void Member::step(const client::Effect& effect, Actions& out) {
         if (!session->resumed) begin(out);
     } else if (std::holds_alternative<client::SessionExpired>(effect)) {
         m_session = {};
-        m_duty = Duty::None;
+        m_pendingOp = PendingOp::None;
         m_awaited = 0;
-        onEnd(out);
+        onSessionEnded(out);
     } else if (const auto* response = std::get_if<client::Response>(&effect)) {
-        response->request == m_awaited ? onReply(*response, out) : onTold(*response, out);
+        response->request == m_awaited ? onReply(*response, out) : onAsyncResponse(*response, out);
     } else if (const auto* event = std::get_if<client::WatchEvent>(&effect)) {
         if (isIdle()) onEvent(*event, out);
     }
 }
 
 void Member::onReply(const client::Response& response, Actions& out) {
-    const Duty duty = std::exchange(m_duty, Duty::None);
+    const PendingOp pendingOp = std::exchange(m_pendingOp, PendingOp::None);
     const bool lost = response.connectionLoss;
     m_awaited = 0;
     if (isForbidden(response)) return leave(out);
-    switch (duty) {
-        case Duty::None:
+    switch (pendingOp) {
+        case PendingOp::None:
             return;
-        case Duty::Request:
+        case PendingOp::Request:
             return lost ? sync(out) : onResponse(response, out);
-        case Duty::Syncing:
+        case PendingOp::Sync:
             return lost ? sync(out) : resume(out);
-        case Duty::MakingPath:
+        case PendingOp::CreatePath:
             break;
     }
-    if (response.error == ErrorCode::NoNode) return make(std::string(tree::parentPath(m_making)), out);
-    if (lost || m_making != m_path) return makePath(out);
+    if (response.error == ErrorCode::NoNode) return createZnode(std::string(tree::parentPath(m_creatingPath)), out);
+    if (lost || m_creatingPath != m_path) return createPath(out);
     begin(out);
 }
 
 void Member::leave(Actions& out) {
-    onEnd(out);
+    onSessionEnded(out);
     m_session = {};
-    m_duty = Duty::None;
-    tell({.verb = Verb::Close}, out);
+    m_pendingOp = PendingOp::None;
+    sendAsync({.verb = Verb::Close}, out);
     m_awaited = 0;
 }
 
 // --- Requests ------------------------------------------------------------------------------------------------------
 
-std::uint64_t Member::tell(client::Request request, Actions& out) {
+std::uint64_t Member::sendAsync(client::Request request, Actions& out) {
     out.emplace_back(SendRequest{std::move(request)});
     return ++m_submitted;
 }
 
-void Member::submit(Duty duty, client::Request request, Actions& out) {
-    m_duty = duty;
-    m_awaited = tell(std::move(request), out);
+void Member::submit(PendingOp pendingOp, client::Request request, Actions& out) {
+    m_pendingOp = pendingOp;
+    m_awaited = sendAsync(std::move(request), out);
 }
 
 void Member::sendRequest(client::Request request, Actions& out) {
-    submit(Duty::Request, std::move(request), out);
+    submit(PendingOp::Request, std::move(request), out);
 }
 
 void Member::sendRequest(Verb verb, std::string path, Actions& out, bool watch) {
@@ -85,12 +85,12 @@ void Member::sendRequest(Verb verb, std::string path, Actions& out, bool watch) 
 }
 
 void Member::sync(Actions& out) {
-    submit(Duty::Syncing, {.verb = Verb::Sync, .path = m_path}, out);
+    submit(PendingOp::Sync, {.verb = Verb::Sync, .path = m_path}, out);
 }
 
-void Member::make(std::string path, Actions& out) {
-    m_making = path;
-    submit(Duty::MakingPath, {.verb = Verb::Create, .path = std::move(path)}, out);
+void Member::createZnode(std::string path, Actions& out) {
+    m_creatingPath = path;
+    submit(PendingOp::CreatePath, {.verb = Verb::Create, .path = std::move(path)}, out);
 }
 
 }  // namespace qs::recipe

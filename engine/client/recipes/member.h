@@ -25,18 +25,18 @@ struct WriteFile {
     Zxid token;
 };
 /// Asks for a call of Lock::work() after Lock::Pause, unless Lock::token() is another one by then.
-struct Rest {
+struct ScheduleWork {
     Zxid token;
 };
 /// The client takes itself for the holder, by this token; 0: it knows that it is not the holder any more.
-struct Believe {
+struct TokenChanged {
     Zxid token;
 };
 /// The client has learned something; trace::ClientLearned says what.
-struct Learn {
-    std::string what;
+struct ValueObserved {
+    std::string value;
 };
-using Action = std::variant<SendRequest, WriteFile, Rest, Believe, Learn>;
+using Action = std::variant<SendRequest, WriteFile, ScheduleWork, TokenChanged, ValueObserved>;
 using Actions = std::vector<Action>;
 
 class Member {
@@ -57,26 +57,26 @@ protected:
     Member& operator=(const Member&) = default;
     Member& operator=(Member&&) = default;
 
-    /// Begins on a new session, or after makePath().
+    /// Begins on a new session, or after createPath().
     virtual void begin(Actions& out) = 0;
     /// Goes on after the loss of the answer to sendRequest(), once the server knows all that was done.
     virtual void resume(Actions& out) = 0;
     /// Takes in the answer to sendRequest(), which is neither lost nor a prohibition.
     virtual void onResponse(const client::Response& response, Actions& out) = 0;
-    /// Takes in the answer to the request with that number of tell(), whatever it is.
-    virtual void onTold(const client::Response& /*answer*/, Actions& /*out*/) {}
+    /// Takes in the answer to the request with that number of sendAsync(), whatever it is.
+    virtual void onAsyncResponse(const client::Response& /*answer*/, Actions& /*out*/) {}
     /// Takes in an event that comes while the member waits for no answer.
     virtual void onEvent(const client::WatchEvent& /*event*/, Actions& /*out*/) {}
     /// The session is over, by expiry or because the member leaves.
-    virtual void onEnd(Actions& /*out*/) {}
+    virtual void onSessionEnded(Actions& /*out*/) {}
 
     /// Submits a request and waits for its answer.
     void sendRequest(client::Request request, Actions& out);
     void sendRequest(client::Verb verb, std::string path, Actions& out, bool watch = false);
     /// Submits a request without waiting for its answer. Returns its number.
-    std::uint64_t tell(client::Request request, Actions& out);
+    std::uint64_t sendAsync(client::Request request, Actions& out);
     /// Creates the path of the recipe, with its parents, and begins anew.
-    void makePath(Actions& out) { make(m_path, out); }
+    void createPath(Actions& out) { createZnode(m_path, out); }
     /// Waits until the server knows all that was done, and resumes.
     void sync(Actions& out);
 
@@ -86,22 +86,22 @@ protected:
     std::string pathOf(const std::string& name) const { return (m_path == "/" ? "" : m_path) + "/" + name; }
     SessionId session() const { return m_session; }
     /// Whether there is a session, and no answer is waited for.
-    bool isIdle() const { return m_session && m_duty == Duty::None; }
+    bool isIdle() const { return m_session && m_pendingOp == PendingOp::None; }
 
 private:
-    enum class Duty : std::uint8_t { None, Request, MakingPath, Syncing };
+    enum class PendingOp : std::uint8_t { None, Request, CreatePath, Sync };
 
     void onReply(const client::Response& response, Actions& out);
-    void make(std::string path, Actions& out);
-    void submit(Duty duty, client::Request request, Actions& out);
+    void createZnode(std::string path, Actions& out);
+    void submit(PendingOp pendingOp, client::Request request, Actions& out);
 
     std::string m_client;
     std::string m_path;
     SessionId m_session;  ///< none: there is no session, or the member has left
-    Duty m_duty = Duty::None;
+    PendingOp m_pendingOp = PendingOp::None;
     std::uint64_t m_submitted = 0;  ///< number of requests so far
     std::uint64_t m_awaited = 0;    ///< number of the request whose answer is waited for; 0: none
-    std::string m_making;           ///< MakingPath: the path that is being created
+    std::string m_creatingPath;     ///< CreatePath: the path that is being created
 };
 
 }  // namespace qs::recipe

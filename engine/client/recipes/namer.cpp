@@ -8,45 +8,45 @@
 
 namespace qs::recipe {
 
-void Namer::setWanted(std::size_t count, Actions& out) {
-    m_wanted = count;
-    if (isIdle()) take(out);
+void Namer::setTargetCount(std::size_t count, Actions& out) {
+    m_targetCount = count;
+    if (isIdle()) requestName(out);
 }
 
 void Namer::begin(Actions& out) {
-    m_isTaking ? sync(out) : take(out);
+    m_requestPending ? sync(out) : requestName(out);
 }
 
-void Namer::take(Actions& out) {
-    m_isTaking = m_names.size() < m_wanted;
-    if (!m_isTaking) return;
+void Namer::requestName(Actions& out) {
+    m_requestPending = m_names.size() < m_targetCount;
+    if (!m_requestPending) return;
     sendRequest({.verb = client::Verb::Create, .path = pathOf(client() + "-"), .data = client(), .sequential = true},
                 out);
 }
 
-void Namer::keep(std::string name, Actions& out) {
-    out.emplace_back(Learn{pathOf(name)});
+void Namer::addName(std::string name, Actions& out) {
+    out.emplace_back(ValueObserved{pathOf(name)});
     m_names.push_back(std::move(name));
 }
 
 /// The answer tells the new name or, after the loss of that answer, the names of all znodes.
 void Namer::onResponse(const client::Response& response, Actions& out) {
     if (response.error == tree::ErrorCode::NoNode) {
-        m_isTaking = false;
-        return makePath(out);
+        m_requestPending = false;
+        return createPath(out);
     }
-    if (!response.path.empty()) keep(std::string(tree::baseName(response.path)), out);
+    if (!response.path.empty()) addName(std::string(tree::baseName(response.path)), out);
     const auto found = std::ranges::find_if(response.children, [this](const std::string& name) {
         return isOwn(name) && std::ranges::find(m_names, name) == m_names.end();
     });
-    if (found != response.children.end()) keep(*found, out);
-    take(out);
+    if (found != response.children.end()) addName(*found, out);
+    requestName(out);
 }
 
 /// Whether the name is this client's, with nothing but the sequence number behind it. The number may have a minus.
 bool Namer::isOwn(const std::string& name) const {
     const std::string begin = client() + "-";
-    return name.starts_with(begin) && contenderOf(name) &&
+    return name.starts_with(begin) && parseContender(name) &&
            name.find_first_not_of("0123456789", begin.size() + 1) == std::string::npos;
 }
 

@@ -14,19 +14,19 @@ public:
     using Member::Member;
 
     /// Sets the number of names that the client takes in all.
-    void setWanted(std::size_t count, Actions& out);
+    void setTargetCount(std::size_t count, Actions& out);
 
 private:
     void begin(Actions& out) override;
     void resume(Actions& out) override { sendRequest(client::Verb::List, path(), out); }
     void onResponse(const client::Response& response, Actions& out) override;
-    void take(Actions& out);
-    void keep(std::string name, Actions& out);
+    void requestName(Actions& out);
+    void addName(std::string name, Actions& out);
     bool isOwn(const std::string& name) const;
 
-    std::size_t m_wanted = 0;
+    std::size_t m_targetCount = 0;
     std::vector<std::string> m_names;  ///< names of the znodes, in the order in which the client got them
-    bool m_isTaking = false;           ///< the client has asked for a name, and does not know yet which one it has got
+    bool m_requestPending = false;     ///< the client has asked for a name, and does not know yet which one it has got
 };
 
 }  // namespace qs::recipe

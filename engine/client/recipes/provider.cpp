@@ -3,23 +3,23 @@
 namespace qs::recipe {
 
 void Provider::begin(Actions& out) {
-    m_stage = Stage::Entering;
+    m_stage = Stage::Registering;
     sendRequest({.verb = client::Verb::Create, .path = entry(), .data = client(), .ephemeral = true}, out);
 }
 
-void Provider::look(Actions& out) {
-    m_stage = Stage::Looking;
+void Provider::verifyEntry(Actions& out) {
+    m_stage = Stage::Verifying;
     sendRequest(client::Verb::Get, entry(), out, true);
 }
 
 void Provider::onResponse(const client::Response& response, Actions& out) {
     const bool gone = response.error == tree::ErrorCode::NoNode;
     switch (m_stage) {
-        case Stage::Entering:
-            return gone ? makePath(out) : look(out);
+        case Stage::Registering:
+            return gone ? createPath(out) : verifyEntry(out);
         case Stage::Clearing:
             return begin(out);
-        case Stage::Looking:
+        case Stage::Verifying:
             if (gone) return begin(out);
             if (response.stat.ephemeralOwner == session()) return;
             m_stage = Stage::Clearing;
@@ -28,7 +28,7 @@ void Provider::onResponse(const client::Response& response, Actions& out) {
 }
 
 void Provider::onEvent(const client::WatchEvent& event, Actions& out) {
-    if (event.path == entry()) look(out);
+    if (event.path == entry()) verifyEntry(out);
 }
 
 }  // namespace qs::recipe

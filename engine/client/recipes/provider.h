@@ -14,19 +14,19 @@ public:
 
 private:
     enum class Stage : std::uint8_t {
-        Entering,  ///< creates its entry
-        Looking,   ///< reads the entry with a watch, to see whether it is of this session
-        Clearing,  ///< deletes an entry of its last session, which the ensemble has not ended yet
+        Registering,  ///< creates its entry
+        Verifying,    ///< reads the entry with a watch, to see whether it is of this session
+        Clearing,     ///< deletes an entry of its last session, which the ensemble has not ended yet
     };
 
     void begin(Actions& out) override;
-    void resume(Actions& out) override { look(out); }
+    void resume(Actions& out) override { verifyEntry(out); }
     void onResponse(const client::Response& response, Actions& out) override;
     void onEvent(const client::WatchEvent& event, Actions& out) override;
-    void look(Actions& out);
+    void verifyEntry(Actions& out);
     std::string entry() const { return pathOf(client()); }
 
-    Stage m_stage = Stage::Entering;
+    Stage m_stage = Stage::Registering;
 };
 
 }  // namespace qs::recipe

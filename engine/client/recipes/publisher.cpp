@@ -10,26 +10,27 @@ void Publisher::publish(const std::string& value, Actions& out) {
     if (!m_value.empty()) m_earlier.insert(m_value);
     m_earlier.erase(value);
     m_value = value;
-    m_isPublished = m_isUnsure = false;
-    if (m_knowsVersion) set(out);
+    m_isPublished = m_outcomeUnknown = false;
+    if (m_knowsVersion) writeValue(out);
 }
 
 void Publisher::begin(Actions& out) {
-    m_isUnsure ? sync(out) : look(out);
+    m_outcomeUnknown ? sync(out) : readCurrent(out);
 }
 
-void Publisher::set(Actions& out) {
-    m_set = tell({.verb = client::Verb::Set, .path = path(), .data = m_value, .version = m_version++}, out);
+void Publisher::writeValue(Actions& out) {
+    m_pendingWrite =
+        sendAsync({.verb = client::Verb::Set, .path = path(), .data = m_value, .version = m_version++}, out);
 }
 
 /// Only the newest value counts: if an older one was not written, the newest one replaces it.
-void Publisher::onTold(const client::Response& response, Actions& out) {
-    if (response.request != m_set) return;
-    m_set = 0;
+void Publisher::onAsyncResponse(const client::Response& response, Actions& out) {
+    if (response.request != m_pendingWrite) return;
+    m_pendingWrite = 0;
     m_isPublished = response.error == tree::ErrorCode::Ok && !response.connectionLoss;
     if (m_isPublished) return;
     m_knowsVersion = false;
-    m_isUnsure = response.connectionLoss;
+    m_outcomeUnknown = response.connectionLoss;
     if (isIdle()) begin(out);
 }
 
@@ -37,13 +38,13 @@ void Publisher::onTold(const client::Response& response, Actions& out) {
 /// somebody else was faster and has not seen it. Both stand. An earlier value of this client does not: the version was
 /// counted from a server that had not seen it.
 void Publisher::onResponse(const client::Response& response, Actions& out) {
-    if (response.error == tree::ErrorCode::NoNode) return makePath(out);
-    const bool isOver =
-        std::exchange(m_isUnsure, false) && response.stat.version >= m_version && !m_earlier.contains(response.data);
-    m_isPublished = m_isPublished || isOver || response.data == m_value;
+    if (response.error == tree::ErrorCode::NoNode) return createPath(out);
+    const bool isSettled = std::exchange(m_outcomeUnknown, false) && response.stat.version >= m_version &&
+                           !m_earlier.contains(response.data);
+    m_isPublished = m_isPublished || isSettled || response.data == m_value;
     m_version = response.stat.version;
     m_knowsVersion = true;
-    if (!m_isPublished) set(out);
+    if (!m_isPublished) writeValue(out);
 }
 
 }  // namespace qs::recipe

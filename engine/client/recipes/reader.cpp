@@ -17,15 +17,15 @@ std::string joined(std::vector<std::string> names) {
 }  // namespace
 
 void Reader::read(Actions& out) {
-    sendRequest(m_what == What::Data ? client::Verb::Get : client::Verb::List, path(), out, true);
+    sendRequest(m_target == Target::Data ? client::Verb::Get : client::Verb::List, path(), out, true);
 }
 
 void Reader::onResponse(const client::Response& response, Actions& out) {
-    if (response.error == tree::ErrorCode::NoNode) return makePath(out);
-    std::string found = m_what == What::Data ? response.data : joined(response.children);
+    if (response.error == tree::ErrorCode::NoNode) return createPath(out);
+    std::string found = m_target == Target::Data ? response.data : joined(response.children);
     if (m_known == found) return;
     m_known = std::move(found);
-    out.emplace_back(Learn{*m_known});
+    out.emplace_back(ValueObserved{*m_known});
 }
 
 void Reader::onEvent(const client::WatchEvent& event, Actions& out) {

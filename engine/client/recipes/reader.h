@@ -12,10 +12,10 @@ namespace qs::recipe {
 
 class Reader final : public Member {
 public:
-    enum class What : std::uint8_t { Data, Children };
+    enum class Target : std::uint8_t { Data, Children };
 
-    Reader(std::string client, std::string path, What what)
-        : Member(std::move(client), std::move(path)), m_what(what) {}
+    Reader(std::string client, std::string path, Target target)
+        : Member(std::move(client), std::move(path)), m_target(target) {}
 
 private:
     void begin(Actions& out) override { read(out); }
@@ -24,7 +24,7 @@ private:
     void onEvent(const client::WatchEvent& event, Actions& out) override;
     void read(Actions& out);
 
-    What m_what;
+    Target m_target;
     std::optional<std::string> m_known;  ///< what the client has read last; none: it has read nothing so far
 };
 

@@ -58,7 +58,7 @@ codec::AuthRequest authOf(const Request& r) {
     return {0, std::string(r.hashed ? tree::HashedScheme : "digest"), tree::Data(r.data)};
 }
 
-codec::Request encodable(const Request& r, const std::string& chroot) {
+codec::Request toWireRequest(const Request& r, const std::string& chroot) {
     std::string path = pathOf(r, chroot);
     switch (r.verb) {
         case Verb::Create:
@@ -108,7 +108,7 @@ tree::ErrorCode errorOf(const codec::ReplyHeader& header, const codec::ReplyBody
 }
 
 /// The fraction parts/whole of a timeout, but at least 1 ms: a timer without a delay would fire forever at one instant.
-VirtualTime share(std::int32_t timeoutMs, std::int64_t parts, std::int64_t whole) {
+VirtualTime fractionOf(std::int32_t timeoutMs, std::int64_t parts, std::int64_t whole) {
     return std::max(VirtualTime{std::int64_t{timeoutMs} * 1000 * parts / whole}, VirtualTime::ofMs(1));
 }
 
@@ -134,7 +134,7 @@ void Client::start(VirtualTime now, Effects& out) {
     QS_CHECK(m_stage == Stage::Idle);
     m_now = now;
     dial(out);
-    arm(out);
+    armTimer(out);
 }
 
 void Client::step(const Input& input, VirtualTime now, Effects& out) {
@@ -149,7 +149,7 @@ void Client::step(const Input& input, VirtualTime now, Effects& out) {
                    [&](const Submit& m) { onSubmit(m.request, out); },
                },
                input);
-    arm(out);
+    armTimer(out);
 }
 
 // --- Connections ---------------------------------------------------------------------------------------------------
@@ -164,8 +164,8 @@ void Client::onConnected(Effects& out) {
     if (m_stage != Stage::Dialing) return;
     m_stage = Stage::Handshake;
     m_frames = codec::FrameReader(MaxReplyBytes);
-    m_lastHeard = m_now;
-    if (m_config.rude) m_xid = 0;
+    m_lastReceived = m_now;
+    if (m_config.misbehaving) m_xid = 0;
     codec::ConnectRequest request;
     request.lastZxidSeen = m_lastZxid;
     request.timeoutMs = m_config.timeoutMs;
@@ -185,8 +185,8 @@ void Client::onDisconnected(Effects& out) {
         out.push_back(withoutReply(p.number, ConnectionLoss, m_config.servers[m_server]));
     m_stage = closeWasSent ? Stage::Closed : Stage::Waiting;
     m_attempted = m_now;
-    m_dialsAgain = m_config.rude && !m_dialsAgain;
-    if (!m_dialsAgain) m_server = (m_server + 1) % m_config.servers.size();
+    m_retrySameServer = m_config.misbehaving && !m_retrySameServer;
+    if (!m_retrySameServer) m_server = (m_server + 1) % m_config.servers.size();
 }
 
 /// Closes the connection to a server that is silent, sends invalid bytes or has reported an expired session. No
@@ -210,9 +210,9 @@ VirtualTime Client::connectionDue() const {
             return m_attempted + m_config.backoff;
         case Stage::Dialing:
         case Stage::Handshake:
-            return m_attempted + share(m_timeoutMs, 1, static_cast<std::int64_t>(m_config.servers.size()));
-        case Stage::Up:
-            return std::min(m_lastSent + share(m_timeoutMs, 1, 3), m_lastHeard + share(m_timeoutMs, 2, 3));
+            return m_attempted + fractionOf(m_timeoutMs, 1, static_cast<std::int64_t>(m_config.servers.size()));
+        case Stage::Established:
+            return std::min(m_lastSent + fractionOf(m_timeoutMs, 1, 3), m_lastReceived + fractionOf(m_timeoutMs, 2, 3));
         case Stage::Idle:
         case Stage::Closed:
             break;
@@ -223,11 +223,11 @@ VirtualTime Client::connectionDue() const {
 /// The time at which the oldest request that waits is withdrawn.
 VirtualTime Client::withdrawalDue() const {
     const bool none = m_queued.empty() || m_config.sendTimeout.isNever();
-    return none ? VirtualTime::never() : m_queued.front().since + m_config.sendTimeout;
+    return none ? VirtualTime::never() : m_queued.front().submittedAt + m_config.sendTimeout;
 }
 
 /// Arms the timer for the next due time, unless it is already armed for that time.
-void Client::arm(Effects& out) {
+void Client::armTimer(Effects& out) {
     const VirtualTime due = std::min(connectionDue(), withdrawalDue());
     if (due == m_armed) return;
     m_armed = due;
@@ -246,8 +246,8 @@ void Client::onTimer(Effects& out) {
         case Stage::Handshake:
             drop(out);
             break;
-        case Stage::Up:
-            if (m_now >= m_lastHeard + share(m_timeoutMs, 2, 3)) {
+        case Stage::Established:
+            if (m_now >= m_lastReceived + fractionOf(m_timeoutMs, 2, 3)) {
                 drop(out);
             } else {
                 send(codec::encodeRequest(codec::XidPing, codec::PingRequest{}), out);
@@ -276,9 +276,9 @@ void Client::onHandshake(const std::string& payload, Effects& out) {
     m_password = response->password;
     m_local = response->readOnly;
     m_timeoutMs = response->timeoutMs;
-    m_stage = Stage::Up;
+    m_stage = Stage::Established;
     out.push_back(SessionEstablished{m_session, resumed, m_config.servers[m_server], m_timeoutMs, m_local});
-    proveIdentities(out);
+    resendAuth(out);
     restoreWatches(out);
     flush(out);
 }
@@ -304,17 +304,17 @@ void Client::expire(Effects& out) {
 
 /// Sends the client's identities. They come first on a new connection, because every other request may need the
 /// identities.
-void Client::proveIdentities(Effects& out) {
-    m_ownAuths = m_identities.size();
-    for (const codec::AuthRequest& who : m_identities)
-        send(codec::encodeRequest(codec::XidAuth, who), out);
+void Client::resendAuth(Effects& out) {
+    m_pendingAuthResends = m_identities.size();
+    for (const codec::AuthRequest& credentials : m_identities)
+        send(codec::encodeRequest(codec::XidAuth, credentials), out);
 }
 
 /// Returns true, and counts the reply as arrived, if `header` belongs to the reply to an auth request of
-/// proveIdentities(). These replies come before the replies to submitted requests.
-bool Client::isOwnAuth(const codec::ReplyHeader& header) {
-    if (header.xid != codec::XidAuth || m_ownAuths == 0) return false;
-    --m_ownAuths;
+/// resendAuth(). These replies come before the replies to submitted requests.
+bool Client::consumeResentAuthReply(const codec::ReplyHeader& header) {
+    if (header.xid != codec::XidAuth || m_pendingAuthResends == 0) return false;
+    --m_pendingAuthResends;
     return true;
 }
 
@@ -348,10 +348,10 @@ void Client::withdraw(Effects& out) {
 }
 
 void Client::flush(Effects& out) {
-    if (m_stage != Stage::Up) return;
+    if (m_stage != Stage::Established) return;
     for (; !m_queued.empty(); m_queued.pop_front()) {
         Pending& p = m_queued.front();
-        const codec::Request request = encodable(p.request, m_config.chroot);
+        const codec::Request request = toWireRequest(p.request, m_config.chroot);
         if (p.request.verb == Verb::Auth) {
             p.xid = codec::XidAuth;
             m_identities.push_back(authOf(p.request));
@@ -367,7 +367,7 @@ void Client::flush(Effects& out) {
 
 void Client::onBytes(const std::string& bytes, Effects& out) {
     if (!connected()) return;
-    m_lastHeard = m_now;
+    m_lastReceived = m_now;
     m_frames.feed(bytes);
     while (connected()) {
         const auto payload = m_frames.next();
@@ -392,8 +392,9 @@ void Client::onFrame(const std::string& payload, Effects& out) {
         return;
     }
     if (static_cast<std::int64_t>(header->zxid.value) > 0) m_lastZxid = std::max(m_lastZxid, header->zxid);
-    const bool own = header->xid == codec::XidPing || header->xid == codec::XidSetWatches || isOwnAuth(*header);
-    if (!own) onReply(payload, *header, out);
+    const bool isInternal =
+        header->xid == codec::XidPing || header->xid == codec::XidSetWatches || consumeResentAuthReply(*header);
+    if (!isInternal) onReply(payload, *header, out);
 }
 
 void Client::onWatchEvent(const std::string& payload, Effects& out) {
@@ -403,7 +404,7 @@ void Client::onWatchEvent(const std::string& payload, Effects& out) {
         return;
     }
     m_watches.fired(event->type, event->path);
-    out.push_back(WatchEvent{event->type, shown(event->path)});
+    out.push_back(WatchEvent{event->type, stripChroot(event->path)});
 }
 
 /// Replies come in the order of the requests. After a reply out of order the client cannot match replies to requests,
@@ -426,7 +427,7 @@ void Client::onReply(const std::string& payload, const codec::ReplyHeader& heade
     Response response{p.number,
                       errorOf(header, *body),
                       false,
-                      shown(body->path),
+                      stripChroot(body->path),
                       std::string(*body->data),
                       body->children,
                       header.zxid,
@@ -435,7 +436,7 @@ void Client::onReply(const std::string& payload, const codec::ReplyHeader& heade
                       m_config.servers[m_server]};
     if (p.request.verb == Verb::GetAcl && ok) response.data = tree::formatAcl(body->acl);
     for (const codec::ReplyBody::Part& part : body->parts) {
-        if (!part.failed && !part.body.path.empty()) response.children.push_back(shown(part.body.path));
+        if (!part.failed && !part.body.path.empty()) response.children.push_back(stripChroot(part.body.path));
     }
     out.push_back(std::move(response));
     if (p.request.verb == Verb::Close) {
@@ -444,7 +445,7 @@ void Client::onReply(const std::string& payload, const codec::ReplyHeader& heade
     }
 }
 
-std::string Client::shown(const std::string& path) const {
+std::string Client::stripChroot(const std::string& path) const {
     return withoutChroot(m_config.chroot, path);
 }
 

@@ -49,7 +49,7 @@ struct ClientConfig {
     VirtualTime sendTimeout = VirtualTime::never();
     /// Behaves as badly as clients of other origin may: counts the xids from 1 on every connection, and dials the
     /// server that it has lost once more before the next one.
-    bool rude = false;
+    bool misbehaving = false;
 };
 
 // --- Inputs --------------------------------------------------------------------------------------------------------
@@ -129,20 +129,20 @@ public:
     SessionId session() const { return m_session; }
     /// Whether the client takes its session for established. It may not know yet that the connection or the session has
     /// ended.
-    bool established() const { return m_stage == Stage::Up; }
+    bool established() const { return m_stage == Stage::Established; }
     /// Number of requests that are not answered yet.
     int pending() const { return static_cast<int>(m_queued.size() + m_sent.size()); }
     /// Whether the client has ended: after a request with Verb::Close, or after an expiry without renewal.
     bool closed() const { return m_stage == Stage::Closed; }
 
 private:
-    enum class Stage : std::uint8_t { Idle, Waiting, Dialing, Handshake, Up, Closed };
+    enum class Stage : std::uint8_t { Idle, Waiting, Dialing, Handshake, Established, Closed };
     struct Pending {
         std::uint64_t number = 0;
         Request request;
         std::int32_t xid = 0;
         std::int32_t opcode = 0;
-        VirtualTime since;  ///< time of its Submit
+        VirtualTime submittedAt;  ///< time of its Submit
     };
 
     void dial(Effects& out);
@@ -159,16 +159,16 @@ private:
     void onReply(const std::string& payload, const codec::ReplyHeader& header, Effects& out);
     void expire(Effects& out);
     void restoreWatches(Effects& out);
-    void proveIdentities(Effects& out);
-    bool isOwnAuth(const codec::ReplyHeader& header);
-    std::string shown(const std::string& path) const;
+    void resendAuth(Effects& out);
+    bool consumeResentAuthReply(const codec::ReplyHeader& header);
+    std::string stripChroot(const std::string& path) const;
     void flush(Effects& out);
     void send(std::string frame, Effects& out);
     void rememberWatch(const Request& request, tree::ErrorCode error);
-    bool connected() const { return m_stage == Stage::Handshake || m_stage == Stage::Up; }
+    bool connected() const { return m_stage == Stage::Handshake || m_stage == Stage::Established; }
     VirtualTime connectionDue() const;
     VirtualTime withdrawalDue() const;
-    void arm(Effects& out);
+    void armTimer(Effects& out);
 
     ClientConfig m_config;
     VirtualTime m_now;
@@ -180,18 +180,18 @@ private:
     std::int32_t m_timeoutMs;  ///< session timeout: negotiated, or requested until then. Invariant: positive
     Zxid m_lastZxid;           ///< largest zxid in a reply of this session
     std::int32_t m_xid = 0;
-    bool m_dialsAgain = false;  ///< rude: the next dial goes to the server of the last one
+    bool m_retrySameServer = false;  ///< rude: the next dial goes to the server of the last one
     std::uint64_t m_number = 0;
     bool m_closing = false;  ///< a Verb::Close was submitted. Invariant: no request follows it
     codec::FrameReader m_frames;
     std::vector<codec::AuthRequest> m_identities;  ///< they outlive connections and sessions
-    std::size_t m_ownAuths = 0;                    ///< auth requests of proveIdentities() that are not answered yet
+    std::size_t m_pendingAuthResends = 0;          ///< auth requests of resendAuth() that are not answered yet
     std::deque<Pending> m_queued;  ///< requests that are not sent yet, oldest first. Invariant: empty while Up
     std::deque<Pending> m_sent;
     WatchRegistry m_watches;
     VirtualTime m_attempted;  ///< time of the last dial or of the last loss of a connection
     VirtualTime m_lastSent;
-    VirtualTime m_lastHeard;
+    VirtualTime m_lastReceived;
     VirtualTime m_armed = VirtualTime::never();
 };
 

@@ -9,7 +9,7 @@ namespace qs::client {
 
 namespace {
 
-Error problem(std::string_view text, Text message) {
+Error parseError(std::string_view text, Text message) {
     return {"\"" + std::string(text) + "\"", std::move(message)};
 }
 
@@ -23,19 +23,21 @@ std::string_view trimmed(std::string_view text) {
 
 Result<ServerAddress> parseServer(std::string_view text) {
     ServerAddress out;
-    if (text.find_first_of(" ;\t") != std::string_view::npos) return problem(text, say<Phrase::ServersNeedComma>());
+    if (text.find_first_of(" ;\t") != std::string_view::npos)
+        return parseError(text, makeText<Phrase::ServersNeedComma>());
     const bool bracketed = text.starts_with('[');
     const auto close = text.find(']');
-    if (bracketed && close == std::string_view::npos) return problem(text, say<Phrase::BracketNeverClosed>());
+    if (bracketed && close == std::string_view::npos) return parseError(text, makeText<Phrase::BracketNotClosed>());
     const auto colon = bracketed ? text.find(':', close) : text.rfind(':');
     out.host = bracketed ? text.substr(1, close - 1) : text.substr(0, colon);
-    if (out.host.empty()) return problem(text, say<Phrase::HostMissing>());
-    if (bracketed && close + 1 < text.size() && colon != close + 1) return problem(text, say<Phrase::PortMissing>());
+    if (out.host.empty()) return parseError(text, makeText<Phrase::HostMissing>());
+    if (bracketed && close + 1 < text.size() && colon != close + 1)
+        return parseError(text, makeText<Phrase::PortMissing>());
     if (colon == std::string_view::npos) return out;
     const std::string_view digits = text.substr(colon + 1);
     const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), out.port);
     if (error != std::errc{} || end != digits.data() + digits.size() || out.port == 0) {
-        return problem(text, say<Phrase::PortOutOfRange>());
+        return parseError(text, makeText<Phrase::PortOutOfRange>());
     }
     return out;
 }
@@ -45,11 +47,11 @@ Result<ServerAddress> parseServer(std::string_view text) {
 Result<ConnectString> parseConnectString(std::string_view text) {
     ConnectString out;
     if (const auto scheme = text.find("://"); scheme != std::string_view::npos)
-        return problem(text.substr(0, scheme + 3), say<Phrase::AddressWithoutScheme>());
+        return parseError(text.substr(0, scheme + 3), makeText<Phrase::UnexpectedUrlScheme>());
     const auto slash = text.find('/');
     if (slash != std::string_view::npos) {
         const std::string_view chroot = trimmed(text.substr(slash));
-        if (const char* wrong = tree::pathProblem(chroot)) return problem(chroot, wrong);
+        if (const char* wrong = tree::validatePath(chroot)) return parseError(chroot, wrong);
         if (chroot != "/") out.chroot = chroot;
         text = text.substr(0, slash);
     }
@@ -63,7 +65,7 @@ Result<ConnectString> parseConnectString(std::string_view text) {
         }
         text = comma == std::string_view::npos ? std::string_view() : text.substr(comma + 1);
     }
-    if (out.servers.empty()) return problem(text, say<Phrase::ServerMissing>());
+    if (out.servers.empty()) return parseError(text, makeText<Phrase::ServerMissing>());
     return out;
 }
 

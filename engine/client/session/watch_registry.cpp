@@ -55,7 +55,7 @@ std::vector<codec::SetWatchesRequest> WatchRegistry::restore(Zxid lastZxid) cons
         for (const std::string& path : paths) {
             if (out.empty() || bytes + path.size() > MaxPathBytes) {
                 out.push_back({lastZxid, {}, {}, {}});
-                out.back().second = !m_persistent.empty() || !m_recursive.empty();
+                out.back().isSetWatches2 = !m_persistent.empty() || !m_recursive.empty();
                 bytes = 0;
             }
             (out.back().*list).push_back(path);

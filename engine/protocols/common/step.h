@@ -9,7 +9,7 @@
 #include "engine/base/ids.h"
 #include "engine/base/timer_kind.h"
 #include "engine/base/virtual_time.h"
-#include "engine/trace/record/emitted.h"
+#include "engine/trace/record/emitted_event.h"
 
 namespace qs::machine {
 
@@ -88,7 +88,7 @@ struct CloseConnection {
     std::uint32_t connection = 0;
 };
 struct Emit {
-    trace::Emitted what;
+    trace::EmittedEvent event;
 };
 
 /// Bytes for a client connection, to be sent in the order of these effects.

@@ -3,17 +3,17 @@
 namespace qs::eventual {
 
 std::vector<tree::TxnPtr> apply(const DurableOp& op, Durable& state) {
-    if (const auto* saved = std::get_if<KeepVersion>(&op)) {
-        state.versions.keep(saved->known);
-        for (const tree::TxnPtr& version : saved->known.versions) {
-            state.newest = std::max(state.newest, stampOf(*version));
+    if (const auto* saved = std::get_if<SaveVersions>(&op)) {
+        state.versions.merge(saved->versionSet);
+        for (const tree::TxnPtr& version : saved->versionSet.versions) {
+            state.newest = std::max(state.newest, timestampOf(*version));
             state.counter = std::max(state.counter, version->zxid.counter());
         }
         return {};
     }
-    const auto& forget = std::get<ForgetDeletions>(op);
-    if (forget.everywhere) state.settled = std::max(state.settled, forget.upTo);
-    return state.versions.forgetDeletions(forget.upTo);
+    const auto& purge = std::get<PurgeTombstones>(op);
+    if (purge.fullyReplicated) state.stableUpTo = std::max(state.stableUpTo, purge.upTo);
+    return state.versions.purgeTombstones(purge.upTo);
 }
 
 }  // namespace qs::eventual

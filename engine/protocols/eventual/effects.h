@@ -29,14 +29,14 @@ using machine::Emit;
 using machine::SetTimer;
 using Send = machine::Send<Message>;
 
-struct KeepVersion {
-    Known known;
+struct SaveVersions {
+    VersionSet versionSet;
 };
-struct ForgetDeletions {
-    Stamp upTo;
-    bool everywhere = true;  ///< every server has these deletions, and all versions before them
+struct PurgeTombstones {
+    Timestamp upTo;
+    bool fullyReplicated = true;  ///< every server has these deletions, and all versions before them
 };
-using DurableOp = std::variant<KeepVersion, ForgetDeletions>;
+using DurableOp = std::variant<SaveVersions, PurgeTombstones>;
 using Persist = machine::Persist<DurableOp>;
 
 using Effect = std::variant<Send, Persist, SetTimer, CancelTimer, Emit, ClientSend, ClientClose>;
@@ -49,8 +49,8 @@ struct Durable {
     Versions versions;
     /// Every server has all versions up to this stamp. So a znode without a version here was deleted, and an older
     /// version of it that still arrives is out of date.
-    Stamp settled;
-    Stamp newest;  ///< latest stamp that was ever on this disk
+    Timestamp stableUpTo;
+    Timestamp newest;  ///< latest stamp that was ever on this disk
     std::uint32_t counter =
         0;  ///< greatest counter in a stamp that was ever on this disk, which need not be the latest
 };

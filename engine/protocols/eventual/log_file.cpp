@@ -14,8 +14,8 @@ namespace {
 constexpr std::string_view LogMagic = "QSSTORE1";
 
 /// Reads values from the front of a view. Once a value lies beyond the end, `ok` is false.
-struct Bytes {
-    std::string_view left;
+struct ByteReader {
+    std::string_view remaining;
     bool ok = true;
 
     template <class T>
@@ -23,14 +23,14 @@ struct Bytes {
         return static_cast<T>(readLittleEndian(take(sizeof(T))));
     }
     std::string_view take(std::size_t count) {
-        ok = ok && count <= left.size();
+        ok = ok && count <= remaining.size();
         if (!ok) return {};
-        const std::string_view out = left.substr(0, count);
-        left.remove_prefix(count);
+        const std::string_view out = remaining.substr(0, count);
+        remaining.remove_prefix(count);
         return out;
     }
-    Stamp stamp() {
-        Stamp out;
+    Timestamp stamp() {
+        Timestamp out;
         out.timeMs = number<std::int64_t>();
         out.counter = number<std::uint32_t>();
         out.node = NodeId{number<std::uint16_t>()};
@@ -38,7 +38,7 @@ struct Bytes {
     }
 };
 
-void appendStamp(std::string& out, const Stamp& stamp) {
+void appendStamp(std::string& out, const Timestamp& stamp) {
     appendLittleEndian(out, stamp.timeMs);
     appendLittleEndian(out, stamp.counter);
     appendLittleEndian(out, stamp.node.value);
@@ -50,25 +50,25 @@ std::string record(const std::string& content) {
     return out + content;
 }
 
-constexpr std::size_t HeadBytes = 8;  ///< length and seal of a write
+constexpr std::size_t WriteHeaderBytes = 8;  ///< length and seal of a write
 
 /// The records of the write that begins at that byte; empty: there is none, or it is damaged.
 std::string_view writeAt(std::string_view bytes, std::size_t at) {
-    Bytes in{bytes.substr(at)};
+    ByteReader in{bytes.substr(at)};
     const auto length = in.number<std::uint32_t>();
-    const auto seal = in.number<std::uint32_t>();
+    const auto checksum = in.number<std::uint32_t>();
     const std::string_view records = in.take(length);
-    return in.ok && !records.empty() && trace::sealOf(records) == seal ? records : std::string_view();
+    return in.ok && !records.empty() && trace::sectionChecksum(records) == checksum ? records : std::string_view();
 }
 
 /// Reads siblings; nullopt: they cannot be read.
-std::optional<Known> readSiblings(Bytes& in) {
-    Known out;
+std::optional<VersionSet> readSiblings(ByteReader& in) {
+    VersionSet out;
     for (auto left = in.number<std::uint16_t>(); left > 0 && in.ok; --left) {
         const NodeId server{in.number<std::uint16_t>()};
         out.seen[server] = in.number<std::uint32_t>();
     }
-    while (in.ok && !in.left.empty()) {
+    while (in.ok && !in.remaining.empty()) {
         auto txn = codec::decodeTxn(in.take(in.number<std::uint32_t>()));
         if (!in.ok || !txn || tree::pathOf(txn->body).empty()) return std::nullopt;
         const bool isOther = !out.versions.empty() && tree::pathOf(txn->body) != tree::pathOf(out.newest()->body);
@@ -80,31 +80,31 @@ std::optional<Known> readSiblings(Bytes& in) {
 
 /// Applies the content of one record. Returns false if it cannot be read.
 bool applyRecord(std::string_view content, Durable& state) {
-    Bytes in{content};
+    ByteReader in{content};
     switch (in.number<char>()) {
         case 'V': {
-            auto txn = codec::decodeTxn(in.left);
+            auto txn = codec::decodeTxn(in.remaining);
             if (!txn || tree::pathOf(txn->body).empty()) return false;
-            eventual::apply(KeepVersion{std::make_shared<const tree::Txn>(std::move(txn).value())}, state);
+            eventual::apply(SaveVersions{std::make_shared<const tree::Txn>(std::move(txn).value())}, state);
             return true;
         }
         case 'B': {
-            const std::optional<Known> known = readSiblings(in);
-            if (known) eventual::apply(KeepVersion{*known}, state);
+            const std::optional<VersionSet> known = readSiblings(in);
+            if (known) eventual::apply(SaveVersions{*known}, state);
             return known.has_value();
         }
         case 'F': {
-            const Stamp upTo = in.stamp();
+            const Timestamp upTo = in.stamp();
             const bool everywhere = in.number<std::uint8_t>() != 0;
-            if (in.ok) eventual::apply(ForgetDeletions{upTo, everywhere}, state);
+            if (in.ok) eventual::apply(PurgeTombstones{upTo, everywhere}, state);
             return in.ok;
         }
         case 'S': {
-            const Stamp settled = in.stamp();
-            const Stamp newest = in.stamp();
+            const Timestamp settled = in.stamp();
+            const Timestamp newest = in.stamp();
             const auto counter = in.number<std::uint32_t>();
             if (!in.ok) return false;
-            state.settled = settled;
+            state.stableUpTo = settled;
             state.newest = std::max(state.newest, newest);
             state.counter = std::max(state.counter, counter);
             return true;
@@ -115,8 +115,8 @@ bool applyRecord(std::string_view content, Durable& state) {
 }
 
 bool applyRecords(std::string_view records, Durable& state) {
-    Bytes in{records};
-    while (!in.left.empty()) {
+    ByteReader in{records};
+    while (!in.remaining.empty()) {
         const std::string_view content = in.take(in.number<std::uint32_t>());
         if (!in.ok || !applyRecord(content, state)) return false;
     }
@@ -126,8 +126,8 @@ bool applyRecords(std::string_view records, Durable& state) {
 }  // namespace
 
 std::string encodeRecord(const DurableOp& op) {
-    if (const auto* saved = std::get_if<KeepVersion>(&op)) {
-        const Known& known = saved->known;
+    if (const auto* saved = std::get_if<SaveVersions>(&op)) {
+        const VersionSet& known = saved->versionSet;
         if (known.seen.empty()) return record('V' + codec::encodeTxn(*known.newest()));
         std::string content = "B";
         appendLittleEndian(content, static_cast<std::uint16_t>(known.seen.size()));
@@ -139,44 +139,44 @@ std::string encodeRecord(const DurableOp& op) {
             content += record(codec::encodeTxn(*version));
         return record(content);
     }
-    const auto& forget = std::get<ForgetDeletions>(op);
+    const auto& forget = std::get<PurgeTombstones>(op);
     std::string content = "F";
     appendStamp(content, forget.upTo);
-    appendLittleEndian(content, static_cast<std::uint8_t>(forget.everywhere ? 1 : 0));
+    appendLittleEndian(content, static_cast<std::uint8_t>(forget.fullyReplicated ? 1 : 0));
     return record(content);
 }
 
 std::string encodeWrite(const std::string& records) {
     std::string out;
     appendLittleEndian(out, static_cast<std::uint32_t>(records.size()));
-    appendLittleEndian(out, trace::sealOf(records));
+    appendLittleEndian(out, trace::sectionChecksum(records));
     return out + records;
 }
 
 std::string encodeState(const Durable& state) {
     std::string stamps = "S";
-    appendStamp(stamps, state.settled);
+    appendStamp(stamps, state.stableUpTo);
     appendStamp(stamps, state.newest);
     appendLittleEndian(stamps, state.counter);
     std::string records = record(stamps);
-    state.versions.forEach([&](const Known& known) { records += encodeRecord(KeepVersion{known}); });
+    state.versions.forEach([&](const VersionSet& known) { records += encodeRecord(SaveVersions{known}); });
     return std::string(LogMagic) + encodeWrite(records);
 }
 
-Result<ReadLog> decodeLog(std::string_view bytes) {
+Result<DecodedLog> decodeLog(std::string_view bytes) {
     if (!bytes.starts_with(LogMagic)) return Error{StoreFile, "not an AP store log file"};
-    ReadLog out;
+    DecodedLog out;
     out.size = LogMagic.size();
-    bool isRot = false;
+    bool isCorrupt = false;
     for (std::string_view records = writeAt(bytes, out.size); !records.empty(); records = writeAt(bytes, out.size)) {
-        isRot = !applyRecords(records, out.state);
-        if (isRot) break;
-        out.size += HeadBytes + records.size();
+        isCorrupt = !applyRecords(records, out.state);
+        if (isCorrupt) break;
+        out.size += WriteHeaderBytes + records.size();
     }
-    isRot = isRot || out.size == LogMagic.size();
-    for (std::size_t at = out.size + 1; at < bytes.size() && !isRot; ++at)
-        isRot = !writeAt(bytes, at).empty();
-    if (isRot) return Error{fmt::format("{}, byte {}", StoreFile, out.size), "corrupt record (not a torn write)"};
+    isCorrupt = isCorrupt || out.size == LogMagic.size();
+    for (std::size_t at = out.size + 1; at < bytes.size() && !isCorrupt; ++at)
+        isCorrupt = !writeAt(bytes, at).empty();
+    if (isCorrupt) return Error{fmt::format("{}, byte {}", StoreFile, out.size), "corrupt record (not a torn write)"};
     return out;
 }
 

@@ -30,11 +30,11 @@ std::string encodeWrite(const std::string& records);
 /// A whole file with this state.
 std::string encodeState(const Durable& state);
 
-struct ReadLog {
+struct DecodedLog {
     Durable state;
     std::size_t size = 0;  ///< length of the readable part in bytes
 };
 /// Errors: the file does not begin as such a file does, or has rotted.
-Result<ReadLog> decodeLog(std::string_view bytes);
+Result<DecodedLog> decodeLog(std::string_view bytes);
 
 }  // namespace qs::eventual

@@ -6,7 +6,7 @@ namespace qs::eventual {
 
 namespace {
 
-trace::Emitted sent(MessageKind kind, Zxid zxid, const std::string& path = {}, tree::TxnPtr version = nullptr) {
+trace::EmittedEvent sent(MessageKind kind, Zxid zxid, const std::string& path = {}, tree::TxnPtr version = nullptr) {
     trace::MessageSent event{};
     event.channel = trace::Channel::Datagram;
     event.kind = kind;
@@ -16,16 +16,17 @@ trace::Emitted sent(MessageKind kind, Zxid zxid, const std::string& path = {}, t
 
 }  // namespace
 
-trace::Emitted describe(const Message& message) {
-    return std::visit(
-        overload{
-            [](const Write& m) { return sent(MessageKind::Write, m.known.newest()->zxid, {}, m.known.newest()); },
-            [](const WriteAck& m) { return sent(MessageKind::Kept, zxidOf(m.known.newest), m.path); },
-            [](const Read& m) { return sent(MessageKind::Read, zxidOf(m.known.newest), m.path); },
-            [](const Digest&) { return sent(MessageKind::Digest, {}); },
-            [](const List& m) { return sent(MessageKind::List, zxidOf(m.known.newest), m.path); },
-        },
-        message);
+trace::EmittedEvent describe(const Message& message) {
+    return std::visit(overload{
+                          [](const Write& m) {
+                              return sent(MessageKind::Write, m.versionSet.newest()->zxid, {}, m.versionSet.newest());
+                          },
+                          [](const WriteAck& m) { return sent(MessageKind::Kept, zxidOf(m.revision.newest), m.path); },
+                          [](const Read& m) { return sent(MessageKind::Read, zxidOf(m.revision.newest), m.path); },
+                          [](const Digest&) { return sent(MessageKind::Digest, {}); },
+                          [](const List& m) { return sent(MessageKind::List, zxidOf(m.revision.newest), m.path); },
+                      },
+                      message);
 }
 
 }  // namespace qs::eventual

@@ -17,14 +17,14 @@ namespace {
 constexpr std::size_t MaxBatchSize = 64;
 
 /// Reason why the request cannot be served without one order of all writes; Phrase::None: it can.
-Phrase whyNot(const codec::Request& request) {
+Phrase unsupportedReason(const codec::Request& request) {
     const auto watched = [](const auto& r) { return r.watch ? Phrase::StoreHasNoWatches : Phrase::None; };
     const auto versioned = [](const auto& r) { return r.version == -1 ? Phrase::None : Phrase::StoreHasNoVersions; };
     return std::visit(
         overload{
             [](const tree::CreateRequest& r) {
                 if (r.form == tree::CreateForm::CreateTtl || r.flags >= static_cast<int>(tree::CreateMode::Container))
-                    return Phrase::StoreHasNoLifetimes;
+                    return Phrase::StoreHasNoExpiry;
                 if (r.flags >= static_cast<int>(tree::CreateMode::PersistentSequential))
                     return Phrase::StoreHasNoSequence;
                 if (r.flags != 0) return Phrase::StoreHasNoEphemerals;
@@ -45,13 +45,13 @@ Phrase whyNot(const codec::Request& request) {
             [](const codec::CheckWatchesRequest&) { return Phrase::StoreHasNoWatches; },
             [](const codec::RemoveWatchesRequest&) { return Phrase::StoreHasNoWatches; },
             [](const codec::GetEphemeralsRequest&) { return Phrase::StoreHasNoEphemerals; },
-            [](const tree::DeleteContainerRequest&) { return Phrase::StoreHasNoLifetimes; },
-            [](const tree::ReconfigRequest&) { return Phrase::StoreServesLess; },
+            [](const tree::DeleteContainerRequest&) { return Phrase::StoreHasNoExpiry; },
+            [](const tree::ReconfigRequest&) { return Phrase::StoreUnsupportedOperation; },
             [](const codec::MultiReadRequest&) { return Phrase::StoreHasNoMulti; },
-            [](const codec::GetAllChildrenNumberRequest&) { return Phrase::StoreServesLess; },
+            [](const codec::GetAllChildrenNumberRequest&) { return Phrase::StoreUnsupportedOperation; },
             [](const codec::WhoAmIRequest&) { return Phrase::StoreHasNoAcls; },
             [](const codec::SaslRequest&) { return Phrase::StoreHasNoAcls; },
-            [](const codec::UnsupportedRequest&) { return Phrase::StoreServesLess; },
+            [](const codec::UnsupportedRequest&) { return Phrase::StoreUnsupportedOperation; },
             [](const tree::CloseSessionRequest&) { return Phrase::None; },
             [](const codec::PingRequest&) { return Phrase::None; },
             [](const codec::MalformedRequest&) { return Phrase::None; },
@@ -79,11 +79,11 @@ Store::Store(const Config& config, const Durable& disk, VirtualTime now)
     : m_config(config),
       m_now(now),
       m_disk(disk),
-      m_taken(disk.versions),
-      m_lastQuestion(static_cast<std::uint64_t>(now.us)) {
-    m_clock.hear(disk.newest);
-    m_clock.hear(disk.settled);
-    m_clock.hear({0, disk.counter, {}});
+      m_accepted(disk.versions),
+      m_lastQueryId(static_cast<std::uint64_t>(now.us)) {
+    m_clock.observe(disk.newest);
+    m_clock.observe(disk.stableUpTo);
+    m_clock.observe({0, disk.counter, {}});
     for (const NodeId server : config.servers.nodes())
         if (server != config.self) m_peers[server];
     // First session id (zookeeper-protocol.md 7.1): one byte of server id, 40 bits of start time, 16 bits of counter.
@@ -94,23 +94,24 @@ Store::Store(const Config& config, const Durable& disk, VirtualTime now)
 
 void Store::start(Effects& out) {
     emitEvent(out, trace::ServingStarted{});
-    tellDigest(out);
+    broadcastDigest(out);
 }
 
 void Store::step(const Input& input, VirtualTime now, Effects& out) {
     m_now = now;
-    std::visit(overload{
-                   [&](const Received& i) { receive(i.from, i.message, out); },
-                   [&](const TimerFired& i) { onTimer(i.timer, out); },
-                   [&](const Persisted& i) { onPersisted(i.id, out); },
-                   [&](const ClientOpened& i) {
-                       m_connections[i.connection] = {};
-                       emitEvent(out, trace::ClientConnected{i.connection, i.external});
-                   },
-                   [&](const ClientReceived& i) { onBytes(i.connection, i.bytes, out); },
-                   [&](const ClientClosed& i) { forget(i.connection, say<Phrase::ClientClosed>(), out); },
-               },
-               input);
+    std::visit(
+        overload{
+            [&](const Received& i) { receive(i.from, i.message, out); },
+            [&](const TimerFired& i) { onTimer(i.timer, out); },
+            [&](const Persisted& i) { onPersisted(i.id, out); },
+            [&](const ClientOpened& i) {
+                m_connections[i.connection] = {};
+                emitEvent(out, trace::ClientConnected{i.connection, i.external});
+            },
+            [&](const ClientReceived& i) { onBytes(i.connection, i.bytes, out); },
+            [&](const ClientClosed& i) { removeConnection(i.connection, makeText<Phrase::ClientClosed>(), out); },
+        },
+        input);
 }
 
 // --- Versions ------------------------------------------------------------------------------------------------------
@@ -125,52 +126,54 @@ void Store::onPersisted(std::uint64_t id, Effects& out) {
     m_durable = id;
     for (; !m_saving.empty() && m_saving.front().id <= id; m_saving.pop_front()) {
         eventual::apply(m_saving.front().op, m_disk);
-        if (const auto* forget = std::get_if<ForgetDeletions>(&m_saving.front().op)) {
-            m_taken.forgetDeletions(forget->upTo);
-            m_forgetting = false;
+        if (const auto* purge = std::get_if<PurgeTombstones>(&m_saving.front().op)) {
+            m_accepted.purgeTombstones(purge->upTo);
+            m_purging = false;
         }
     }
     for (const ConnectionId connection : std::exchange(m_waitForDisk, {}))
-        pump(connection, out);
+        processQueue(connection, out);
 }
 
-std::uint64_t Store::take(SessionId session, std::int32_t xid, tree::TxnBody body, const Seen& read, Effects& out) {
-    const Stamp stamp = m_clock.next(wallMs(), m_config.self);
+std::uint64_t Store::acceptWrite(SessionId session, std::int32_t xid, tree::TxnBody body, const VersionVector& read,
+                                 Effects& out) {
+    const Timestamp stamp = m_clock.next(wallMs(), m_config.self);
     const auto version =
         std::make_shared<const tree::Txn>(tree::Txn{session, xid, zxidOf(stamp), stamp.timeMs, std::move(body)});
     const std::string path(tree::pathOf(version->body));
-    const Known known = m_config.rules.keepsSiblings ? afterWrite(m_taken.find(path), version, read) : Known(version);
-    const bool isNewest = m_taken.keep(known);
+    const VersionSet known =
+        m_config.rules.keepsSiblings ? afterWrite(m_accepted.find(path), version, read) : VersionSet(version);
+    const bool isNewest = m_accepted.merge(known);
     QS_CHECK(isNewest || QS_MUTANT(ClockIgnoresOthers));
     if (!isNewest) return 0;
-    const std::uint64_t persist = save(KeepVersion{known}, out);
+    const std::uint64_t persist = save(SaveVersions{known}, out);
     bool waits = false;
     for (auto& [id, peer] : m_peers) {
-        if (peer.away && !m_config.handoff) continue;
-        peer.owed[path] = known;
-        if (peer.away) continue;
+        if (peer.unreachable && !m_config.hintedHandoff) continue;
+        peer.unacked[path] = known;
+        if (peer.unreachable) continue;
         send(id, Write{known}, out, persist);
         waits = true;
     }
-    if (waits) repeatLater(out);
+    if (waits) scheduleRetry(out);
     return persist;
 }
 
 /// Whether the version was deleted long ago, and every server has forgotten that.
-bool Store::isObsolete(const std::string& path, const Stamp& stamp) const {
-    return stamp <= m_disk.settled && !m_taken.find(path);
+bool Store::isObsolete(const std::string& path, const Timestamp& stamp) const {
+    return stamp <= m_disk.stableUpTo && !m_accepted.find(path);
 }
 
 // --- Messages ------------------------------------------------------------------------------------------------------
 
 void Store::receive(NodeId from, const Message& message, Effects& out) {
     Peer& peer = m_peers.at(from);
-    if (peer.away) {
-        peer.away = false;
+    if (peer.unreachable) {
+        peer.unreachable = false;
         peer.hasAcked = true;
-        emitEvent(out, trace::HandoffChanged{from, false, static_cast<std::uint32_t>(peer.owed.size())});
-        sendOwed(from, peer, out);
-        if (!peer.owed.empty()) repeatLater(out);
+        emitEvent(out, trace::HandoffChanged{from, false, static_cast<std::uint32_t>(peer.unacked.size())});
+        sendUnacked(from, peer, out);
+        if (!peer.unacked.empty()) scheduleRetry(out);
     }
     std::visit(overload{
                    [&](const Write& m) {
@@ -179,13 +182,14 @@ void Store::receive(NodeId from, const Message& message, Effects& out) {
                    },
                    [&](const WriteAck& m) {
                        peer.hasAcked = true;
-                       const auto owed = peer.owed.find(m.path);
-                       if (owed != peer.owed.end() && markOf(owed->second) == m.known) peer.owed.erase(owed);
-                       onWriteAck(from, m.path, m.known.newest, out);
+                       const auto unacked = peer.unacked.find(m.path);
+                       if (unacked != peer.unacked.end() && revisionOf(unacked->second) == m.revision)
+                           peer.unacked.erase(unacked);
+                       onWriteAck(from, m.path, m.revision.newest, out);
                        onReadResponse(from, m.inReplyTo, out);
                    },
                    [&](const Read& m) {
-                       settle(from, m.path, m.known, m.asks, out);
+                       reconcile(from, m.path, m.revision, m.queryId, out);
                        onReadResponse(from, m.inReplyTo, out);
                    },
                    [&](const Digest& m) { onDigest(from, m, out); },
@@ -195,39 +199,40 @@ void Store::receive(NodeId from, const Message& message, Effects& out) {
 }
 
 /// The same without the versions that all servers had, and that are gone here: they were replaced or deleted since.
-Known Store::withoutSettled(const Known& known) const {
-    Known out = known;
-    const Known* own = m_taken.find(tree::pathOf(known.newest()->body));
+VersionSet Store::withoutObsolete(const VersionSet& known) const {
+    VersionSet out = known;
+    const VersionSet* own = m_accepted.find(tree::pathOf(known.newest()->body));
     std::erase_if(out.versions, [&](const tree::TxnPtr& version) {
-        return stampOf(*version) <= m_disk.settled && !(own && contains(own->versions, *version));
+        return timestampOf(*version) <= m_disk.stableUpTo && !(own && contains(own->versions, *version));
     });
     return out;
 }
 
 /// The answer waits for everything that this server is writing, and so for a newer version, too.
 void Store::onWrite(NodeId from, const Write& m, Effects& out) {
-    const std::string path(tree::pathOf(m.known.newest()->body));
-    const Mark theirs = markOf(m.known);
-    for (const tree::TxnPtr& version : m.known.versions)
-        m_clock.hear(stampOf(*version));
-    const Known news = withoutSettled(m.known);
-    if (!news.versions.empty() && m_taken.keep(news)) save(KeepVersion{news}, out);
+    const std::string path(tree::pathOf(m.versionSet.newest()->body));
+    const Revision theirs = revisionOf(m.versionSet);
+    for (const tree::TxnPtr& version : m.versionSet.versions)
+        m_clock.observe(timestampOf(*version));
+    const VersionSet incoming = withoutObsolete(m.versionSet);
+    if (!incoming.versions.empty() && m_accepted.merge(incoming)) save(SaveVersions{incoming}, out);
     send(from, WriteAck{path, theirs}, out, QS_MUTANT(ConfirmsEarly) ? 0 : m_lastPersist);
-    if (m_config.rules.keepsSiblings && m_taken.markAt(path) > theirs)
-        send(from, Write{*m_taken.find(path)}, out, m_lastPersist);
+    if (m_config.rules.keepsSiblings && m_accepted.revisionAt(path) > theirs)
+        send(from, Write{*m_accepted.find(path)}, out, m_lastPersist);
 }
 
 /// Brings one znode to the newer of two versions: that of this server, and `theirs`. Of siblings each side may have one
 /// that the other lacks, so this server sends what it has. `question`: of a client of the other server, which waits for
 /// an answer in any case; 0: there is none.
-void Store::settle(NodeId with, const std::string& path, const Mark& theirs, std::uint64_t question, Effects& out) {
-    const Mark own = m_disk.versions.markAt(path);
+void Store::reconcile(NodeId with, const std::string& path, const Revision& theirs, std::uint64_t queryId,
+                      Effects& out) {
+    const Revision own = m_disk.versions.revisionAt(path);
     if (own == theirs || isObsolete(path, theirs.newest)) {
-        if (question != 0) send(with, WriteAck{path, theirs, question}, out);
-    } else if (own > theirs || (m_config.rules.keepsSiblings && own != Mark{})) {
-        send(with, Write{*m_disk.versions.find(path), question}, out);
+        if (queryId != 0) send(with, WriteAck{path, theirs, queryId}, out);
+    } else if (own > theirs || (m_config.rules.keepsSiblings && own != Revision{})) {
+        send(with, Write{*m_disk.versions.find(path), queryId}, out);
     } else {
-        send(with, Read{path, own, 0, question}, out);
+        send(with, Read{path, own, 0, queryId}, out);
     }
 }
 
@@ -236,34 +241,35 @@ void Store::settle(NodeId with, const std::string& path, const Mark& theirs, std
 void Store::onDigest(NodeId from, const Digest& m, Effects& out) {
     Peer& peer = m_peers.at(from);
     peer.digest = m.sum;
-    peer.settled = m.settled;
-    const bool isNews = m.settled > m_disk.settled && !m_forgetting;
-    if (isNews && m_disk.versions.digestWithoutDeletions(m.settled) == m.sum) {
-        m_forgetting = true;
-        save(ForgetDeletions{m.settled}, out);
+    peer.stableUpTo = m.stableUpTo;
+    const bool canPurge = m.stableUpTo > m_disk.stableUpTo && !m_purging;
+    if (canPurge && m_disk.versions.digestWithoutTombstones(m.stableUpTo) == m.sum) {
+        m_purging = true;
+        save(PurgeTombstones{m.stableUpTo}, out);
     }
     const bool differs = m.sum != m_disk.versions.digest();
-    const bool isTime = peer.comparedAt.us == 0 || m_now - peer.comparedAt >= VirtualTime{m_config.entropy.us / 2};
-    if (differs && peer.differed && m_config.self < from && isTime) {
+    const bool isDue =
+        peer.comparedAt.us == 0 || m_now - peer.comparedAt >= VirtualTime{m_config.antiEntropyInterval.us / 2};
+    if (differs && peer.digestDiffered && m_config.self < from && isDue) {
         peer.comparedAt = m_now;
         sendList(from, "/", out);
     }
-    peer.differed = differs;
+    peer.digestDiffered = differs;
 }
 
 void Store::sendList(NodeId to, const std::string& path, Effects& out) {
-    send(to, List{path, m_disk.versions.markAt(path), m_disk.versions.partsOf(path)}, out);
+    send(to, List{path, m_disk.versions.revisionAt(path), m_disk.versions.childDigests(path)}, out);
 }
 
 /// A list with more differences than one answer holds goes on behind the last name the next time. So differences that
 /// stay for a while hold up no others: one side may have forgotten deletions that the other still has.
 void Store::onList(NodeId from, const List& m, Effects& out) {
-    settle(from, m.path, m.known, 0, out);
+    reconcile(from, m.path, m.revision, 0, out);
     std::map<std::string, std::uint64_t> theirs;
-    for (const Versions::Part& part : m.parts)
+    for (const Versions::ChildDigest& part : m.parts)
         theirs.emplace(part.name, part.digest);
     std::set<std::string> differing;
-    for (const Versions::Part& own : m_disk.versions.partsOf(m.path)) {
+    for (const Versions::ChildDigest& own : m_disk.versions.childDigests(m.path)) {
         const auto other = theirs.find(own.name);
         if (other == theirs.end() || other->second != own.digest) differing.insert(own.name);
         if (other != theirs.end()) theirs.erase(other);
@@ -283,54 +289,54 @@ void Store::onList(NodeId from, const List& m, Effects& out) {
 }
 
 /// Asks one other server, each time the next one, whether it has a newer version.
-void Store::repair(const std::string& path, Effects& out) {
+void Store::readRepair(const std::string& path, Effects& out) {
     if (m_peers.empty()) return;
     const auto peer = std::next(m_peers.begin(), static_cast<std::ptrdiff_t>(m_reads++ % m_peers.size()));
-    if (!peer->second.away) send(peer->first, Read{path, m_disk.versions.markAt(path)}, out);
+    if (!peer->second.unreachable) send(peer->first, Read{path, m_disk.versions.revisionAt(path)}, out);
 }
 
 // --- Timers --------------------------------------------------------------------------------------------------------
 
 void Store::onTimer(TimerKind timer, Effects& out) {
-    if (timer == TimerKind::Repeat) repeatOwed(out);
-    if (timer != TimerKind::Compare) return;
-    forgetDeletions(out);
-    tellDigest(out);
+    if (timer == TimerKind::Retransmit) retryUnacked(out);
+    if (timer != TimerKind::AntiEntropy) return;
+    purgeTombstones(out);
+    broadcastDigest(out);
 }
 
-void Store::tellDigest(Effects& out) {
+void Store::broadcastDigest(Effects& out) {
     for (const auto& [id, peer] : m_peers)
-        send(id, Digest{m_disk.versions.digest(), m_disk.settled}, out);
-    out.push_back(SetTimer{TimerKind::Compare, m_config.entropy});
+        send(id, Digest{m_disk.versions.digest(), m_disk.stableUpTo}, out);
+    out.push_back(SetTimer{TimerKind::AntiEntropy, m_config.antiEntropyInterval});
 }
 
-void Store::repeatLater(Effects& out) {
-    if (!m_repeats) out.push_back(SetTimer{TimerKind::Repeat, m_config.retry});
-    m_repeats = true;
+void Store::scheduleRetry(Effects& out) {
+    if (!m_retryScheduled) out.push_back(SetTimer{TimerKind::Retransmit, m_config.retryInterval});
+    m_retryScheduled = true;
 }
 
-void Store::repeatOwed(Effects& out) {
-    m_repeats = false;
-    bool waits = repeatQuestions(out);
+void Store::retryUnacked(Effects& out) {
+    m_retryScheduled = false;
+    bool waits = retryQuorumReads(out);
     for (auto& [id, peer] : m_peers) {
-        if (peer.away || peer.owed.empty()) continue;
+        if (peer.unreachable || peer.unacked.empty()) continue;
         if (!peer.hasAcked) {
-            peer.away = true;
-            emitEvent(out, trace::HandoffChanged{id, true, static_cast<std::uint32_t>(peer.owed.size())});
-            if (!m_config.handoff) peer.owed.clear();
+            peer.unreachable = true;
+            emitEvent(out, trace::HandoffChanged{id, true, static_cast<std::uint32_t>(peer.unacked.size())});
+            if (!m_config.hintedHandoff) peer.unacked.clear();
             continue;
         }
         peer.hasAcked = false;
-        sendOwed(id, peer, out);
+        sendUnacked(id, peer, out);
         waits = true;
     }
-    if (waits) repeatLater(out);
+    if (waits) scheduleRetry(out);
 }
 
 /// Sends the owed writes that are on disk.
-void Store::sendOwed(NodeId to, Peer& peer, Effects& out) {
+void Store::sendUnacked(NodeId to, Peer& peer, Effects& out) {
     std::size_t sent = 0;
-    for (const auto& [path, known] : peer.owed) {
+    for (const auto& [path, known] : peer.unacked) {
         if (sent++ == MaxBatchSize) return;
         send(to, Write{known}, out, m_lastPersist);
     }
@@ -338,22 +344,22 @@ void Store::sendOwed(NodeId to, Peer& peer, Effects& out) {
 
 /// Forgets deletions once every server has them. If all digests are equal, all servers have the same versions on disk,
 /// and each later write has a later stamp than all of them.
-void Store::forgetDeletions(Effects& out) {
-    const Stamp oldest = m_disk.versions.oldestDeletion();
-    if (!oldest.node || m_forgetting) return;
-    if (m_config.grace.us > 0) {
-        const Stamp over{wallMs() - m_config.grace.ms(), 0, {}};
-        if (oldest >= over) return;
-        m_forgetting = true;
-        save(ForgetDeletions{over, false}, out);
+void Store::purgeTombstones(Effects& out) {
+    const Timestamp oldest = m_disk.versions.oldestTombstone();
+    if (!oldest.node || m_purging) return;
+    if (m_config.tombstoneGrace.us > 0) {
+        const Timestamp cutoff{wallMs() - m_config.tombstoneGrace.ms(), 0, {}};
+        if (oldest >= cutoff) return;
+        m_purging = true;
+        save(PurgeTombstones{cutoff, false}, out);
         return;
     }
     const bool same = std::ranges::all_of(m_peers, [&](const auto& peer) {
-        return peer.second.digest == m_disk.versions.digest() && peer.second.settled == m_disk.settled;
+        return peer.second.digest == m_disk.versions.digest() && peer.second.stableUpTo == m_disk.stableUpTo;
     });
     if (!same && !QS_MUTANT(DeletionForgottenEarly)) return;
-    m_forgetting = true;
-    save(ForgetDeletions{m_disk.newest, !QS_MUTANT(DeletionForgottenEarly)}, out);
+    m_purging = true;
+    save(PurgeTombstones{m_disk.newest, !QS_MUTANT(DeletionForgottenEarly)}, out);
 }
 
 // --- Connections ---------------------------------------------------------------------------------------------------
@@ -365,7 +371,7 @@ void Store::onBytes(ConnectionId id, const std::string& bytes, Effects& out) {
     while (m_connections.contains(id)) {
         codec::FrameReader& frames = m_connections.at(id).frames;
         const std::optional<std::string> payload = frames.next();
-        if (frames.broken()) return close(id, say<Phrase::ImpossibleFrame>(), out);
+        if (frames.broken()) return close(id, makeText<Phrase::InvalidFrameLength>(), out);
         if (!payload) return;
         if (!m_connections.at(id).open) {
             openSession(id, *payload, out);
@@ -386,12 +392,12 @@ void Store::openSession(ConnectionId id, const std::string& payload, Effects& ou
     const bool resumes = static_cast<bool>(request->session);
     if (resumes && request->password != codec::sessionPassword(request->session)) {
         out.push_back(ClientSend{id, codec::encodeConnectResponse(response)});
-        return close(id, say<Phrase::SessionExpired>(), out);
+        return close(id, makeText<Phrase::SessionExpired>(), out);
     }
     const SessionId session = resumes ? request->session : SessionId{m_nextSession++};
     const auto earlier =
         std::ranges::find_if(m_connections, [&](const auto& c) { return c.second.session == session; });
-    if (earlier != m_connections.end()) close(earlier->first, say<Phrase::SessionCameBack>(), out);
+    if (earlier != m_connections.end()) close(earlier->first, makeText<Phrase::SessionReconnected>(), out);
     Connection& c = m_connections.at(id);
     c.session = session;
     c.open = true;
@@ -403,19 +409,19 @@ void Store::openSession(ConnectionId id, const std::string& payload, Effects& ou
     emitEvent(out, trace::SessionOpened{id, session, response.timeoutMs, resumes, request->lastZxidSeen});
 }
 
-void Store::close(ConnectionId id, Text why, Effects& out) {
+void Store::close(ConnectionId id, Text reason, Effects& out) {
     out.push_back(ClientClose{id});
-    forget(id, std::move(why), out);
+    removeConnection(id, std::move(reason), out);
 }
 
-void Store::forget(ConnectionId id, Text why, Effects& out) {
+void Store::removeConnection(ConnectionId id, Text reason, Effects& out) {
     const auto it = m_connections.find(id);
     if (it == m_connections.end()) return;
     const SessionId session = it->second.session;
     m_connections.erase(it);
-    std::erase_if(m_spreading, [id](const auto& write) { return write.second.connection == id; });
-    std::erase_if(m_questions, [id](const auto& question) { return question.second.connection == id; });
-    emitEvent(out, trace::ClientDisconnected{id, session, {}}, std::move(why));
+    std::erase_if(m_quorumWrites, [id](const auto& write) { return write.second.connection == id; });
+    std::erase_if(m_quorumReads, [id](const auto& entry) { return entry.second.connection == id; });
+    emitEvent(out, trace::ClientDisconnected{id, session, {}}, std::move(reason));
 }
 
 // --- Requests ------------------------------------------------------------------------------------------------------
@@ -425,26 +431,26 @@ void Store::enqueue(ConnectionId id, codec::ClientFrame frame, Effects& out) {
     if (!isPing(frame.request))
         emitEvent(out, trace::ClientCall{id, c.session, frame.xid, frame.opcode, {}},
                   std::string(codec::pathOf(frame.request)));
-    Waiting request{std::move(frame)};
-    if (const Phrase reason = whyNot(request.frame.request); reason != Phrase::None) {
+    PendingRequest request{std::move(frame)};
+    if (const Phrase reason = unsupportedReason(request.frame.request); reason != Phrase::None) {
         request.error = ErrorCode::Unimplemented;
         emitEvent(out, trace::RequestDeclined{id, c.session, {}}, Text(reason, {}));
     } else {
         write(request, c, out);
-        if (request.spreads) m_spreading[request.spreadingKey()].connection = id;
+        if (request.quorumWrite) m_quorumWrites[request.quorumWriteKey()].connection = id;
         if (QS_MUTANT(ReadsOnArrival) && !request.error) read(request, out);
     }
     c.queue.push_back(std::move(request));
-    pump(id, out);
+    processQueue(id, out);
 }
 
 /// Does a write, and leaves other requests as they are. What this server is still writing counts, too. Whether a znode
 /// exists is the opinion of this server alone.
-void Store::write(Waiting& request, const Connection& from, Effects& out) {
-    const tree::Tree& tree = m_taken.tree();
+void Store::write(PendingRequest& request, const Connection& from, Effects& out) {
+    const tree::Tree& tree = m_accepted.tree();
     const auto problem = [&](const std::string& path, bool mustExist) {
         const bool isSystem = path == "/zookeeper" || path.starts_with("/zookeeper/");
-        if (tree::pathProblem(path) || isSystem) return ErrorCode::BadArguments;
+        if (tree::validatePath(path) || isSystem) return ErrorCode::BadArguments;
         const tree::Znode* znode = tree.find(path);
         if (mustExist) return znode ? ErrorCode::Ok : ErrorCode::NoNode;
         if (znode) return ErrorCode::NodeExists;
@@ -452,25 +458,25 @@ void Store::write(Waiting& request, const Connection& from, Effects& out) {
     };
     // A set replaces what its client has read. A create and a delete say what the client takes for present.
     const auto readOf = [&](const std::string& path, bool isSet) {
-        const Known* known = m_taken.find(path);
-        const auto read = from.read.find(path);
-        if (isSet) return read == from.read.end() ? Seen() : read->second;
-        return known ? known->seen : Seen();
+        const VersionSet* known = m_accepted.find(path);
+        const auto read = from.readContexts.find(path);
+        if (isSet) return read == from.readContexts.end() ? VersionVector() : read->second;
+        return known ? known->seen : VersionVector();
     };
     const auto done = [&](const std::string& path, ErrorCode error, tree::TxnBody body) {
-        const Seen read = readOf(path, std::holds_alternative<tree::SetDataTxn>(body));
-        const Known* known = m_taken.find(path);
+        const VersionVector read = readOf(path, std::holds_alternative<tree::SetDataTxn>(body));
+        const VersionSet* known = m_accepted.find(path);
         if (error == ErrorCode::Ok && known && known->versions.size() >= MaxSiblings &&
             std::ranges::none_of(known->versions, [&](const tree::TxnPtr& each) { return hasSeen(read, *each); }))
             error = ErrorCode::BadVersion;
         request.error = error;
         request.persist = m_lastPersist;  // the reason of an error may still be on its way to the disk, too
         if (error != ErrorCode::Ok) return;
-        request.persist = take(from.session, request.frame.xid, std::move(body), read, out);
+        request.persist = acceptWrite(from.session, request.frame.xid, std::move(body), read, out);
         if (QS_MUTANT(AnswersBeforeDisk)) request.persist = 0;
-        if (m_config.rules.writes > 1) request.spreads = m_taken.stampAt(path);
+        if (m_config.rules.writeQuorum > 1) request.quorumWrite = m_accepted.timestampAt(path);
         request.body.path = path;
-        if (m_taken.tree().find(path)) request.body.stat = m_taken.statOf(path);
+        if (m_accepted.tree().find(path)) request.body.stat = m_accepted.statOf(path);
     };
     std::visit(overload{
                    [&](const tree::CreateRequest& r) {
@@ -489,7 +495,7 @@ void Store::write(Waiting& request, const Connection& from, Effects& out) {
                request.frame.request);
 }
 
-void Store::read(Waiting& request, Effects& out) {
+void Store::read(PendingRequest& request, Effects& out) {
     request.error = ErrorCode::Ok;
     const tree::Tree& tree = versions().tree();
     const auto find = [&](const std::string& path) {
@@ -501,11 +507,11 @@ void Store::read(Waiting& request, Effects& out) {
     std::visit(overload{
                    [&](const codec::ExistsRequest& r) {
                        find(r.path);
-                       if (request.question == 0) repair(r.path, out);
+                       if (request.quorumRead == 0) readRepair(r.path, out);
                    },
                    [&](const codec::GetDataRequest& r) {
                        if (const tree::Znode* znode = find(r.path)) request.body.data = znode->data;
-                       if (request.question == 0) repair(r.path, out);
+                       if (request.quorumRead == 0) readRepair(r.path, out);
                    },
                    [&](const codec::GetChildrenRequest& r) {
                        if (find(r.path)) request.body.children = tree.children(r.path);
@@ -517,34 +523,34 @@ void Store::read(Waiting& request, Effects& out) {
 }
 
 /// Remembers what the client has read, for its next write.
-void Store::noteRead(Connection& by, const Waiting& request) {
+void Store::saveReadContext(Connection& by, const PendingRequest& request) {
     const auto* get = std::get_if<codec::GetDataRequest>(&request.frame.request);
-    const Known* known = get && request.error == ErrorCode::Ok ? versions().find(get->path) : nullptr;
+    const VersionSet* known = get && request.error == ErrorCode::Ok ? versions().find(get->path) : nullptr;
     if (!known || known->seen.empty()) return;
-    if (by.read.size() >= MaxReadContexts) by.read.clear();
-    by.read[get->path] = known->seen;
+    if (by.readContexts.size() >= MaxReadContexts) by.readContexts.clear();
+    by.readContexts[get->path] = known->seen;
 }
 
 /// Sends the answers that are due, in the order of the requests.
-void Store::pump(ConnectionId id, Effects& out) {
-    const auto isAway = [](const auto& peer) { return peer.second.away; };
-    const auto away = static_cast<std::size_t>(std::ranges::count_if(m_peers, isAway));
-    if (QS_MUTANT(MinorityWaits) && 2 * away > m_peers.size()) return;
+void Store::processQueue(ConnectionId id, Effects& out) {
+    const auto isAway = [](const auto& peer) { return peer.second.unreachable; };
+    const auto unreachable = static_cast<std::size_t>(std::ranges::count_if(m_peers, isAway));
+    if (QS_MUTANT(MinorityWaits) && 2 * unreachable > m_peers.size()) return;
     for (auto it = m_connections.find(id); it != m_connections.end(); it = m_connections.find(id)) {
         if (it->second.queue.empty()) return;
         if (it->second.queue.front().persist > m_durable) {
             m_waitForDisk.insert(id);
             return;
         }
-        if (!isBackedByOthers(id, it->second.queue.front(), out)) {
-            if (it->second.waitsSince.isNever()) it->second.waitsSince = m_now;
-            return repeatLater(out);
+        if (!awaitQuorum(id, it->second.queue.front(), out)) {
+            if (it->second.waitingSince.isNever()) it->second.waitingSince = m_now;
+            return scheduleRetry(out);
         }
-        it->second.waitsSince = VirtualTime::never();
-        Waiting request = std::move(it->second.queue.front());
+        it->second.waitingSince = VirtualTime::never();
+        PendingRequest request = std::move(it->second.queue.front());
         it->second.queue.pop_front();
         if (!request.error) read(request, out);
-        noteRead(it->second, request);
+        saveReadContext(it->second, request);
         sendResponse(id, std::move(request), out);
     }
 }
@@ -552,83 +558,83 @@ void Store::pump(ConnectionId id, Effects& out) {
 // --- Requests that other servers take part in ----------------------------------------------------------------------
 
 /// Whether as many servers as the rules want have taken part in the request. A read begins to ask them here.
-bool Store::isBackedByOthers(ConnectionId id, Waiting& request, Effects& out) {
-    if (request.spreads) {
-        const auto write = m_spreading.find(request.spreadingKey());
-        if (write->second.holders.size() + 1 < m_config.rules.writes) return false;
-        m_spreading.erase(write);
+bool Store::awaitQuorum(ConnectionId id, PendingRequest& request, Effects& out) {
+    if (request.quorumWrite) {
+        const auto write = m_quorumWrites.find(request.quorumWriteKey());
+        if (write->second.holders.size() + 1 < m_config.rules.writeQuorum) return false;
+        m_quorumWrites.erase(write);
         return true;
     }
     const codec::Request& what = request.frame.request;
     const bool isRead = std::holds_alternative<codec::GetDataRequest>(what) ||
                         std::holds_alternative<codec::ExistsRequest>(what) ||
                         std::holds_alternative<codec::GetChildrenRequest>(what);
-    if (request.error || !isRead || m_config.rules.reads == 1 || QS_MUTANT(ReadsAlone)) return true;
-    if (request.question == 0) {
-        request.question = ++m_lastQuestion;
-        m_questions[request.question] = {id, std::string(codec::pathOf(what)), {}};
-        sendQuorumRead(request.question, out);
+    if (request.error || !isRead || m_config.rules.readQuorum == 1 || QS_MUTANT(ReadsAlone)) return true;
+    if (request.quorumRead == 0) {
+        request.quorumRead = ++m_lastQueryId;
+        m_quorumReads[request.quorumRead] = {id, std::string(codec::pathOf(what)), {}};
+        sendQuorumRead(request.quorumRead, out);
         return false;
     }
-    const Question& question = m_questions.at(request.question);
-    if (question.responded.size() + 1 < m_config.rules.reads) return false;
-    if (question.persist > m_durable) {
+    const QuorumRead& quorumRead = m_quorumReads.at(request.quorumRead);
+    if (quorumRead.responded.size() + 1 < m_config.rules.readQuorum) return false;
+    if (quorumRead.persist > m_durable) {
         m_waitForDisk.insert(id);
         return false;
     }
-    m_questions.erase(request.question);
+    m_quorumReads.erase(request.quorumRead);
     return true;
 }
 
 void Store::sendQuorumRead(std::uint64_t number, Effects& out) {
-    const Question& question = m_questions.at(number);
+    const QuorumRead& quorumRead = m_quorumReads.at(number);
     for (const auto& [server, peer] : m_peers)
-        if (!question.responded.contains(server))
-            send(server, Read{question.path, m_disk.versions.markAt(question.path), number}, out);
+        if (!quorumRead.responded.contains(server))
+            send(server, Read{quorumRead.path, m_disk.versions.revisionAt(quorumRead.path), number}, out);
 }
 
 /// A version that came with the answer is being written. The client sees it only once it is on disk.
-void Store::onReadResponse(NodeId from, std::uint64_t question, Effects& out) {
-    const auto asked = m_questions.find(question);
-    if (asked == m_questions.end()) return;
+void Store::onReadResponse(NodeId from, std::uint64_t queryId, Effects& out) {
+    const auto asked = m_quorumReads.find(queryId);
+    if (asked == m_quorumReads.end()) return;
     asked->second.responded.insert(from);
     asked->second.persist = std::max(asked->second.persist, m_lastPersist);
-    pump(asked->second.connection, out);
+    processQueue(asked->second.connection, out);
 }
 
 /// The other server has this version of the znode, and with it all earlier ones.
-void Store::onWriteAck(NodeId from, const std::string& path, const Stamp& version, Effects& out) {
-    const Stamp last = QS_MUTANT(AnyConfirmationCounts) ? Stamp::last() : version;
+void Store::onWriteAck(NodeId from, const std::string& path, const Timestamp& version, Effects& out) {
+    const Timestamp last = QS_MUTANT(AnyConfirmationCounts) ? Timestamp::last() : version;
     std::set<ConnectionId> connections;
-    for (auto it = m_spreading.lower_bound({path, Stamp()}); it != m_spreading.end(); ++it) {
+    for (auto it = m_quorumWrites.lower_bound({path, Timestamp()}); it != m_quorumWrites.end(); ++it) {
         if (it->first.first != path || it->first.second > last) break;
         it->second.holders.insert(from);
         connections.insert(it->second.connection);
     }
     for (const ConnectionId connection : connections)
-        pump(connection, out);
+        processQueue(connection, out);
 }
 
 /// Returns whether a request waits for other servers. One that has waited for too long ends with its connection: of a
 /// write nobody can say then whether it will last.
-bool Store::repeatQuestions(Effects& out) {
+bool Store::retryQuorumReads(Effects& out) {
     constexpr std::int64_t TimeoutTicks = 4;  // ticks, as long as a server of ZooKeeper misses its leader
     std::vector<ConnectionId> late;
     bool waits = false;
     for (const auto& [id, connection] : m_connections) {
-        if (connection.waitsSince.isNever()) continue;
-        const bool isLate = m_now - connection.waitsSince >= VirtualTime{TimeoutTicks * m_config.tick.us};
+        if (connection.waitingSince.isNever()) continue;
+        const bool isLate = m_now - connection.waitingSince >= VirtualTime{TimeoutTicks * m_config.tick.us};
         if (isLate) late.push_back(id);
         waits = waits || !isLate;
     }
     for (const ConnectionId id : late)
-        close(id, say<Phrase::StoreReachesTooFew>(), out);
-    for (const auto& [number, question] : m_questions)
+        close(id, makeText<Phrase::StoreQuorumUnreachable>(), out);
+    for (const auto& [number, quorumRead] : m_quorumReads)
         sendQuorumRead(number, out);
     return waits;
 }
 
-void Store::sendResponse(ConnectionId id, Waiting request, Effects& out) {
+void Store::sendResponse(ConnectionId id, PendingRequest request, Effects& out) {
     const codec::ClientFrame& frame = request.frame;
     const ErrorCode error = *request.error;
     out.push_back(ClientSend{id, codec::encodeReply({frame.xid, {}, error}, frame.opcode, request.body)});
@@ -637,7 +643,8 @@ void Store::sendResponse(ConnectionId id, Waiting request, Effects& out) {
         emitEvent(out,
                   trace::ClientReturn{id, m_connections.at(id).session, frame.xid, frame.opcode, error, {}, content});
     }
-    if (std::holds_alternative<tree::CloseSessionRequest>(frame.request)) close(id, say<Phrase::SessionEnded>(), out);
+    if (std::holds_alternative<tree::CloseSessionRequest>(frame.request))
+        close(id, makeText<Phrase::SessionEnded>(), out);
 }
 
 }  // namespace qs::eventual

@@ -13,9 +13,9 @@ Acceptor::Acceptor(const Durable& disk)
 
 /// Phase 1 (b). A repeated PREPARE gets the same answer again, because the first may be lost.
 void Acceptor::onPrepare(Core& core, NodeId proposer, const Prepare& m, Effects& out) {
-    const bool isLate = m.ballot < m_promised && !QS_MUTANT(PromisesEveryBallot);
-    if (isLate) return core.send(proposer, 0, Reject{m.ballot, m_promised}, out);
-    if (m_accepted && m_accepted->ballot == m.ballot) return tellAccepted(core, proposer, out);
+    const bool isStale = m.ballot < m_promised && !QS_MUTANT(PromisesEveryBallot);
+    if (isStale) return core.send(proposer, 0, Reject{m.ballot, m_promised}, out);
+    if (m_accepted && m_accepted->ballot == m.ballot) return sendAccepted(core, proposer, out);
     const ProtocolVariant variant = core.rules().variant;
     if (m.ballot > m_promised || QS_MUTANT(PromisesEveryBallot)) {
         m_promised = m.ballot;
@@ -24,7 +24,7 @@ void Acceptor::onPrepare(Core& core, NodeId proposer, const Prepare& m, Effects&
         else
             m_saved = core.save(SavePromise{m.ballot}, out);
     }
-    const bool hides = variant == ProtocolVariant::Notes || QS_MUTANT(PromiseHidesVote);
+    const bool hides = variant == ProtocolVariant::IgnoreAccepted || QS_MUTANT(PromiseHidesVote);
     const bool isFaulty = m_isFaulty && !QS_MUTANT(RottenVoteIsNone);
     const std::uint64_t saved = QS_MUTANT(PromiseToldEarly) ? 0 : m_saved;
     core.send(proposer, saved, Promise{m.ballot, hides ? std::nullopt : m_accepted, isFaulty}, out);
@@ -41,10 +41,10 @@ void Acceptor::onAccept(Core& core, NodeId proposer, const Accept& m, Effects& o
         m_isFaulty = false;  // this ballot is at least as high as that of the lost proposal
         m_saved = core.save(SaveAccepted{m.proposal}, out);
     }
-    tellAccepted(core, proposer, out);
+    sendAccepted(core, proposer, out);
 }
 
-void Acceptor::tellAccepted(Core& core, NodeId proposer, Effects& out) {
+void Acceptor::sendAccepted(Core& core, NodeId proposer, Effects& out) {
     NodeSet listeners = core.rules().learners;
     listeners.insert(proposer);
     core.send(listeners, QS_MUTANT(VoteToldEarly) ? 0 : m_saved, Accepted{m_accepted}, out);

@@ -27,7 +27,7 @@ public:
     void appendState(StateEncoding& out) const;
 
 private:
-    void tellAccepted(Core& core, NodeId proposer, Effects& out);
+    void sendAccepted(Core& core, NodeId proposer, Effects& out);
 
     Ballot m_promised;                   ///< accepts nothing below. Invariant: never decreases
     std::optional<Proposal> m_accepted;  ///< accepted proposal with the highest ballot

@@ -7,18 +7,18 @@ void Core::send(NodeId to, std::uint64_t after, Message message, Effects& out) {
     if (to != m_config.self) {
         out.push_back(std::move(sent));
     } else {
-        m_waiting.send(std::move(sent), [this](Send& own) { m_own.push_back(std::move(own.message)); });
+        m_waiting.send(std::move(sent), [this](Send& own) { m_loopback.push_back(std::move(own.message)); });
     }
 }
 
 void Core::onPersisted(std::uint64_t id) {
-    m_waiting.onPersisted(id, [this](Send& own) { m_own.push_back(std::move(own.message)); });
+    m_waiting.onPersisted(id, [this](Send& own) { m_loopback.push_back(std::move(own.message)); });
 }
 
-std::optional<Message> Core::takeOwn() {
-    if (m_own.empty()) return std::nullopt;
-    Message out = std::move(m_own.front());
-    m_own.pop_front();
+std::optional<Message> Core::takeLoopbackMessage() {
+    if (m_loopback.empty()) return std::nullopt;
+    Message out = std::move(m_loopback.front());
+    m_loopback.pop_front();
     return out;
 }
 

@@ -15,8 +15,9 @@ struct Config {
     NodeId self;
     PaxosRules rules;
     Backoff backoff = Backoff::Random;
-    VirtualTime retry = VirtualTime::ofMs(200);  ///< time until unanswered messages are repeated; mean of the back-off
-    std::uint64_t seed = 1;                      ///< of the random back-off
+    VirtualTime retryInterval =
+        VirtualTime::ofMs(200);  ///< time until unanswered messages are repeated; mean of the back-off
+    std::uint64_t seed = 1;      ///< of the random back-off
 };
 
 class Core {
@@ -49,13 +50,13 @@ public:
 
     void onPersisted(std::uint64_t id);
     /// Takes the next message of this node to itself that may arrive now; nullopt: there is none.
-    std::optional<Message> takeOwn();
+    std::optional<Message> takeLoopbackMessage();
 
 private:
     Config m_config;
     std::uint64_t m_lastPersist = 0;
     machine::Outbox<Message> m_waiting;  ///< messages to itself that wait for their persist
-    std::deque<Message> m_own;           ///< messages to itself that may arrive
+    std::deque<Message> m_loopback;      ///< messages to itself that may arrive
 };
 
 }  // namespace qs::paxos

@@ -4,20 +4,20 @@
 
 namespace qs::paxos {
 
-void Learner::start(Core& core, bool again, Effects& out) {
-    if (again) onAskTimer(core, out);
+void Learner::start(Core& core, bool isRestart, Effects& out) {
+    if (isRestart) onAskTimer(core, out);
 }
 
 void Learner::onAccepted(Core& core, NodeId acceptor, const Accepted& m, Effects& out) {
     if (m_learned) {
         const bool holds = m.proposal && m.proposal->ballot >= m_learned->ballot;
-        if (holds && !core.rules().learners.contains(acceptor)) m_teller.onKnows(acceptor, out);
+        if (holds && !core.rules().learners.contains(acceptor)) m_announcer.onInformed(acceptor, out);
         return;
     }
     if (!m.proposal) {
-        m_without.insert(acceptor);
+        m_withoutVote.insert(acceptor);
         // Nothing was chosen when the first of these acceptors answered. A later choice is told by those that know it.
-        if (m_tallies.empty() && core.rules().isQuorum(m_without)) out.push_back(CancelTimer{TimerKind::Ask});
+        if (m_tallies.empty() && core.rules().isQuorum(m_withoutVote)) out.push_back(CancelTimer{TimerKind::Ask});
         return;
     }
     Tally& tally = m_tallies[m.proposal->ballot];
@@ -25,11 +25,11 @@ void Learner::onAccepted(Core& core, NodeId acceptor, const Accepted& m, Effects
     tally.acceptors.insert(acceptor);
     if (core.rules().isQuorum(tally.acceptors) || QS_MUTANT(LearnsFromOne))
         return learn(core, *m.proposal, tally.acceptors.without(core.rules().learners), out);
-    out.push_back(SetTimer{TimerKind::Ask, core.config().retry});
+    out.push_back(SetTimer{TimerKind::Ask, core.config().retryInterval});
 }
 
 void Learner::onChosen(Core& core, NodeId from, const Chosen& m, Effects& out) {
-    if (m_learned) return m_teller.onKnows(from, out);
+    if (m_learned) return m_announcer.onInformed(from, out);
     learn(core, m.proposal, NodeSet::of(from), out);
 }
 
@@ -39,17 +39,17 @@ void Learner::learn(Core& core, const Proposal& proposal, const NodeSet& informe
     core.emitEvent(trace::ValueLearned{m_learned->ballot, {}}, out, m_learned->value);
     NodeSet lagging = core.rules().acceptors.unite(core.rules().learners).without(informed);
     lagging.erase(core.config().self);
-    m_teller.begin(core, *m_learned, lagging, out);
+    m_announcer.startAnnouncing(core, *m_learned, lagging, out);
 }
 
 void Learner::onAskTimer(Core& core, Effects& out) {
-    if (m_learned) return m_teller.onTimer(core, out);
+    if (m_learned) return m_announcer.onTimer(core, out);
     // The acceptors of a chosen proposal may have gone on to later ballots, or be down. A new ballot tells then.
     const std::vector<NodeId> proposers = core.rules().proposers.nodes();
     if (m_askCount > 0 && !proposers.empty()) core.send(proposers[m_askCount % proposers.size()], 0, Ask{true}, out);
     ++m_askCount;
     core.send(core.rules().acceptors, 0, Ask{}, out);
-    out.push_back(SetTimer{TimerKind::Ask, core.config().retry});
+    out.push_back(SetTimer{TimerKind::Ask, core.config().retryInterval});
 }
 
 }  // namespace qs::paxos

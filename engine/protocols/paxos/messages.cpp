@@ -6,7 +6,7 @@ namespace qs::paxos {
 
 namespace {
 
-trace::Emitted sent(MessageKind kind, Ballot ballot, const Value& value = {}, Ballot other = {}) {
+trace::EmittedEvent sent(MessageKind kind, Ballot ballot, const Value& value = {}, Ballot other = {}) {
     trace::MessageSent event{};
     event.channel = trace::Channel::Datagram;
     event.kind = kind;
@@ -16,8 +16,8 @@ trace::Emitted sent(MessageKind kind, Ballot ballot, const Value& value = {}, Ba
 
 }  // namespace
 
-trace::Emitted describe(const Message& message) {
-    const auto with = [](trace::Emitted out, bool trace::SentBallot::*flag, bool value) {
+trace::EmittedEvent describe(const Message& message) {
+    const auto with = [](trace::EmittedEvent out, bool trace::SentBallot::*flag, bool value) {
         std::get<trace::SentBallot>(std::get<trace::MessageSent>(out.event).content).*flag = value;
         return out;
     };
@@ -25,9 +25,9 @@ trace::Emitted describe(const Message& message) {
         overload{
             [](const Prepare& m) { return sent(MessageKind::Prepare, m.ballot); },
             [&](const Promise& m) {
-                trace::Emitted out = m.accepted
-                                         ? sent(MessageKind::Promise, m.ballot, m.accepted->value, m.accepted->ballot)
-                                         : sent(MessageKind::Promise, m.ballot);
+                trace::EmittedEvent out =
+                    m.accepted ? sent(MessageKind::Promise, m.ballot, m.accepted->value, m.accepted->ballot)
+                               : sent(MessageKind::Promise, m.ballot);
                 return with(std::move(out), &trace::SentBallot::isFaulty, m.isFaulty);
             },
             [](const Reject& m) { return sent(MessageKind::Reject, m.ballot, {}, m.promised); },
@@ -37,7 +37,9 @@ trace::Emitted describe(const Message& message) {
                                   : sent(MessageKind::Accepted, {});
             },
             [](const Chosen& m) { return sent(MessageKind::Chosen, m.proposal.ballot, m.proposal.value); },
-            [&](const Ask& m) { return with(sent(MessageKind::Ask, {}), &trace::SentBallot::asksBallot, m.newBallot); },
+            [&](const Ask& m) {
+                return with(sent(MessageKind::Ask, {}), &trace::SentBallot::requestsBallot, m.newBallot);
+            },
         },
         message);
 }
@@ -62,7 +64,7 @@ Message messageOf(const trace::MessageSent& sent, const Value& value) {
             return Chosen{{content.ballot, value}};
         default:
             QS_CHECK(sent.kind == MessageKind::Ask);
-            return Ask{content.asksBallot};
+            return Ask{content.requestsBallot};
     }
 }
 

@@ -9,7 +9,7 @@
 
 #include "engine/base/ballot.h"
 #include "engine/base/state_encoding.h"
-#include "engine/trace/record/emitted.h"
+#include "engine/trace/record/emitted_event.h"
 
 namespace qs::paxos {
 
@@ -60,7 +60,7 @@ struct Ask {
 using Message = std::variant<Prepare, Promise, Reject, Accept, Accepted, Chosen, Ask>;
 
 /// The MessageSent event of `message`, without receiver and time, which the driver adds. Its text is the value.
-trace::Emitted describe(const Message& message);
+trace::EmittedEvent describe(const Message& message);
 
 /// The message that a MessageSent event tells of: the inverse of describe(). `value`: the text of the event. The event
 /// lacks Chosen::isResponse. Requires: the event tells of a message of Paxos.

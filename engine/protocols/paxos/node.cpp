@@ -10,15 +10,15 @@ Node::Node(const Config& config, const Durable& disk) : m_core(config) {
     if (config.rules.learners.contains(config.self)) m_learner.emplace();
 }
 
-void Node::start(bool again, Effects& out) {
+void Node::start(bool isRestart, Effects& out) {
     if (m_acceptor) m_acceptor->start(m_core, out);
-    if (m_learner) m_learner->start(m_core, again, out);
-    takeOwnMessages(out);
+    if (m_learner) m_learner->start(m_core, isRestart, out);
+    drainLoopback(out);
 }
 
 void Node::step(const Input& input, Effects& out) {
     std::visit(overload{
-                   [&](const Received& i) { take(i.from, i.message, out); },
+                   [&](const Received& i) { dispatch(i.from, i.message, out); },
                    [&](const TimerFired& i) { onTimer(i.timer, out); },
                    [&](const Persisted& i) { m_core.onPersisted(i.id); },
                    [&](const Propose& i) {
@@ -27,17 +27,17 @@ void Node::step(const Input& input, Effects& out) {
                    },
                },
                input);
-    takeOwnMessages(out);
+    drainLoopback(out);
 }
 
-void Node::takeOwnMessages(Effects& out) {
-    while (const auto message = m_core.takeOwn())
-        take(m_core.config().self, *message, out);
+void Node::drainLoopback(Effects& out) {
+    while (const auto message = m_core.takeLoopbackMessage())
+        dispatch(m_core.config().self, *message, out);
 }
 
 /// Hands the message to each role that it concerns. A message for a role that this node does not play has no effect.
-void Node::take(NodeId from, const Message& message, Effects& out) {
-    const bool knew = m_learner && m_learner->learned();
+void Node::dispatch(NodeId from, const Message& message, Effects& out) {
+    const bool hadLearned = m_learner && m_learner->learned();
     std::visit(overload{
                    [&](const Prepare& m) {
                        if (m_acceptor) m_acceptor->onPrepare(m_core, from, m, out);
@@ -58,7 +58,7 @@ void Node::take(NodeId from, const Message& message, Effects& out) {
                    [&](const Chosen& m) {
                        if (m_acceptor) m_acceptor->onChosen(m_core, m, out);
                        if (m_learner) m_learner->onChosen(m_core, from, m, out);
-                       if (m_proposer) m_proposer->onKnows(from, out);
+                       if (m_proposer) m_proposer->onInformed(from, out);
                        if (!m.isResponse) m_core.send(from, m_core.lastPersist(), Chosen{m.proposal, true}, out);
                    },
                    [&](const Ask& m) {
@@ -67,12 +67,12 @@ void Node::take(NodeId from, const Message& message, Effects& out) {
                    },
                },
                message);
-    if (m_proposer && m_learner && m_learner->learned() && !knew) m_proposer->stop(m_core, out);
+    if (m_proposer && m_learner && m_learner->learned() && !hadLearned) m_proposer->stop(m_core, out);
 }
 
 void Node::onTimer(TimerKind timer, Effects& out) {
-    if (timer == TimerKind::Repeat && m_proposer) m_proposer->onRepeat(m_core, out);
-    if (timer == TimerKind::Backoff && m_proposer) m_proposer->begin(m_core, out);
+    if (timer == TimerKind::Retransmit && m_proposer) m_proposer->onRetryTimer(m_core, out);
+    if (timer == TimerKind::Backoff && m_proposer) m_proposer->startBallot(m_core, out);
     if (timer == TimerKind::Ask && m_learner) m_learner->onAskTimer(m_core, out);
 }
 

@@ -13,7 +13,7 @@ public:
     Node(const Config& config, const Durable& disk);
 
     /// `again`: the node ran before.
-    void start(bool again, Effects& out);
+    void start(bool isRestart, Effects& out);
     /// Requires for Propose: the node is a proposer.
     void step(const Input& input, Effects& out);
 
@@ -23,9 +23,9 @@ public:
     const std::optional<Learner>& learner() const { return m_learner; }
 
 private:
-    void take(NodeId from, const Message& message, Effects& out);
+    void dispatch(NodeId from, const Message& message, Effects& out);
     void onTimer(TimerKind timer, Effects& out);
-    void takeOwnMessages(Effects& out);
+    void drainLoopback(Effects& out);
 
     Core m_core;
     std::optional<Proposer> m_proposer;

@@ -8,24 +8,24 @@
 namespace qs::paxos {
 
 void Proposer::propose(Core& core, Value value, Effects& out) {
-    core.emitEvent(trace::ValueOffered{}, out, value);
-    m_own = std::move(value);
-    if (m_phase == Phase::Idle) return begin(core, out);
-    if (m_phase == Phase::Prepare) offerWhenReady(core, out);
+    core.emitEvent(trace::ValueSubmitted{}, out, value);
+    m_ownValue = std::move(value);
+    if (m_phase == Phase::Idle) return startBallot(core, out);
+    if (m_phase == Phase::Prepare) sendAcceptIfReady(core, out);
 }
 
 void Proposer::onAsk(Core& core, Effects& out) {
     // A ballot whose quorum of promises reports nothing ends here, for the proposer has no value. Later promises may
     // report more.
     const bool hasNoValue = m_phase == Phase::Prepare && core.rules().isQuorum(m_responders);
-    if (m_phase == Phase::Idle || hasNoValue) begin(core, out);
+    if (m_phase == Phase::Idle || hasNoValue) startBallot(core, out);
 }
 
 /// Phase 1 (a).
-void Proposer::begin(Core& core, Effects& out) {
+void Proposer::startBallot(Core& core, Effects& out) {
     m_phase = Phase::Prepare;
     m_ballot = Ballot::of(++m_round, core.config().self);
-    core.emitEvent(trace::BallotBegun{m_ballot}, out);
+    core.emitEvent(trace::BallotStarted{m_ballot}, out);
     m_saved = core.save(SaveRound{m_round}, out);
     m_highest.reset();
     m_reporter = {};
@@ -41,20 +41,20 @@ void Proposer::onPromise(Core& core, NodeId acceptor, const Promise& m, Effects&
         m_highest = m.accepted;
         m_reporter = acceptor;
     }
-    offerWhenReady(core, out);
+    sendAcceptIfReady(core, out);
 }
 
 /// Phase 2 (a). The value is that of the highest-numbered proposal in the promises. Only if they report none may the
 /// proposer choose.
-void Proposer::offerWhenReady(Core& core, Effects& out) {
+void Proposer::sendAcceptIfReady(Core& core, Effects& out) {
     if (!core.rules().isQuorum(m_responders)) return;
-    if (!m_highest && !m_own) {
-        out.push_back(CancelTimer{TimerKind::Repeat});
+    if (!m_highest && !m_ownValue) {
+        out.push_back(CancelTimer{TimerKind::Retransmit});
         return;
     }
     m_phase = Phase::Accept;
-    if (QS_MUTANT(ReportsIgnored) && m_own) m_highest.reset();
-    m_value = m_highest ? m_highest->value : *m_own;
+    if (QS_MUTANT(ReportsIgnored) && m_ownValue) m_highest.reset();
+    m_value = m_highest ? m_highest->value : *m_ownValue;
     if (QS_MUTANT(ValueAltered)) m_value = m_value.substr(0, 1);
     m_responders.clear();
     core.emitEvent(trace::ValueProposed{m_ballot, {}, m_highest ? m_highest->ballot : Ballot{}, m_reporter}, out,
@@ -69,16 +69,16 @@ void Proposer::onReject(Core& core, NodeId acceptor, const Reject& m, Effects& o
     if ((m_phase != Phase::Prepare && m_phase != Phase::Accept) || m.ballot != m_ballot) return;
     core.emitEvent(trace::BallotAbandoned{m_ballot, m.promised, acceptor}, out);
     m_round = std::max(m_round, m.promised.round());
-    if (!m_own || m_knows) return rest(core, out);
+    if (!m_ownValue || m_hasLearned) return becomeIdle(core, out);
     const Config& config = core.config();
-    if (config.backoff == Backoff::None && !QS_MUTANT(RejectEndsAll)) return begin(core, out);
+    if (config.backoff == Backoff::None && !QS_MUTANT(RejectEndsAll)) return startBallot(core, out);
     m_phase = Phase::Backoff;
-    VirtualTime wait = config.retry;
+    VirtualTime wait = config.retryInterval;
     if (config.backoff == Backoff::Random) {
         Rng rng(mixHash(mixHash(config.seed, config.self.value), m_round));
-        wait.us = rng.between(0, 2 * config.retry.us);
+        wait.us = rng.between(0, 2 * config.retryInterval.us);
     }
-    out.push_back(CancelTimer{TimerKind::Repeat});
+    out.push_back(CancelTimer{TimerKind::Retransmit});
     if (!QS_MUTANT(RejectEndsAll)) out.push_back(SetTimer{TimerKind::Backoff, wait});
 }
 
@@ -86,34 +86,34 @@ void Proposer::onAccepted(Core& core, NodeId acceptor, const Accepted& m, Effect
     if (m_phase != Phase::Accept || !m.proposal || m.proposal->ballot != m_ballot) return;
     m_responders.insert(acceptor);
     if (!core.rules().isQuorum(m_responders)) return;
-    m_knows = true;
+    m_hasLearned = true;
     if (!core.rules().learners.contains(core.config().self)) {  // else the learner tells, both the trace and the others
         core.emitEvent(trace::ValueLearned{m_ballot, {}}, out, m_value);
-        m_teller.begin(core, {m_ballot, m_value}, core.rules().learners, out);
+        m_announcer.startAnnouncing(core, {m_ballot, m_value}, core.rules().learners, out);
     }
-    rest(core, out);
+    becomeIdle(core, out);
 }
 
 /// During a ballot the timer is that of the ballot. A node that answers then is told once more afterwards.
-void Proposer::onKnows(NodeId node, Effects& out) {
-    if (m_phase == Phase::Idle) m_teller.onKnows(node, out);
+void Proposer::onInformed(NodeId node, Effects& out) {
+    if (m_phase == Phase::Idle) m_announcer.onInformed(node, out);
 }
 
 void Proposer::stop(Core& core, Effects& out) {
-    m_knows = true;
+    m_hasLearned = true;
     if (m_phase == Phase::Backoff) out.push_back(CancelTimer{TimerKind::Backoff});
-    if (m_phase != Phase::Idle) rest(core, out);
+    if (m_phase != Phase::Idle) becomeIdle(core, out);
 }
 
 /// Leaves the timer to what there may still be to tell.
-void Proposer::rest(const Core& core, Effects& out) {
+void Proposer::becomeIdle(const Core& core, Effects& out) {
     m_phase = Phase::Idle;
-    m_own.reset();
-    m_teller.wait(core, out);
+    m_ownValue.reset();
+    m_announcer.updateTimer(core, out);
 }
 
-void Proposer::onRepeat(Core& core, Effects& out) {
-    if (m_phase == Phase::Idle) return m_teller.onTimer(core, out);
+void Proposer::onRetryTimer(Core& core, Effects& out) {
+    if (m_phase == Phase::Idle) return m_announcer.onTimer(core, out);
     if (m_phase == Phase::Prepare || m_phase == Phase::Accept) send(core, out);
 }
 
@@ -121,15 +121,15 @@ void Proposer::send(Core& core, Effects& out) {
     const Message message =
         m_phase == Phase::Prepare ? Message(Prepare{m_ballot}) : Message(Accept{{m_ballot, m_value}});
     core.send(core.rules().acceptors.without(m_responders), m_saved, message, out);
-    out.push_back(SetTimer{TimerKind::Repeat, core.config().retry});
+    out.push_back(SetTimer{TimerKind::Retransmit, core.config().retryInterval});
 }
 
 void Proposer::appendState(StateEncoding& out) const {
     out.add(m_phase, m_round, m_ballot);
-    out.addText(m_own.value_or(Value()));
-    out.add(m_knows);
+    out.addText(m_ownValue.value_or(Value()));
+    out.add(m_hasLearned);
     paxos::appendState(m_highest, out);
-    out.addText(aim());
+    out.addText(intendedValue());
 }
 
 }  // namespace qs::paxos

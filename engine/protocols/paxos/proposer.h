@@ -4,7 +4,7 @@
 #pragma once
 
 #include "engine/base/mutant.h"
-#include "engine/protocols/paxos/teller.h"
+#include "engine/protocols/paxos/chosen_announcer.h"
 
 namespace qs::paxos {
 
@@ -22,31 +22,31 @@ public:
     void onReject(Core& core, NodeId acceptor, const Reject& m, Effects& out);
     void onAccepted(Core& core, NodeId acceptor, const Accepted& m, Effects& out);
     /// The node has shown that it knows what is chosen.
-    void onKnows(NodeId node, Effects& out);
+    void onInformed(NodeId node, Effects& out);
     /// Ends the ballot and drops the proposer's own value. To be called when the learner of the same node learns what
     /// is chosen.
     void stop(Core& core, Effects& out);
     /// Repeats the messages of the ballot to the acceptors that have not answered. Without a ballot, tells the chosen
     /// value to the learners that have not answered.
-    void onRepeat(Core& core, Effects& out);
+    void onRetryTimer(Core& core, Effects& out);
     /// Begins the next ballot. To be called when the back-off is over.
-    void begin(Core& core, Effects& out);
+    void startBallot(Core& core, Effects& out);
 
     Phase phase() const { return m_phase; }
     Ballot ballot() const { return m_ballot; }
     /// The acceptors that have answered in this phase.
     const NodeSet& responders() const { return m_responders; }
     /// Value of the ballot or, before it has one, the proposer's own. Empty: neither.
-    Value aim() const { return m_phase == Phase::Accept ? m_value : m_own.value_or(Value()); }
+    Value intendedValue() const { return m_phase == Phase::Accept ? m_value : m_ownValue.value_or(Value()); }
 
     /// Appends the state to `out`, for tools that compare states. Leaves out responders(), and whom the proposer still
     /// has to tell what is chosen. Requires: all persists are durable.
     void appendState(StateEncoding& out) const;
 
 private:
-    void offerWhenReady(Core& core, Effects& out);
+    void sendAcceptIfReady(Core& core, Effects& out);
     void send(Core& core, Effects& out);
-    void rest(const Core& core, Effects& out);
+    void becomeIdle(const Core& core, Effects& out);
 
     Phase m_phase = Phase::Idle;
     std::uint32_t m_round;      ///< last round of this proposer. Invariant: on disk before its PREPARE leaves
@@ -54,14 +54,14 @@ private:
     Ballot m_ballot;            ///< the last ballot
     /// Value that a client handed over. The proposer drops it when it learns what is chosen. One that comes later gets
     /// a single ballot.
-    std::optional<Value> m_own;
-    bool m_knows = false;  ///< the proposer has learned what is chosen
+    std::optional<Value> m_ownValue;
+    bool m_hasLearned = false;  ///< the proposer has learned what is chosen
     /// The proposal with the highest ballot among those that the promises of this ballot report.
     std::optional<Proposal> m_highest;
     NodeId m_reporter;     ///< acceptor that reported m_highest; no node: none did
     Value m_value;         ///< phase Accept: value of this ballot
     NodeSet m_responders;  ///< acceptors that have answered in this phase
-    Teller m_teller{TimerKind::Repeat};
+    ChosenAnnouncer m_announcer{TimerKind::Retransmit};
 };
 
 }  // namespace qs::paxos

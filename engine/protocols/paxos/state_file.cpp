@@ -8,8 +8,8 @@ namespace qs::paxos {
 namespace {
 
 constexpr std::size_t SectorBytes = 512;
-constexpr std::size_t SealBytes = 4;
-enum class Held : std::uint8_t { Nothing, Proposal, Unreadable };
+constexpr std::size_t ChecksumBytes = 4;
+enum class SlotState : std::uint8_t { Nothing, Proposal, Unreadable };
 
 template <class T>
 T get(std::string_view& in) {
@@ -19,9 +19,9 @@ T get(std::string_view& in) {
 }
 
 void putSector(std::string& out, std::string content) {
-    QS_CHECK(content.size() <= SectorBytes - SealBytes);
-    content.resize(SectorBytes - SealBytes);
-    appendLittleEndian(out, trace::sealOf(content));
+    QS_CHECK(content.size() <= SectorBytes - ChecksumBytes);
+    content.resize(SectorBytes - ChecksumBytes);
+    appendLittleEndian(out, trace::sectionChecksum(content));
     out += content;
 }
 
@@ -29,13 +29,13 @@ void putSector(std::string& out, std::string content) {
 std::optional<std::string_view> sector(std::string_view bytes, std::size_t number, char letter) {
     if (bytes.size() != 3 * SectorBytes) return std::nullopt;
     std::string_view out = bytes.substr(number * SectorBytes, SectorBytes);
-    const auto seal = get<std::uint32_t>(out);
-    if (trace::sealOf(out) != seal || out.front() != letter) return std::nullopt;
+    const auto checksum = get<std::uint32_t>(out);
+    if (trace::sectionChecksum(out) != checksum || out.front() != letter) return std::nullopt;
     return out.substr(1);
 }
 
 std::string encode(char letter, const std::optional<Proposal>& proposal, bool isFaulty) {
-    const Held held = isFaulty ? Held::Unreadable : proposal ? Held::Proposal : Held::Nothing;
+    const SlotState held = isFaulty ? SlotState::Unreadable : proposal ? SlotState::Proposal : SlotState::Nothing;
     std::string out(1, letter);
     appendLittleEndian(out, static_cast<std::uint8_t>(held));
     if (isFaulty || !proposal) return out;
@@ -47,8 +47,8 @@ std::string encode(char letter, const std::optional<Proposal>& proposal, bool is
 /// Reads what encode() wrote. Returns false if it cannot be read.
 bool decode(std::optional<std::string_view> in, std::optional<Proposal>& out) {
     if (!in) return false;
-    const auto held = static_cast<Held>(get<std::uint8_t>(*in));
-    if (held != Held::Proposal) return held == Held::Nothing;
+    const auto held = static_cast<SlotState>(get<std::uint8_t>(*in));
+    if (held != SlotState::Proposal) return held == SlotState::Nothing;
     const Ballot ballot{get<std::uint64_t>(*in)};
     const auto length = get<std::uint16_t>(*in);
     if (length > MaxValueBytes) return false;

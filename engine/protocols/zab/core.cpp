@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "engine/base/mutant.h"
-#include "engine/zookeeper/tree/stand_in.h"
+#include "engine/zookeeper/tree/placeholder_txn.h"
 
 namespace qs::zab {
 
@@ -26,14 +26,14 @@ Core::Core(const Config& c, const DurableState& durable)
       m_acceptedEpoch(QS_MUTANT(AcceptedEpochLost) ? Epoch{} : durable.acceptedEpoch),
       m_currentEpoch(QS_MUTANT(CurrentEpochLost) ? Epoch{} : durable.currentEpoch),
       m_history(durable.history),
-      m_inForce(c.ensemble),
+      m_active(c.ensemble),
       m_tree(baseTree()),
       m_applied(durable.history.base().last),
-      m_readAgainFrom(durable.readAgainFrom.value_or(m_history.base().zxid())),
-      m_beforeAlone(durable.beforeAlone),
+      m_reloadableFrom(durable.reloadableFrom.value_or(m_history.base().zxid())),
+      m_preStandaloneEnd(durable.preStandaloneEnd),
       m_id(durable.id) {
-    const EnsemblePtr latest = mayChange() ? laterOf(m_inForce, loggedEnsemble()) : nullptr;
-    if (latest != m_inForce) m_proposed = latest;
+    const EnsemblePtr latest = canReconfigure() ? laterOf(m_active, loggedEnsemble()) : nullptr;
+    if (latest != m_active) m_proposed = latest;
 }
 
 std::uint64_t Core::persist(DurableOp op, Effects& out) {
@@ -48,7 +48,7 @@ std::uint64_t Core::append(const tree::TxnPtr& txn, Effects& out) {
     if (QS_MUTANT(SyncNotLogged) && txn->zxid.epoch() < m_acceptedEpoch) return m_lastPersist;
     if (QS_MUTANT(HoleInLog) && isObserver() && txn->zxid.counter() % 16 == 7) return m_lastPersist;
     DurableOp op = AppendTxn{txn};
-    return mutant.takes(op) ? m_lastPersist : persist(std::move(op), out);
+    return mutant.intercept(op) ? m_lastPersist : persist(std::move(op), out);
 }
 
 std::uint64_t Core::truncate(Zxid zxid, Effects& out) {
@@ -61,19 +61,19 @@ std::uint64_t Core::truncate(Zxid zxid, Effects& out) {
 
 std::uint64_t Core::installSnapshot(const SnapshotPtr& snapshot, Effects& out) {
     m_history.reset(snapshot);
-    m_readAgainFrom = snapshot->zxid();
+    m_reloadableFrom = snapshot->zxid();
     proposeEnsemble(nullptr, out);
-    DurableOp op = SaveSnapshot{snapshot, fit.holdsOtherData()};
-    fit.replaced();
-    const auto id = mutant.takes(op) ? m_lastPersist : persist(std::move(op), out);
+    DurableOp op = SaveSnapshot{snapshot, historyMatch.hasDiverged()};
+    historyMatch.onSnapshotInstalled();
+    const auto id = mutant.intercept(op) ? m_lastPersist : persist(std::move(op), out);
     reloadTree(out);
     return id;
 }
 
-void Core::keepWhatWasWrittenAlone(Zxid zxid, Effects& out) {
-    const auto before = std::exchange(m_beforeAlone, std::nullopt);
+void Core::adoptStandaloneWrites(Zxid zxid, Effects& out) {
+    const auto before = std::exchange(m_preStandaloneEnd, std::nullopt);
     if (!before || before->lastZxid == m_history.lastZxid()) return;
-    Snapshot snapshot{treeOfLog(), tree::standInFor(zxid)};
+    Snapshot snapshot{treeWithLogApplied(), tree::placeholderTxn(zxid)};
     snapshot.tree.apply(*snapshot.last);
     installSnapshot(std::make_shared<const Snapshot>(std::move(snapshot)), out);
 }
@@ -96,14 +96,14 @@ std::uint64_t Core::saveId(const EnsembleId& id, Effects& out) {
 }
 
 void Core::join(const EnsembleId& id, Effects& out) {
-    if (!isBlank() || !m_id.agreed || id.value == 0 || id.value == m_id.value) return;
+    if (!hasNoData() || !m_id.agreed || id.value == 0 || id.value == m_id.value) return;
     m_id = {};
     saveId(id, out);
 }
 
 tree::Tree Core::baseTree() const {
     tree::Tree out = m_history.base().tree;
-    describeEnsemble(out);
+    writeConfigZnode(out);
     return out;
 }
 
@@ -111,83 +111,83 @@ tree::Tree Core::baseTree() const {
 
 /// Writes the configuration in force to /zookeeper/config. If reconfiguration is enabled, a configuration there that is
 /// at least as late stays.
-void Core::describeEnsemble(tree::Tree& tree) const {
-    if (!m_inForce) return;
+void Core::writeConfigZnode(tree::Tree& tree) const {
+    if (!m_active) return;
     const tree::Znode* znode = tree.find(tree::ConfigPath);
-    const EnsemblePtr there = mayChange() && znode && znode->data ? readEnsemble(*znode->data) : nullptr;
-    if (!there || there->version() < m_inForce->version())
-        tree.describeEnsemble(m_inForce->text, Zxid{m_inForce->version()}, config.ensembleTextMs);
+    const EnsemblePtr stored = canReconfigure() && znode && znode->data ? parseEnsemble(*znode->data) : nullptr;
+    if (!stored || stored->version() < m_active->version())
+        tree.setConfigZnode(m_active->text, Zxid{m_active->version()}, config.ensembleTextMs);
 }
 
 NodeSet Core::voters() const {
     return m_proposed ? membership().voters.unite(m_proposed->membership.voters) : membership().voters;
 }
 
-bool Core::isQuorumInForce(const NodeSet& nodes) const {
+bool Core::isActiveQuorum(const NodeSet& nodes) const {
     return isQuorumOf(membership(), nodes);
 }
 
 bool Core::isQuorum(const NodeSet& nodes) const {
-    return isQuorumInForce(nodes) && (!m_proposed || isQuorumOf(m_proposed->membership, nodes));
+    return isActiveQuorum(nodes) && (!m_proposed || isQuorumOf(m_proposed->membership, nodes));
 }
 
 bool Core::isQuorumFor(Zxid zxid, const NodeSet& nodes) const {
     const bool before = !m_proposed || zxid.value < m_proposed->version();
-    return before ? isQuorumInForce(nodes) : isQuorum(nodes);
+    return before ? isActiveQuorum(nodes) : isQuorum(nodes);
 }
 
 EnsemblePtr Core::latestEnsemble() const {
-    if (!mayChange()) return nullptr;
-    return m_proposed ? m_proposed : m_inForce;
+    if (!canReconfigure()) return nullptr;
+    return m_proposed ? m_proposed : m_active;
 }
 
 void Core::proposeEnsemble(const EnsemblePtr& ensemble, Effects& out) {
-    if (!mayChange()) return;
-    const EnsemblePtr proposed = laterOf(m_inForce, laterOf(ensemble, loggedEnsemble()));
-    if (proposed == m_inForce && !m_proposed) return;
+    if (!canReconfigure()) return;
+    const EnsemblePtr proposed = laterOf(m_active, laterOf(ensemble, loggedEnsemble()));
+    if (proposed == m_active && !m_proposed) return;
     if (m_proposed && proposed->version() == m_proposed->version()) return;
-    m_proposed = proposed == m_inForce ? nullptr : proposed;
-    out.push_back(EnsembleChanged{m_inForce, m_proposed});
+    m_proposed = proposed == m_active ? nullptr : proposed;
+    out.push_back(EnsembleChanged{m_active, m_proposed});
 }
 
 void Core::activateEnsemble(const EnsemblePtr& ensemble, Effects& out) {
-    if (!mayChange() || !ensemble || ensemble->version() <= m_inForce->version()) return;
-    m_inForce = ensemble;
+    if (!canReconfigure() || !ensemble || ensemble->version() <= m_active->version()) return;
+    m_active = ensemble;
     if (m_proposed && m_proposed->version() <= ensemble->version()) m_proposed = nullptr;
-    describeEnsemble(m_tree);
+    writeConfigZnode(m_tree);
     m_ahead.reset();
-    out.push_back(EnsembleChanged{m_inForce, m_proposed});
+    out.push_back(EnsembleChanged{m_active, m_proposed});
 }
 
-void Core::activateProven(Effects& out) {
-    const EnsemblePtr last = mayChange() && !QS_MUTANT(ConfigurationForgotten) ? loggedEnsemble() : nullptr;
+void Core::activateKnownCommitted(Effects& out) {
+    const EnsemblePtr last = canReconfigure() && !QS_MUTANT(ConfigurationForgotten) ? loggedEnsemble() : nullptr;
     if (last) activateEnsemble(loggedEnsemble(last->version()), out);
 }
 
 EnsemblePtr Core::ensembleAt(Zxid zxid) const {
     const tree::TxnPtr txn = m_history.find(zxid);
-    return txn ? readEnsemble(*txn) : nullptr;
+    return txn ? parseEnsemble(*txn) : nullptr;
 }
 
 EnsemblePtr Core::loggedEnsemble(std::uint64_t below) const {
     for (std::size_t i = m_history.log().size(); i > 0; --i) {
-        EnsemblePtr logged = readEnsemble(*m_history.log()[i - 1]);
+        EnsemblePtr logged = parseEnsemble(*m_history.log()[i - 1]);
         if (logged && logged->version() < below) return logged;
     }
     const tree::Znode* znode = m_history.base().tree.find(tree::ConfigPath);
-    const EnsemblePtr there = znode && znode->data ? readEnsemble(*znode->data) : nullptr;
-    return there && there->version() < below ? there : nullptr;
+    const EnsemblePtr stored = znode && znode->data ? parseEnsemble(*znode->data) : nullptr;
+    return stored && stored->version() < below ? stored : nullptr;
 }
 
 // --- Tree and log --------------------------------------------------------------------------------------------------
 
 namespace {
 
-/// Number of places in the committedWindow that the transaction fills. A long one fills many, so that the history in
+/// Number of places in the commitLogCount that the transaction fills. A long one fills many, so that the history in
 /// memory has a limit in bytes, too.
 std::size_t slotCount(const tree::Txn& txn) {
     constexpr std::size_t SlotBytes = std::size_t{64} << 10U;
-    return 1 + tree::memoryOf(txn.body) / SlotBytes;
+    return 1 + tree::heapSize(txn.body) / SlotBytes;
 }
 
 }  // namespace
@@ -196,18 +196,18 @@ void Core::reloadTree(Effects& out) {
     m_tree = baseTree();
     m_ahead.reset();
     m_applied = m_history.base().last;
-    m_mark = nullptr;
-    m_sinceMark = 0;
+    m_checkpoint = nullptr;
+    m_slotsSinceCheckpoint = 0;
     emitEvent(out, trace::TreeReset{{}, appliedZxid()}, m_applied);
 }
 
-void Core::mark(const tree::TxnPtr& applied) {
-    if (m_mark) {
-        m_history.rebase(std::move(m_mark));
-        m_readAgainFrom = m_history.base().zxid();
+void Core::checkpoint(const tree::TxnPtr& applied) {
+    if (m_checkpoint) {
+        m_history.rebase(std::move(m_checkpoint));
+        m_reloadableFrom = m_history.base().zxid();
     }
-    m_mark = std::make_shared<const Snapshot>(Snapshot{m_tree, applied});
-    m_sinceMark = 0;
+    m_checkpoint = std::make_shared<const Snapshot>(Snapshot{m_tree, applied});
+    m_slotsSinceCheckpoint = 0;
 }
 
 tree::TxnPtr Core::nextToApply() const {
@@ -226,7 +226,7 @@ void Core::fastForward(Zxid zxid, bool committed, Effects& out) {
     if (QS_MUTANT(AppliesByCounter)) {
         std::ranges::stable_sort(due, {}, [](const tree::TxnPtr& txn) { return txn->zxid.counter(); });
     }
-    const std::size_t window = config.committedWindow;
+    const std::size_t window = config.commitLogCount;
     std::size_t recent = due.size();  // index of the first of the last transactions that fill the window
     for (std::size_t usedSlots = 0; recent > 0 && usedSlots < window;)
         usedSlots += slotCount(*due[--recent]);
@@ -234,18 +234,18 @@ void Core::fastForward(Zxid zxid, bool committed, Effects& out) {
         const tree::TxnPtr& txn = due[i];
         const bool closes = std::holds_alternative<tree::CloseSessionTxn>(txn->body);
         if (!QS_MUTANT(CloseSkippedInReplay) || !closes) m_tree.apply(*txn);
-        fit.compare(txn->treeDigest, m_tree.digest());
+        historyMatch.compare(txn->treeDigest, m_tree.digest());
         emitEvent(out, trace::Applied{{}, txn->zxid, m_tree.digest()}, txn);
-        m_sinceMark += slotCount(*txn);
+        m_slotsSinceCheckpoint += slotCount(*txn);
         // Only the last two marks of this loop are kept, so earlier ones are not taken.
-        if (committed && (i + 1 == recent || (i >= recent && m_sinceMark >= window))) mark(txn);
+        if (committed && (i + 1 == recent || (i >= recent && m_slotsSinceCheckpoint >= window))) checkpoint(txn);
     }
 }
 
 void Core::applyAhead(std::size_t changes) {
     tree::TxnPtr next = nextToApply();
     if (!m_ahead || m_ahead->txn() != next) m_ahead.emplace(m_tree, std::move(next));
-    m_ahead->goOn(changes);
+    m_ahead->advance(changes);
 }
 
 void Core::deliver(const tree::TxnPtr& txn, Effects& out) {
@@ -254,21 +254,21 @@ void Core::deliver(const tree::TxnPtr& txn, Effects& out) {
     tree::Outcome outcome = hasBegun ? std::move(*m_ahead).finish(m_tree) : m_tree.apply(*txn);
     m_ahead.reset();
     m_applied = txn;
-    m_sinceMark += slotCount(*txn);
-    if (m_sinceMark >= config.committedWindow) mark(txn);
-    fit.compare(txn->treeDigest, m_tree.digest());
+    m_slotsSinceCheckpoint += slotCount(*txn);
+    if (m_slotsSinceCheckpoint >= config.commitLogCount) checkpoint(txn);
+    historyMatch.compare(txn->treeDigest, m_tree.digest());
     emitEvent(out, trace::Applied{{}, txn->zxid, m_tree.digest()}, txn);
     out.push_back(Delivered{txn, std::move(outcome), m_tree});
 }
 
-void Core::healCurrentEpoch(Effects& out) {
+void Core::repairCurrentEpoch(Effects& out) {
     const Epoch logged = m_history.lastZxid().epoch();
-    if (logged > m_currentEpoch && logged <= m_acceptedEpoch && !m_beforeAlone) saveCurrentEpoch(logged, out);
+    if (logged > m_currentEpoch && logged <= m_acceptedEpoch && !m_preStandaloneEnd) saveCurrentEpoch(logged, out);
 }
 
 // --- Questions -----------------------------------------------------------------------------------------------------
 
-tree::Tree Core::treeOfLog() const {
+tree::Tree Core::treeWithLogApplied() const {
     tree::Tree out = m_tree;
     for (std::size_t i = m_history.indexAfter(appliedZxid()); i < m_history.log().size(); ++i)
         out.apply(*m_history.log()[i]);
@@ -288,10 +288,10 @@ void Core::appendState(StateEncoding& out) const {
         zab::appendState(m_history.log()[i], out);
     zab::appendState(m_tree, out);
     zab::appendState(m_applied, out);
-    out.add(behind(m_lastPersist));
-    fit.appendState(out);
-    if (mayChange()) {
-        out.add(m_inForce->version(), m_proposed ? m_proposed->version() : 0);
+    out.add(persistLag(m_lastPersist));
+    historyMatch.appendState(out);
+    if (canReconfigure()) {
+        out.add(m_active->version(), m_proposed ? m_proposed->version() : 0);
     }
     mutant.appendState(out);
 }

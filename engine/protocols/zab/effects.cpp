@@ -4,9 +4,9 @@
 
 namespace qs::zab {
 
-void refuse(NodeId from, const PeerMessage& message, trace::Refusal reason, Effects& out) {
+void reject(NodeId from, const PeerMessage& message, trace::RejectReason reason, Effects& out) {
     if (QS_MUTANT(SilentRefusal)) return;
-    emitEvent(out, trace::PacketRefused{from, kindOf(message), reason});
+    emitEvent(out, trace::PacketRejected{from, kindOf(message), reason});
 }
 
 }  // namespace qs::zab

@@ -1,6 +1,6 @@
 // Inputs and effects of a ZAB peer. Peer::step appends the effects of an input to one list, in the order of their
 // emission. The driver (sim/ or host/) carries out those of engine/protocols/common. The replica (node/) handles the
-// upcalls, but passes StartAgain and EnsembleChanged on to the driver.
+// upcalls, but passes RestartReplica and EnsembleChanged on to the driver.
 #pragma once
 
 #include <cstdint>
@@ -56,7 +56,8 @@ struct TruncateLog {
 /// Replaces the snapshot and the log on disk.
 struct SaveSnapshot {
     SnapshotPtr snapshot;
-    bool isOther = false;  ///< the disk held other data than the leader (fit.h): a server keeps a copy of its files
+    bool hasDiverged =
+        false;  ///< the disk held other data than the leader (history_match.h): a server keeps a copy of its files
 };
 struct SaveAcceptedEpoch {
     Epoch epoch;
@@ -87,21 +88,21 @@ struct ServiceUp {
 /// Client connections must be closed.
 struct ServiceDown {};
 /// The driver must restart the replica with another history from its disk.
-struct StartAgain {
-    enum class With : std::uint8_t {
+struct RestartReplica {
+    enum class Source : std::uint8_t {
         /// The leader asks for a truncation below the part of the history that is in memory; the disk holds the earlier
         /// part (storage::Keep). Never emitted if the driver always reads the whole history.
         WholeHistory,
         /// The ensemble has gone on without what this server wrote alone: the server must start with the history that
-        /// it had before. Only emitted if DurableState::beforeAlone is set.
-        HistoryBeforeAlone,
+        /// it had before. Only emitted if DurableState::preStandaloneEnd is set.
+        PreStandaloneHistory,
     };
-    With with{};
+    Source source{};
 };
 /// The configuration in force or the proposed one has changed. The driver adapts its connections and saves both in
 /// files (engine/server/files/ensemble_files.h). Only emitted with Config::reconfigEnabled.
 struct EnsembleChanged {
-    EnsemblePtr inForce;
+    EnsemblePtr active;
     EnsemblePtr proposed;  ///< null: there is no proposed configuration
 };
 /// A packet for the replica: REQUEST and REVALIDATE at the leader, PING everywhere, SYNC and REVALIDATE at a learner.
@@ -111,7 +112,7 @@ struct PacketForReplica {
 };
 
 using Effect = std::variant<Send, Persist, SetTimer, CancelTimer, Dial, CloseConnection, Emit, Delivered, ServiceUp,
-                            ServiceDown, StartAgain, EnsembleChanged, PacketForReplica>;
+                            ServiceDown, RestartReplica, EnsembleChanged, PacketForReplica>;
 using Effects = std::vector<Effect>;
 
 inline void emitEvent(Effects& out, trace::Event event, tree::TxnPtr txn = nullptr, std::optional<Text> text = {}) {
@@ -120,6 +121,6 @@ inline void emitEvent(Effects& out, trace::Event event, tree::TxnPtr txn = nullp
 
 /// Records in the trace that the peer refuses `message`, and why. Check Z-21 (engine/invariants/message_legality.cpp)
 /// expects this record of every refusal.
-void refuse(NodeId from, const PeerMessage& message, trace::Refusal reason, Effects& out);
+void reject(NodeId from, const PeerMessage& message, trace::RejectReason reason, Effects& out);
 
 }  // namespace qs::zab

@@ -13,11 +13,11 @@ namespace {
 
 /// Longest interval between the notifications of a server that is no voter. Voters send it nothing but answers, so
 /// ZooKeeper's limit of 60 s could keep it out of the ensemble for that long.
-constexpr VirtualTime VotelessPollInterval = VirtualTime::ofMs(2000);
+constexpr VirtualTime NonVoterPollInterval = VirtualTime::ofMs(2000);
 
 }  // namespace
 
-bool betterVote(const Vote& a, const Vote& b) {
+bool isBetterVote(const Vote& a, const Vote& b) {
     if (a.peerEpoch != b.peerEpoch && !QS_MUTANT(VotesIgnoreEpoch)) return a.peerEpoch > b.peerEpoch;
     if (QS_MUTANT(ZxidByCounter) && a.zxid.counter() != b.zxid.counter()) return a.zxid.counter() > b.zxid.counter();
     if (a.zxid != b.zxid) return QS_MUTANT(StaleCandidateWins) ? a.zxid < b.zxid : a.zxid > b.zxid;
@@ -29,7 +29,7 @@ bool betterVote(const Vote& a, const Vote& b) {
 bool Election::prefers(const Core& core, const Vote& a, const Vote& b) {
     const Membership& membership = core.membership();
     if (!a.leader || membership.weightOf(a.leader) == 0) return false;
-    return !b.leader || membership.weightOf(b.leader) == 0 || betterVote(a, b);
+    return !b.leader || membership.weightOf(b.leader) == 0 || isBetterVote(a, b);
 }
 
 Vote Election::ownVote(const Core& core) const {
@@ -45,7 +45,7 @@ void Election::start(const Core& core, const std::optional<Vote>& successor, Eff
     if (!QS_MUTANT(RoundStays)) ++m_round;
     m_interval = core.config.minNotificationInterval;
     adopt(ownVote(core), core, out);
-    considerQuorum(core, out);
+    checkQuorum(core, out);
 }
 
 /// Makes `vote` this server's own vote and sends it to all other voters.
@@ -64,7 +64,7 @@ void Election::broadcast(const Core& core, Effects& out) {
 }
 
 Notification Election::notification(const Core& core) const {
-    return {Role::Looking, m_vote, m_round, core.mayChange() ? core.ensemble() : nullptr, core.agreedId()};
+    return {Role::Looking, m_vote, m_round, core.canReconfigure() ? core.ensemble() : nullptr, core.agreedId()};
 }
 
 bool Election::isVote(const Core& core, NodeId from, const Notification& n) {
@@ -107,7 +107,7 @@ void Election::onLookingVote(const Core& core, NodeId from, const Notification& 
         out.push_back(Send{from, 0, 0, notification(core)});
     }
     m_received[from] = {n.vote, n.round, n.state};
-    considerQuorum(core, out);
+    checkQuorum(core, out);
 }
 
 /// Handles the vote of a peer that has a leader or leads. The vote wins if a quorum agrees with it and
@@ -117,13 +117,13 @@ void Election::onSettledVote(const Core& core, NodeId from, const Notification& 
     m_settled[from] = {n.vote, n.round, n.state};
     if (n.round == m_round) {
         m_received[from] = {n.vote, n.round, n.state};
-        if (core.isQuorumInForce(agreeing(m_received, n.vote, n.round)) &&
+        if (core.isActiveQuorum(agreeing(m_received, n.vote, n.round)) &&
             leaderConfirmed(core, n.vote.leader, n.round)) {
             finish(n.vote, out);
             return;
         }
     }
-    if (core.isQuorumInForce(agreeing(m_settled, n.vote, n.round)) && leaderConfirmed(core, n.vote.leader, n.round)) {
+    if (core.isActiveQuorum(agreeing(m_settled, n.vote, n.round)) && leaderConfirmed(core, n.vote.leader, n.round)) {
         m_round = n.round;
         finish(n.vote, out);
     }
@@ -133,10 +133,10 @@ void Election::onSettledVote(const Core& core, NodeId from, const Notification& 
 /// that of any other peer only in leader and epoch.
 NodeSet Election::agreeing(const Votes& votes, const Vote& vote, std::uint32_t round) {
     NodeSet out;
-    for (const auto& [node, heard] : votes) {
-        const bool same = heard.state == Role::Looking
-                              ? heard.vote == vote && heard.round == round
-                              : heard.vote.leader == vote.leader && heard.vote.peerEpoch == vote.peerEpoch;
+    for (const auto& [node, entry] : votes) {
+        const bool same = entry.state == Role::Looking
+                              ? entry.vote == vote && entry.round == round
+                              : entry.vote.leader == vote.leader && entry.vote.peerEpoch == vote.peerEpoch;
         if (same) out.insert(node);
     }
     return out;
@@ -148,7 +148,7 @@ bool Election::leaderConfirmed(const Core& core, NodeId leader, std::uint32_t ro
     return it != m_settled.end() && it->second.state == Role::Leading;
 }
 
-void Election::considerQuorum(const Core& core, Effects& out) {
+void Election::checkQuorum(const Core& core, Effects& out) {
     const NodeSet agree = agreeing(m_received, m_vote, m_round);
     const bool alone = QS_MUTANT(LeadsOnOwnVote) && m_vote.leader == core.config.self;
     if (!m_vote.leader || !(core.isQuorum(agree) || alone)) {
@@ -156,7 +156,7 @@ void Election::considerQuorum(const Core& core, Effects& out) {
         m_waiting = false;
         return;
     }
-    if (nobodyElse(core)) {
+    if (allVotesIn(core)) {
         finish(m_vote, out);
     } else {
         m_waiting = true;
@@ -167,11 +167,11 @@ void Election::considerQuorum(const Core& core, Effects& out) {
 void Election::onUnreachable(const Core& core, NodeId peer, Effects& out) {
     if (m_winner) return;
     m_unreachable.insert(peer);
-    if (m_waiting && nobodyElse(core)) finish(m_vote, out);
+    if (m_waiting && allVotesIn(core)) finish(m_vote, out);
 }
 
 /// Whether every voter agrees or is unreachable, so that no better vote can be expected.
-bool Election::nobodyElse(const Core& core) const {
+bool Election::allVotesIn(const Core& core) const {
     const NodeSet settled = agreeing(m_received, m_vote, m_round).unite(m_unreachable);
     return core.voters().without(settled).empty();
 }
@@ -181,7 +181,7 @@ void Election::onTimer(const Core& core, TimerKind timer, Effects& out) {
     if (timer == TimerKind::FinalizeWait && m_waiting) {
         finish(m_vote, out);
     } else if (timer == TimerKind::Notification) {
-        const auto maxInterval = core.isVoter() ? core.config.maxNotificationInterval : VotelessPollInterval;
+        const auto maxInterval = core.isVoter() ? core.config.maxNotificationInterval : NonVoterPollInterval;
         m_interval = std::min(VirtualTime{m_interval.us * 2}, maxInterval);
         broadcast(core, out);
     }
@@ -196,9 +196,9 @@ void Election::finish(const Vote& vote, Effects& out) {
 
 void Election::appendVotes(const Votes& votes, StateEncoding& out) {
     out.add(votes.size());
-    for (const auto& [node, heard] : votes) {
+    for (const auto& [node, entry] : votes) {
         out.add(node);
-        zab::appendState(Notification{heard.state, heard.vote, heard.round}, out);
+        zab::appendState(Notification{entry.state, entry.vote, entry.round}, out);
     }
 }
 

@@ -10,7 +10,7 @@
 namespace qs::zab {
 
 /// Whether `a` is a vote for a better leader than `b`.
-bool betterVote(const Vote& a, const Vote& b);
+bool isBetterVote(const Vote& a, const Vote& b);
 
 class Election {
 public:
@@ -43,20 +43,20 @@ public:
     void appendState(StateEncoding& out) const;
 
 private:
-    struct Heard {
+    struct ReceivedVote {
         Vote vote;
         std::uint32_t round = 0;
         trace::Role state = trace::Role::Looking;
     };
-    using Votes = std::map<NodeId, Heard>;
+    using Votes = std::map<NodeId, ReceivedVote>;
 
     static void appendVotes(const Votes& votes, StateEncoding& out);
     void onLookingVote(const Core& core, NodeId from, const Notification& n, Effects& out);
     void onSettledVote(const Core& core, NodeId from, const Notification& n, Effects& out);
     void broadcast(const Core& core, Effects& out);
     void adopt(const Vote& vote, const Core& core, Effects& out);
-    void considerQuorum(const Core& core, Effects& out);
-    bool nobodyElse(const Core& core) const;
+    void checkQuorum(const Core& core, Effects& out);
+    bool allVotesIn(const Core& core) const;
     void finish(const Vote& vote, Effects& out);
     static bool prefers(const Core& core, const Vote& a, const Vote& b);
     Vote ownVote(const Core& core) const;

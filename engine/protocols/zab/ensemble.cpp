@@ -7,20 +7,20 @@ namespace qs::zab {
 Ensemble::Ensemble(config::ServerList servers)
     : list(std::move(servers)), membership(list.membership()), text(list.text()) {}
 
-Ensemble Ensemble::as(std::uint64_t version) const {
+Ensemble Ensemble::withVersion(std::uint64_t version) const {
     config::ServerList other = list;
     other.version = version;
     return Ensemble(std::move(other));
 }
 
-EnsemblePtr readEnsemble(std::string_view text) {
+EnsemblePtr parseEnsemble(std::string_view text) {
     auto list = config::parseServerList(text);
     return list ? std::make_shared<const Ensemble>(std::move(list).value()) : nullptr;
 }
 
-EnsemblePtr readEnsemble(const tree::Txn& txn) {
+EnsemblePtr parseEnsemble(const tree::Txn& txn) {
     const auto* reconfig = std::get_if<tree::ReconfigTxn>(&txn.body);
-    return reconfig && reconfig->text ? readEnsemble(*reconfig->text) : nullptr;
+    return reconfig && reconfig->text ? parseEnsemble(*reconfig->text) : nullptr;
 }
 
 }  // namespace qs::zab

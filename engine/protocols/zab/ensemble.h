@@ -16,7 +16,7 @@ struct Ensemble {
     explicit Ensemble(config::ServerList servers);
 
     /// The same configuration with another version.
-    Ensemble as(std::uint64_t version) const;
+    Ensemble withVersion(std::uint64_t version) const;
 
     std::uint64_t version() const { return list.version; }
     const config::ServerList list;
@@ -26,8 +26,8 @@ struct Ensemble {
 using EnsemblePtr = std::shared_ptr<const Ensemble>;
 
 /// Parses a configuration text (zookeeper-protocol.md 4.4). Null: the text is invalid.
-EnsemblePtr readEnsemble(std::string_view text);
+EnsemblePtr parseEnsemble(std::string_view text);
 /// The configuration that `txn` introduces. Null: `txn` is no reconfiguration, or its text is invalid.
-EnsemblePtr readEnsemble(const tree::Txn& txn);
+EnsemblePtr parseEnsemble(const tree::Txn& txn);
 
 }  // namespace qs::zab

@@ -4,12 +4,12 @@
 
 namespace qs::zab {
 
-const EnsembleId& decisiveOf(const EnsembleId& a, const EnsembleId& b) {
+const EnsembleId& preferredId(const EnsembleId& a, const EnsembleId& b) {
     if (a.agreed != b.agreed) return a.agreed ? a : b;
     return b.proposedIn > a.proposedIn ? b : a;
 }
 
-bool areStrangers(std::uint64_t a, std::uint64_t b) {
+bool areDifferentEnsembles(std::uint64_t a, std::uint64_t b) {
     return a != 0 && b != 0 && a != b && !QS_MUTANT(StrangerVotes);
 }
 

@@ -23,8 +23,8 @@ struct EnsembleId {
 };
 
 /// The id that a leader has to propose if it knows of both.
-const EnsembleId& decisiveOf(const EnsembleId& a, const EnsembleId& b);
+const EnsembleId& preferredId(const EnsembleId& a, const EnsembleId& b);
 /// Whether two values of agreedValue() show that their replicas belong to different ensembles.
-bool areStrangers(std::uint64_t a, std::uint64_t b);
+bool areDifferentEnsembles(std::uint64_t a, std::uint64_t b);
 
 }  // namespace qs::zab

@@ -25,21 +25,21 @@ constexpr std::size_t MaxPieces = 16;
 /// Number of half ticks after which a leader steps down if the new configuration leaves it out: it stays for half a
 /// tick to a whole one. The other servers usually elect a leader in less time, and ZooKeeper's leader also leaves
 /// within a tick.
-constexpr int HalfTicksVotedOut = 2;
+constexpr int StepDownHalfTicks = 2;
 
 /// Whether the learner belongs to the ensemble. With reconfiguration enabled other servers may follow too, but their
 /// accepted epochs do not count.
 bool isMember(const Core& core, NodeId learner) {
-    return !core.mayChange() || core.voters().unite(core.membership().observers).contains(learner);
+    return !core.canReconfigure() || core.voters().unite(core.membership().observers).contains(learner);
 }
 
 /// Whether the learner counts in a quorum. It does if it follows, or if it still observes but is a voter in the
 /// proposed configuration.
-bool counts(const Core& core, NodeId learner, bool observer) {
+bool countsTowardQuorum(const Core& core, NodeId learner, bool observer) {
     return !observer || (core.voters().contains(learner) && !core.membership().voters.contains(learner));
 }
 
-bool staysIn(const Core& core, const Ensemble& ensemble) {
+bool canRemainLeader(const Core& core, const Ensemble& ensemble) {
     const NodeId self = core.config.self;
     if (!ensemble.membership.voters.contains(self)) return false;
     const auto& now = core.ensemble()->list.servers;
@@ -48,8 +48,8 @@ bool staysIn(const Core& core, const Ensemble& ensemble) {
 
 /// Returns the leader under the new configuration. If this node must step down, that is another voter that has logged
 /// the reconfiguration, provided that there is one.
-NodeId designated(const Core& core, const Ensemble& ensemble, const NodeSet& acks) {
-    if (staysIn(core, ensemble)) return core.config.self;
+NodeId designatedLeader(const Core& core, const Ensemble& ensemble, const NodeSet& acks) {
+    if (canRemainLeader(core, ensemble)) return core.config.self;
     NodeSet others = acks.intersect(ensemble.membership.voters);
     others.erase(core.config.self);
     return others.empty() ? core.config.self : others.nodes().front();
@@ -62,8 +62,8 @@ void announce(const Core& core, Phase phase, Epoch epoch, Effects& out) {
 }  // namespace
 
 void Leader::start(Core& core, Effects& out) {
-    m_before = core.endInEnsemble();
-    m_highestHeard = core.acceptedEpoch();
+    m_electedEnd = core.endInEnsemble();
+    m_maxAcceptedEpoch = core.acceptedEpoch();
     m_id = core.id();
     m_infos.insert(core.config.self);
     m_epoch = core.acceptedEpoch();
@@ -92,7 +92,7 @@ void Leader::onConnection(Core&, const ConnectionUp& up, VirtualTime now, Effect
     if (it != m_learners.end()) out.push_back(CloseConnection{up.peer, it->second.connection});
     LearnerState learner;
     learner.connection = up.connection;
-    learner.lastHeard = now;
+    learner.lastContact = now;
     m_learners[up.peer] = learner;
 }
 
@@ -105,16 +105,16 @@ void Leader::onPacket(Core& core, NodeId from, std::uint32_t connection, const Q
                       Effects& out) {
     const auto it = m_learners.find(from);
     if (it == m_learners.end() || it->second.connection != connection) {  // the connection is closed or was replaced
-        refuse(from, packet, trace::Refusal::Stale, out);
+        reject(from, packet, trace::RejectReason::Stale, out);
         return;
     }
-    if (!inTurn(it->second, packet)) {
-        refuse(from, packet, trace::Refusal::OutOfTurn, out);
+    if (!isExpected(it->second, packet)) {
+        reject(from, packet, trace::RejectReason::OutOfOrder, out);
         out.push_back(CloseConnection{from, connection});
         m_learners.erase(it);
         return;
     }
-    it->second.lastHeard = now;
+    it->second.lastContact = now;
     const auto passUp = [&](const auto& m) { out.push_back(PacketForReplica{from, m}); };
     std::visit(overload{
                    [&](const LearnerInfo& m) { onLearnerInfo(core, from, m, out); },
@@ -123,14 +123,14 @@ void Leader::onPacket(Core& core, NodeId from, std::uint32_t connection, const Q
                    [&](const Request& m) { passUp(m); },
                    [&](const Ping& m) { passUp(m); },
                    [&](const Revalidate& m) { passUp(m); },
-                   // inTurn() refuses these.
-                   [](const trace::Of<SentByLeader> auto&) {},
+                   // isExpected() refuses these.
+                   [](const trace::InFamily<SentByLeader> auto&) {},
                },
                packet);
 }
 
 /// Whether a learner may send `packet` at its present stage. Packets that only a leader sends are never in turn.
-bool Leader::inTurn(const LearnerState& learner, const QuorumPacket& packet) const {
+bool Leader::isExpected(const LearnerState& learner, const QuorumPacket& packet) const {
     const auto at = [&](LearnerStage stage) { return learner.stage == stage; };
     const bool synced = at(LearnerStage::Synced);
     return std::visit(overload{
@@ -144,7 +144,7 @@ bool Leader::inTurn(const LearnerState& learner, const QuorumPacket& packet) con
                           [&](const Request&) { return synced && serving(); },
                           [&](const Ping&) { return synced && serving(); },
                           [&](const Revalidate&) { return synced && serving(); },
-                          [](const trace::Of<SentByLeader> auto&) { return false; },
+                          [](const trace::InFamily<SentByLeader> auto&) { return false; },
                       },
                       packet);
 }
@@ -152,14 +152,14 @@ bool Leader::inTurn(const LearnerState& learner, const QuorumPacket& packet) con
 // --- Discovery -----------------------------------------------------------------------------------------------------
 
 void Leader::onLearnerInfo(Core& core, NodeId from, const LearnerInfo& m, Effects& out) {
-    const bool isAhead = core.mayChange() && m.configVersion > core.ensemble()->version();
+    const bool isAhead = core.canReconfigure() && m.configVersion > core.ensemble()->version();
     // No ensemble has so many elections while one of its servers is away, and the numbers must not run out.
     constexpr std::uint64_t MaxMissedEpochs = 1'000'000;
     const bool isImplausible = m.acceptedEpoch.value > core.acceptedEpoch().value + MaxMissedEpochs;
-    if (isAhead || isImplausible || (m.id && areStrangers(m_id.agreedValue(), m.id->agreedValue()))) {
+    if (isAhead || isImplausible || (m.id && areDifferentEnsembles(m_id.agreedValue(), m.id->agreedValue()))) {
         // The learner knows a committed configuration that this leader missed, belongs to another ensemble, or names an
         // impossible epoch, so it must not follow. This leader goes on: only a quorum decides whether it leads.
-        refuse(from, m, trace::Refusal::Impossible, out);
+        reject(from, m, trace::RejectReason::Inconsistent, out);
         out.push_back(CloseConnection{from, m_learners[from].connection});
         m_learners.erase(from);
         return;
@@ -168,40 +168,43 @@ void Leader::onLearnerInfo(Core& core, NodeId from, const LearnerInfo& m, Effect
     learner.observer = m.observer;
     learner.id = m.id;
     learner.stage = LearnerStage::InfoSent;
-    if (m_stage < Stage::CollectNewLeaderAcks && m.id && counts(core, from, m.observer)) m_id = decisiveOf(m_id, *m.id);
+    if (m_stage < Stage::CollectNewLeaderAcks && m.id && countsTowardQuorum(core, from, m.observer))
+        m_id = preferredId(m_id, *m.id);
     if (m_stage != Stage::CollectInfos) {
         // The learner has promised a later epoch that was never established, so it can never follow in this epoch. This
         // leader steps down to start a still later epoch; ZooKeeper 3.8 leaves such a learner outside for good. The
         // promise of an observer does not count, so an observer may follow.
         // A learner that has even begun a later epoch holds the data of another ensemble: a later leader would have
         // needed a quorum, and the quorum is here. Such a learner stays outside.
-        const bool isStranger =
+        const bool isForeignPeer =
             serving() && (!m.currentEpoch || *m.currentEpoch > m_epoch) && !QS_MUTANT(LeaderYieldsToStranger);
-        if (isMember(core, from) && counts(core, from, m.observer) && m.acceptedEpoch > m_epoch && !isStranger &&
-            !QS_MUTANT(AcceptsLowerEpoch)) {
+        if (isMember(core, from) && countsTowardQuorum(core, from, m.observer) && m.acceptedEpoch > m_epoch &&
+            !isForeignPeer && !QS_MUTANT(AcceptsLowerEpoch)) {
             core.saveAcceptedEpoch(m.acceptedEpoch, out);
-            m_failure = say<Phrase::LearnerPromisedLaterEpoch>();
+            m_failure = makeText<Phrase::LearnerAcceptedLaterEpoch>();
             return;
         }
         sendLeaderInfo(learner, from, out);
         return;
     }
-    if (isMember(core, from)) m_highestHeard = std::max(m_highestHeard, m.acceptedEpoch);
-    if (counts(core, from, m.observer)) m_infos.insert(from);
+    if (isMember(core, from)) m_maxAcceptedEpoch = std::max(m_maxAcceptedEpoch, m.acceptedEpoch);
+    if (countsTowardQuorum(core, from, m.observer)) m_infos.insert(from);
     decideEpoch(core, out);
 }
 
 void Leader::decideEpoch(Core& core, Effects& out) {
     if (m_stage != Stage::CollectInfos || !core.isQuorum(m_infos)) return;
-    m_epoch = Epoch{m_highestHeard.value + (QS_MUTANT(EpochNotIncremented) && m_highestHeard.value > 0 ? 0U : 1U)};
+    m_epoch =
+        Epoch{m_maxAcceptedEpoch.value + (QS_MUTANT(EpochNotIncremented) && m_maxAcceptedEpoch.value > 0 ? 0U : 1U)};
     m_stage = Stage::CollectAckEpochs;
     m_acceptedPersist = core.saveAcceptedEpoch(m_epoch, out);
     m_epochAcks.insert(core.config.self);
     emitEvent(out, trace::EpochProposed{m_epoch});
     // A configuration of version 0 was read from a file and never agreed on. The first leader gives its own
     // configuration the zxid of its epoch as version, so that it replaces those of the other servers (ZOOKEEPER-1783).
-    if (core.mayChange() && core.latestEnsemble()->version() == 0)
-        core.proposeEnsemble(std::make_shared<const Ensemble>(core.ensemble()->as(Zxid::of(m_epoch, 0).value)), out);
+    if (core.canReconfigure() && core.latestEnsemble()->version() == 0)
+        core.proposeEnsemble(std::make_shared<const Ensemble>(core.ensemble()->withVersion(Zxid::of(m_epoch, 0).value)),
+                             out);
     for (auto& [node, learner] : m_learners) {
         if (learner.stage == LearnerStage::InfoSent) sendLeaderInfo(learner, node, out);
     }
@@ -219,31 +222,31 @@ void Leader::onAckEpoch(Core& core, NodeId from, const AckEpoch& m, Effects& out
     learner.lastZxid = m.lastZxid;
     if (m_stage != Stage::CollectAckEpochs) {
         // Nobody else has a transaction of this epoch while the leader has none: the learner's data is older than the
-        // ensemble (Peer::givesWay()), and a TRUNC would remove it.
-        const bool hasData = m.lastZxid > Zxid::of(m_epoch, 0) && counts(core, from, learner.observer);
-        if (core.isBlank() && hasData) {
-            m_failure = say<Phrase::FollowerHasData>();
+        // ensemble (Peer::shouldYieldTo()), and a TRUNC would remove it.
+        const bool hasData = m.lastZxid > Zxid::of(m_epoch, 0) && countsTowardQuorum(core, from, learner.observer);
+        if (core.hasNoData() && hasData) {
+            m_failure = makeText<Phrase::FollowerHasData>();
         } else {
-            synchronise(core, from, learner, out);
+            synchronize(core, from, learner, out);
         }
         return;
     }
     if (m.currentEpoch) {
         // A blank disk has nothing newer than what this server held before it ran alone, whatever its epoch.
-        const bool isBlank = core.beforeAlone() && m.lastZxid == Zxid{};
+        const bool isBlank = core.preStandaloneEnd() && m.lastZxid == Zxid{};
         const HistoryEnd end = isBlank ? HistoryEnd{} : HistoryEnd{*m.currentEpoch, m.lastZxid};
-        // A learner without a vote in force may have logged more, see yieldsToNextEnsemble().
-        const bool votes = (core.beforeAlone() ? core.voters() : core.membership().voters).contains(from);
+        // A learner without a vote in force may have logged more, see mustYieldToProposedVoter().
+        const bool votes = (core.preStandaloneEnd() ? core.voters() : core.membership().voters).contains(from);
         const bool blind = QS_MUTANT(StaleCandidateWins) || QS_MUTANT(ZxidByCounter) || QS_MUTANT(VotesIgnoreEpoch);
-        if (votes && end > m_before && !blind) {
-            m_failure = say<Phrase::FollowerIsAhead>();
-            if (core.beforeAlone()) out.push_back(StartAgain{StartAgain::With::HistoryBeforeAlone});
+        if (votes && end > m_electedEnd && !blind) {
+            m_failure = makeText<Phrase::FollowerIsAhead>();
+            if (core.preStandaloneEnd()) out.push_back(RestartReplica{RestartReplica::Source::PreStandaloneHistory});
             return;
         }
-        if (counts(core, from, learner.observer)) {
+        if (countsTowardQuorum(core, from, learner.observer)) {
             m_epochAcks.insert(from);
-            if (learner.id) m_idTellers.insert(from);
-            m_ends[from] = end;
+            if (learner.id) m_idReporters.insert(from);
+            m_historyEnds[from] = end;
         }
     }
     decideAckEpochs(core, out);
@@ -252,25 +255,25 @@ void Leader::onAckEpoch(Core& core, NodeId from, const AckEpoch& m, Effects& out
 /// Whether voters of only the proposed configuration may have committed more than this leader has. That is possible if
 /// the configuration took effect before all servers crashed. One of those voters must then lead, so this leader fails
 /// as soon as enough servers are connected to elect that voter.
-bool Leader::yieldsToNextEnsemble(const Core& core) {
+bool Leader::mustYieldToProposedVoter(const Core& core) {
     const EnsemblePtr& next = core.proposedEnsemble();
     if (!next) return false;
-    NodeSet know = core.voters().without(m_epochAcks);  // voters that may have logged `next`
-    NodeSet ahead = know;                               // voters that may have logged more than this leader
-    NodeSet here;                                       // the connected voters in `know`
+    NodeSet informed = core.voters().without(m_epochAcks);  // voters that may have logged `next`
+    NodeSet ahead = informed;                               // voters that may have logged more than this leader
+    NodeSet connected;                                      // the connected voters in `know`
     const std::pair<const NodeId, HistoryEnd>* best = nullptr;
-    for (const auto& each : m_ends) {
+    for (const auto& each : m_historyEnds) {
         const auto& [node, end] = each;
-        if (std::max(end.lastZxid, Zxid::of(end.currentEpoch, 0)).value >= next->version()) here.insert(node);
-        if (end <= m_before || !next->membership.voters.contains(node)) continue;
+        if (std::max(end.lastZxid, Zxid::of(end.currentEpoch, 0)).value >= next->version()) connected.insert(node);
+        if (end <= m_electedEnd || !next->membership.voters.contains(node)) continue;
         ahead.insert(node);
         if (!best || end > best->second) best = &each;
     }
-    here.insert(core.config.self);
-    know = know.unite(here);
-    if (!best || !core.isQuorumInForce(know) || !next->membership.isQuorum(ahead)) return false;
-    if (core.isQuorum(here)) {
-        m_failure = say<Phrase::NextVoterIsAhead>();
+    connected.insert(core.config.self);
+    informed = informed.unite(connected);
+    if (!best || !core.isActiveQuorum(informed) || !next->membership.isQuorum(ahead)) return false;
+    if (core.isQuorum(connected)) {
+        m_failure = makeText<Phrase::NextVoterIsAhead>();
         m_successor = Vote{best->first, best->second.lastZxid, best->second.currentEpoch};
     }
     return true;
@@ -281,9 +284,9 @@ bool Leader::yieldsToNextEnsemble(const Core& core) {
 /// Chooses the ensemble id for this epoch. Chooses none if too few voters have reported theirs, because a quorum may
 /// have agreed on an id that this leader has not seen.
 void Leader::proposeId(Core& core, Effects& out) {
-    m_idTellers.insert(core.config.self);
+    m_idReporters.insert(core.config.self);
     if (!m_id.agreed) {
-        const bool isFree = core.idToTell() && core.isQuorum(m_idTellers);
+        const bool isFree = core.advertisedId() && core.isQuorum(m_idReporters);
         const std::uint64_t value = m_id.value != 0 ? m_id.value : core.config.newEnsembleId;
         m_id = isFree ? EnsembleId{value, m_epoch, false} : EnsembleId{};
     }
@@ -293,7 +296,7 @@ void Leader::proposeId(Core& core, Effects& out) {
 /// Marks the id as agreed once a quorum has persisted it. Without Apache servers in the ensemble, that happens when the
 /// epoch is established. The leader then saves the id before its first transaction, and a follower before its first
 /// ACK. A quorum therefore knows the agreed id before any write is acknowledged.
-void Leader::considerId(Core& core, Effects& out) {
+void Leader::checkIdAgreement(Core& core, Effects& out) {
     if (m_id.agreed || m_id.value == 0) return;
     if (core.isDurable(m_currentPersist)) m_idHolders.insert(core.config.self);
     if (!core.isQuorum(m_idHolders)) return;
@@ -304,9 +307,9 @@ void Leader::considerId(Core& core, Effects& out) {
 // --- Synchronisation -----------------------------------------------------------------------------------------------
 
 void Leader::decideAckEpochs(Core& core, Effects& out) {
-    if (m_stage != Stage::CollectAckEpochs || !core.isQuorum(m_epochAcks) || yieldsToNextEnsemble(core)) return;
+    if (m_stage != Stage::CollectAckEpochs || !core.isQuorum(m_epochAcks) || mustYieldToProposedVoter(core)) return;
     m_stage = Stage::CollectNewLeaderAcks;
-    core.keepWhatWasWrittenAlone(Zxid::of(m_epoch, core.config.startCounter + 1), out);
+    core.adoptStandaloneWrites(Zxid::of(m_epoch, core.config.startCounter + 1), out);
     m_initialEnd = core.history().lastZxid();
     m_committed = m_initialEnd;  // all of the initial history is committed together, when the epoch is established
     core.fastForward(m_initialEnd, QS_MUTANT(VainHistoryStays), out);
@@ -314,12 +317,12 @@ void Leader::decideAckEpochs(Core& core, Effects& out) {
     m_currentPersist = core.saveCurrentEpoch(m_epoch, out);
     announce(core, Phase::Synchronization, m_epoch, out);
     for (auto& [node, learner] : m_learners) {
-        if (learner.stage == LearnerStage::EpochAcked) synchronise(core, node, learner, out);
+        if (learner.stage == LearnerStage::EpochAcked) synchronize(core, node, learner, out);
     }
 }
 
-void Leader::synchronise(Core& core, NodeId to, LearnerState& learner, Effects& out) {
-    const SyncPlan plan = planSync(core.history(), m_committed, learner.lastZxid, core.config.committedWindow);
+void Leader::synchronize(Core& core, NodeId to, LearnerState& learner, Effects& out) {
+    const SyncPlan plan = planSync(core.history(), m_committed, learner.lastZxid, core.config.commitLogCount);
     learner.stage = LearnerStage::Syncing;
     emitEvent(out,
               trace::SyncChosen{to, plan.mode, plan.zxid, static_cast<std::uint32_t>(plan.replayTo - plan.replayFrom)});
@@ -356,7 +359,7 @@ void Leader::replay(const Core& core, NodeId to, const LearnerState& learner, co
                     Effects& out) const {
     for (std::size_t i = plan.replayFrom; i < plan.replayTo; ++i) {
         const tree::TxnPtr& txn = core.history().log()[i];
-        if (!core.mutant.inWindow(txn->zxid)) continue;
+        if (!core.mutant.isInCommitLog(txn->zxid)) continue;
         sendTo(to, learner, Proposal{txn}, out);
         sendTo(to, learner, Commit{txn->zxid}, out);
     }
@@ -369,10 +372,10 @@ void Leader::onNewLeaderAck(Core& core, NodeId from, VirtualTime now, Effects& o
     LearnerState& learner = m_learners[from];
     if (learner.stage != LearnerStage::Syncing) return;  // the ack of UPTODATE
     learner.stage = LearnerStage::Synced;
-    const bool isVoter = counts(core, from, learner.observer);
+    const bool isVoter = countsTowardQuorum(core, from, learner.observer);
     if (isVoter && learner.id && (!learner.id->agreed || learner.id->value == m_id.value)) m_idHolders.insert(from);
     if (m_stage == Stage::Broadcast) {
-        considerId(core, out);
+        checkIdAgreement(core, out);
         sendTo(from, learner, UpToDate{learner.id && m_id.agreed}, out);
         return;
     }
@@ -387,34 +390,34 @@ void Leader::establish(Core& core, VirtualTime now, Effects& out) {
     if (!core.isQuorum(m_newLeaderAcks) && !(first && m_newLeaderAcks.size() > 1)) return;
     m_stage = Stage::Broadcast;
     m_counter = m_initialEnd.epoch() == m_epoch ? m_initialEnd.counter() : core.config.startCounter;
-    considerId(core, out);
+    checkIdAgreement(core, out);
     out.push_back(CancelTimer{TimerKind::Init});
-    core.fit.serves();
+    core.historyMatch.onServing();
     emitEvent(out, trace::EpochEstablished{m_epoch, {}, m_newLeaderAcks.bits()}, core.history().last());
     announce(core, Phase::Broadcast, m_epoch, out);
     emitEvent(out, trace::ServingStarted{m_epoch, {}, core.appliedZxid(), core.tree().digest()}, core.applied());
     for (auto& [node, learner] : m_learners) {
-        learner.lastHeard = now;
+        learner.lastContact = now;
         if (learner.stage == LearnerStage::Synced) sendTo(node, learner, UpToDate{learner.id && m_id.agreed}, out);
     }
     out.push_back(ServiceUp{true});
     out.push_back(SetTimer{TimerKind::LeaderTick, VirtualTime{core.config.tick.us / 2}});
-    become(core, core.latestEnsemble(), {}, out);
+    applyConfiguration(core, core.latestEnsemble(), {}, out);
 }
 
 /// Activates `ensemble`. This node goes on leading if the new configuration lists it as a voter at the same quorum
 /// address. `next` is the leader that the reconfiguration's COMMIT designates; no node: `ensemble` comes into force
 /// with the epoch, without a COMMIT.
-void Leader::become(Core& core, const EnsemblePtr& ensemble, NodeId next, Effects& out) {
+void Leader::applyConfiguration(Core& core, const EnsemblePtr& ensemble, NodeId next, Effects& out) {
     if (!ensemble) return;
-    const bool stays = staysIn(core, *ensemble);
+    const bool stays = canRemainLeader(core, *ensemble);
     core.activateEnsemble(ensemble, out);
     if (stays) return;
     const bool needed = ensemble->membership.voters.contains(core.config.self);  // to elect the next leader
     if (next && next != core.config.self && !needed) {
-        m_halfTicksLeft = HalfTicksVotedOut;
+        m_halfTicksLeft = StepDownHalfTicks;
     } else {
-        m_failure = say<Phrase::LeaderVotedOut>();
+        m_failure = makeText<Phrase::LeaderRemovedByReconfig>();
     }
 }
 
@@ -437,10 +440,10 @@ NodeSet Leader::synced() const {
 // --- Broadcast -----------------------------------------------------------------------------------------------------
 
 void Leader::propose(Core& core, const tree::TxnPtr& txn, VirtualTime now, Effects& out) {
-    QS_CHECK(proposes() && txn->zxid == nextZxid());
+    QS_CHECK(canPropose() && txn->zxid == nextZxid());
     // The counter after this one would overflow into the epoch (ZOOKEEPER-1277).
     if (txn->zxid.counter() == UINT32_MAX) {
-        m_failure = say<Phrase::CounterUsedUp>();
+        m_failure = makeText<Phrase::CounterExhausted>();
         return;
     }
     m_counter += QS_MUTANT(ZxidSkips) && m_counter == 5 ? 2U : 1U;
@@ -489,8 +492,8 @@ void Leader::commitReady(Core& core, Effects& out) {
         const Zxid zxid = head.txn->zxid;
         m_committed = zxid;
         const bool wrong = QS_MUTANT(CommitCarriesWrongZxid) && !m_outstanding.empty();
-        const EnsemblePtr ensemble = core.mayChange() ? core.ensembleAt(zxid) : nullptr;
-        const NodeId leader = ensemble ? designated(core, *ensemble, head.acks) : NodeId{};
+        const EnsemblePtr ensemble = core.canReconfigure() ? core.ensembleAt(zxid) : nullptr;
+        const NodeId leader = ensemble ? designatedLeader(core, *ensemble, head.acks) : NodeId{};
         const Commit commit{wrong ? m_outstanding.back().txn->zxid : zxid, leader};
         emitEvent(out, trace::Committed{{}, zxid, head.acks.bits()}, head.txn);
         for (const auto& [node, learner] : m_learners) {
@@ -502,7 +505,7 @@ void Leader::commitReady(Core& core, Effects& out) {
             }
         }
         core.deliver(head.txn, out);
-        become(core, ensemble, leader, out);
+        applyConfiguration(core, ensemble, leader, out);
     }
 }
 
@@ -510,7 +513,7 @@ void Leader::commitReady(Core& core, Effects& out) {
 
 void Leader::onTimer(Core& core, TimerKind timer, VirtualTime now, Effects& out) {
     if (timer == TimerKind::Init && m_stage != Stage::Broadcast) {
-        m_failure = say<Phrase::NoQuorumWithinInitLimit>();
+        m_failure = makeText<Phrase::NoQuorumWithinInitLimit>();
     } else if (timer == TimerKind::LeaderTick && m_stage == Stage::Broadcast) {
         tick(core, now, out);
     }
@@ -518,31 +521,31 @@ void Leader::onTimer(Core& core, TimerKind timer, VirtualTime now, Effects& out)
 
 void Leader::tick(Core& core, VirtualTime now, Effects& out) {
     out.push_back(SetTimer{TimerKind::LeaderTick, VirtualTime{core.config.tick.us / 2}});
-    dropSilentLearners(core, now, out);
+    dropUnresponsiveLearners(core, now, out);
     for (const auto& [node, learner] : m_learners) {
         if (learner.stage == LearnerStage::Synced) sendTo(node, learner, Ping{lastProposed(), {}}, out);
     }
     if (m_halfTicksLeft) {
-        if (--*m_halfTicksLeft == 0) m_failure = say<Phrase::LeaderVotedOut>();
+        if (--*m_halfTicksLeft == 0) m_failure = makeText<Phrase::LeaderRemovedByReconfig>();
         return;
     }
     if (++m_ticks % 2 != 0) return;
-    NodeSet heard = NodeSet::of(core.config.self);
+    NodeSet active = NodeSet::of(core.config.self);
     for (const auto& [node, learner] : m_learners) {
-        const bool recent = now - learner.lastHeard <= core.config.syncTimeout();
-        if (learner.stage == LearnerStage::Synced && !learner.observer && recent) heard.insert(node);
+        const bool recent = now - learner.lastContact <= core.config.syncTimeout();
+        if (learner.stage == LearnerStage::Synced && !learner.observer && recent) active.insert(node);
     }
-    if (!core.isQuorum(heard)) m_failure = say<Phrase::NoQuorumWithinSyncLimit>();
+    if (!core.isQuorum(active)) m_failure = makeText<Phrase::NoQuorumWithinSyncLimit>();
 }
 
 /// Closes the connections of learners that are silent, or that leave a proposal unacknowledged for syncLimit.
-void Leader::dropSilentLearners(Core& core, VirtualTime now, Effects& out) {
+void Leader::dropUnresponsiveLearners(Core& core, VirtualTime now, Effects& out) {
     const bool overdue = !m_outstanding.empty() && now - m_outstanding.front().proposedAt > core.config.syncTimeout();
     for (auto it = m_learners.begin(); it != m_learners.end();) {
         const auto& [node, learner] = *it;
         const bool synced = learner.stage == LearnerStage::Synced;
         const VirtualTime limit = synced ? core.config.syncTimeout() : core.config.initTimeout();
-        const bool silent = now - learner.lastHeard > limit;
+        const bool silent = now - learner.lastContact > limit;
         const bool stuck = synced && !learner.observer && overdue && !m_outstanding.front().acks.contains(node);
         if (silent || stuck) {
             out.push_back(CloseConnection{node, learner.connection});
@@ -567,12 +570,12 @@ void Leader::appendState(const Core& core, StateEncoding& out) const {
         out.add(node, learner.stage, learner.observer, learner.lastZxid);
     }
     out.add(m_infos.bits(), m_epochAcks.bits(), m_newLeaderAcks.bits());
-    out.add(m_highestHeard, m_epoch, m_before.currentEpoch);
-    out.add(m_before.lastZxid, m_initialEnd, m_committed);
-    out.add(core.behind(m_acceptedPersist), core.behind(m_currentPersist), m_counter, m_outstanding.size());
+    out.add(m_maxAcceptedEpoch, m_epoch, m_electedEnd.currentEpoch);
+    out.add(m_electedEnd.lastZxid, m_initialEnd, m_committed);
+    out.add(core.persistLag(m_acceptedPersist), core.persistLag(m_currentPersist), m_counter, m_outstanding.size());
     for (const Outstanding& p : m_outstanding) {
         zab::appendState(p.txn, out);
-        out.add(p.acks.bits(), core.behind(p.persist));
+        out.add(p.acks.bits(), core.persistLag(p.persist));
     }
     out.add(m_ticks % 2, m_halfTicksLeft.value_or(0), m_failure.has_value());
 }

@@ -37,9 +37,9 @@ public:
     bool serving() const { return m_stage == Stage::Broadcast; }
     /// Whether this leader serves and may propose. A leader that a new configuration leaves out goes on serving for up
     /// to a tick without proposing: it answers reads while the others elect the next leader.
-    bool proposes() const { return serving() && !m_halfTicksLeft; }
+    bool canPropose() const { return serving() && !m_halfTicksLeft; }
     Epoch epoch() const { return m_epoch; }
-    /// Zxid that the next proposal must carry. Requires: proposes().
+    /// Zxid that the next proposal must carry. Requires: canPropose().
     Zxid nextZxid() const { return Zxid::of(m_epoch, m_counter + 1); }
     std::size_t outstanding() const { return m_outstanding.size(); }
     Zxid lastProposed() const { return Zxid::of(m_epoch, m_counter); }
@@ -48,8 +48,9 @@ public:
     NodeSet syncedFollowers() const;
 
     /// Appends the state to `out`, for tools that compare states (StateEncoding). Leaves out times, ids of ensembles,
-    /// connection numbers (a learner has one connection), and m_ends and m_successor, which only a reconfiguration
-    /// needs. Of the tick count it appends only the parity, because every second tick checks the quorum.
+    /// connection numbers (a learner has one connection), and m_historyEnds and m_successor, which only a
+    /// reconfiguration needs. Of the tick count it appends only the parity, because every second tick checks the
+    /// quorum.
     void appendState(const Core& core, StateEncoding& out) const;
 
 private:
@@ -61,7 +62,7 @@ private:
         bool observer = false;
         std::optional<EnsembleId> id;  ///< see LearnerInfo::id
         Zxid lastZxid;
-        VirtualTime lastHeard;
+        VirtualTime lastContact;
     };
     struct Outstanding {
         tree::TxnPtr txn;
@@ -70,24 +71,24 @@ private:
         VirtualTime proposedAt;
     };
 
-    bool inTurn(const LearnerState& learner, const QuorumPacket& packet) const;
+    bool isExpected(const LearnerState& learner, const QuorumPacket& packet) const;
     void onLearnerInfo(Core& core, NodeId from, const LearnerInfo& m, Effects& out);
     void decideEpoch(Core& core, Effects& out);
     void sendLeaderInfo(LearnerState& learner, NodeId to, Effects& out) const;
     void onAckEpoch(Core& core, NodeId from, const AckEpoch& m, Effects& out);
     void decideAckEpochs(Core& core, Effects& out);
-    bool yieldsToNextEnsemble(const Core& core);
-    void synchronise(Core& core, NodeId to, LearnerState& learner, Effects& out);
+    bool mustYieldToProposedVoter(const Core& core);
+    void synchronize(Core& core, NodeId to, LearnerState& learner, Effects& out);
     void replay(const Core& core, NodeId to, const LearnerState& learner, const SyncPlan& plan, Effects& out) const;
     void onAck(Core& core, NodeId from, Zxid zxid, VirtualTime now, Effects& out);
     void onNewLeaderAck(Core& core, NodeId from, VirtualTime now, Effects& out);
     void proposeId(Core& core, Effects& out);
-    void considerId(Core& core, Effects& out);
+    void checkIdAgreement(Core& core, Effects& out);
     void establish(Core& core, VirtualTime now, Effects& out);
     void commitReady(Core& core, Effects& out);
-    void become(Core& core, const EnsemblePtr& ensemble, NodeId next, Effects& out);
+    void applyConfiguration(Core& core, const EnsemblePtr& ensemble, NodeId next, Effects& out);
     void tick(Core& core, VirtualTime now, Effects& out);
-    void dropSilentLearners(Core& core, VirtualTime now, Effects& out);
+    void dropUnresponsiveLearners(Core& core, VirtualTime now, Effects& out);
     void sendTo(NodeId to, const LearnerState& learner, QuorumPacket packet, Effects& out,
                 std::uint64_t afterPersist = 0) const;
 
@@ -95,14 +96,14 @@ private:
     std::map<NodeId, LearnerState> m_learners;
     NodeSet m_infos;
     NodeSet m_epochAcks;
-    std::map<NodeId, HistoryEnd> m_ends;  ///< ends of the histories of m_epochAcks, without this node's own
+    std::map<NodeId, HistoryEnd> m_historyEnds;  ///< ends of the histories of m_epochAcks, without this node's own
     NodeSet m_newLeaderAcks;
-    Epoch m_highestHeard;
+    Epoch m_maxAcceptedEpoch;
     Epoch m_epoch;
-    HistoryEnd m_before;  ///< end of the history with which the election was won
-    EnsembleId m_id;      ///< id of the ensemble. Before the epoch has its quorum: the decisive one that was heard
-    NodeSet m_idTellers;  ///< voters of m_epochAcks that have told their id
-    NodeSet m_idHolders;  ///< voters that have m_id on disk
+    HistoryEnd m_electedEnd;  ///< end of the history with which the election was won
+    EnsembleId m_id;          ///< id of the ensemble. Before the epoch has its quorum: the decisive one that was heard
+    NodeSet m_idReporters;    ///< voters of m_epochAcks that have told their id
+    NodeSet m_idHolders;      ///< voters that have m_id on disk
     std::uint64_t m_acceptedPersist = 0;
     std::uint64_t m_currentPersist = 0;
     Zxid m_initialEnd;  ///< last zxid of the initial history of the epoch

@@ -21,7 +21,7 @@ void announce(const Core& core, Phase phase, NodeId leader, Epoch epoch, Effects
 }
 
 /// The transaction with its time changed, for the mutant that logs altered transactions.
-tree::TxnPtr laterByOne(tree::Txn txn) {
+tree::TxnPtr withAlteredTime(tree::Txn txn) {
     ++txn.timeMs;
     return std::make_shared<const tree::Txn>(std::move(txn));
 }
@@ -43,20 +43,20 @@ void Learner::onConnection(Core& core, const ConnectionUp& up, Effects& out) {
     m_connection = up.connection;
     m_stage = Stage::Discovery;
     // The configuration of an ensemble that was founded without data does not count in the one that has some.
-    const bool founded = core.isBlank() && core.id().agreed;
-    const std::uint64_t version = core.mayChange() && !founded ? core.ensemble()->version() : 0;
-    send(LearnerInfo{core.acceptedEpoch(), core.isObserver(), version, core.currentEpoch(), core.idToTell()}, out);
+    const bool founded = core.hasNoData() && core.id().agreed;
+    const std::uint64_t version = core.canReconfigure() && !founded ? core.ensemble()->version() : 0;
+    send(LearnerInfo{core.acceptedEpoch(), core.isObserver(), version, core.currentEpoch(), core.advertisedId()}, out);
 }
 
 void Learner::onConnectionDown(Core&, const ConnectionDown& down, Effects& out) {
     if (m_stage == Stage::Dialing && down.peer == m_leader && down.connection == 0) {
         if (m_dials >= MaxDials) {
-            m_failure = say<Phrase::LeaderAcceptsNoConnection>();
+            m_failure = makeText<Phrase::LeaderUnreachable>();
         } else {
             out.push_back(SetTimer{TimerKind::Redial, RedialDelay});
         }
     } else if (down.connection == m_connection && m_connection != 0) {
-        m_failure = say<Phrase::LeaderConnectionLost>();
+        m_failure = makeText<Phrase::LeaderConnectionLost>();
     }
 }
 
@@ -65,9 +65,9 @@ void Learner::onTimer(Core&, TimerKind timer, Effects& out) {
         ++m_dials;
         out.push_back(Dial{m_leader});
     } else if (timer == TimerKind::Init && m_stage < Stage::AwaitUpToDate) {
-        m_failure = say<Phrase::NotSynchronised>();
-    } else if (timer == TimerKind::LearnerSilence) {
-        m_failure = say<Phrase::LeaderNotHeard>();
+        m_failure = makeText<Phrase::NotSynchronized>();
+    } else if (timer == TimerKind::LeaderTimeout) {
+        m_failure = makeText<Phrase::LeaderTimedOut>();
     }
 }
 
@@ -79,21 +79,21 @@ void Learner::sendAfter(std::uint64_t persist, QuorumPacket packet, Effects& out
     if (m_connection != 0) out.push_back(Send{m_leader, m_connection, persist, std::move(packet)});
 }
 
-void Learner::unexpected(Text what, trace::Refusal reason) {
+void Learner::rejectPacket(Text what, trace::RejectReason reason) {
     m_failure = std::move(what);
     m_refusal = reason;
 }
 
-void Learner::armSilence(const Core& core, Effects& out) const {
-    if (m_stage >= Stage::AwaitUpToDate) out.push_back(SetTimer{TimerKind::LearnerSilence, core.config.syncTimeout()});
+void Learner::restartLeaderTimeout(const Core& core, Effects& out) const {
+    if (m_stage >= Stage::AwaitUpToDate) out.push_back(SetTimer{TimerKind::LeaderTimeout, core.config.syncTimeout()});
 }
 
 void Learner::onPacket(Core& core, std::uint32_t connection, const QuorumPacket& packet, Effects& out) {
     if (connection != m_connection || m_connection == 0) {  // left over from an earlier connection
-        refuse(m_leader, packet, trace::Refusal::Stale, out);
+        reject(m_leader, packet, trace::RejectReason::Stale, out);
         return;
     }
-    armSilence(core, out);
+    restartLeaderTimeout(core, out);
     std::visit(overload{
                    [&](const LeaderInfo& m) { onLeaderInfo(core, m, out); },
                    [&](const Diff& m) { onDiff(core, m, out); },
@@ -108,59 +108,60 @@ void Learner::onPacket(Core& core, std::uint32_t connection, const QuorumPacket&
                    [&](const Ping& m) {
                        // Apache's leader sends PINGs from NEWLEADER on. Until UPTODATE they only show that it lives:
                        // an answer before the ACK of NEWLEADER makes a leader drop the learner.
-                       const bool synchronises = m_stage >= Stage::Synchronization && !serving();
-                       if (!synchronises) forReplica(m, out);
+                       const bool synchronizes = m_stage >= Stage::Synchronization && !serving();
+                       if (!synchronizes) passToReplica(m, out);
                    },
-                   [&](const Revalidate& m) { forReplica(m, out); },
-                   [&](const Sync& m) { forReplica(m, out); },
-                   [&](const LearnerInfo&) { unexpected(say<Phrase::PacketFromLeader>("FOLLOWERINFO")); },
-                   [&](const AckEpoch&) { unexpected(say<Phrase::PacketFromLeader>("ACKEPOCH")); },
-                   [&](const Ack&) { unexpected(say<Phrase::PacketFromLeader>("ACK")); },
-                   [&](const Request&) { unexpected(say<Phrase::PacketFromLeader>("REQUEST")); },
+                   [&](const Revalidate& m) { passToReplica(m, out); },
+                   [&](const Sync& m) { passToReplica(m, out); },
+                   [&](const LearnerInfo&) { rejectPacket(makeText<Phrase::PacketFromLeader>("FOLLOWERINFO")); },
+                   [&](const AckEpoch&) { rejectPacket(makeText<Phrase::PacketFromLeader>("ACKEPOCH")); },
+                   [&](const Ack&) { rejectPacket(makeText<Phrase::PacketFromLeader>("ACK")); },
+                   [&](const Request&) { rejectPacket(makeText<Phrase::PacketFromLeader>("REQUEST")); },
                },
                packet);
-    if (m_refusal) refuse(m_leader, packet, *m_refusal, out);
+    if (m_refusal) reject(m_leader, packet, *m_refusal, out);
 }
 
-void Learner::forReplica(const QuorumPacket& packet, Effects& out) {
-    if (!serving()) return unexpected(say<Phrase::PacketBeforeService>());
+void Learner::passToReplica(const QuorumPacket& packet, Effects& out) {
+    if (!serving()) return rejectPacket(makeText<Phrase::PacketBeforeServing>());
     out.push_back(PacketForReplica{m_leader, packet});
 }
 
 void Learner::onLeaderInfo(Core& core, const LeaderInfo& m, Effects& out) {
-    if (m_stage != Stage::Discovery) return unexpected(say<Phrase::PacketOutOfTurn>("LEADERINFO"));
+    if (m_stage != Stage::Discovery) return rejectPacket(makeText<Phrase::PacketOutOfOrder>("LEADERINFO"));
     const Epoch promised = core.isObserver() ? core.currentEpoch() : core.acceptedEpoch();
     if (m.newEpoch < promised && !QS_MUTANT(AcceptsLowerEpoch)) {
-        m_isStranger = m.newEpoch < core.currentEpoch();
-        return unexpected(m_isStranger ? say<Phrase::LeaderEpochBelowDisk>() : say<Phrase::LeaderEpochBelowAccepted>(),
-                          trace::Refusal::LowEpoch);
+        m_isForeign = m.newEpoch < core.currentEpoch();
+        return rejectPacket(
+            m_isForeign ? makeText<Phrase::LeaderEpochBelowDisk>() : makeText<Phrase::LeaderEpochBelowAccepted>(),
+            trace::RejectReason::LowEpoch);
     }
     m_stage = Stage::Promised;
     m_epoch = m.newEpoch;
     AckEpoch ack{core.history().lastZxid(), std::nullopt};
     std::uint64_t persist = 0;
-    const bool anew = QS_MUTANT(AcceptsLowerEpoch) && m.newEpoch != core.acceptedEpoch();
-    if (m.newEpoch > core.acceptedEpoch() || QS_MUTANT(EpochNotIncremented) || anew) {
+    const bool epochChanged = QS_MUTANT(AcceptsLowerEpoch) && m.newEpoch != core.acceptedEpoch();
+    if (m.newEpoch > core.acceptedEpoch() || QS_MUTANT(EpochNotIncremented) || epochChanged) {
         ack.currentEpoch = core.currentEpoch();
         persist = core.saveAcceptedEpoch(m.newEpoch, out);
         if (QS_MUTANT(EpochBeforeHistory)) core.saveCurrentEpoch(m.newEpoch, out);
     }
-    if (core.fit.asksForSnapshot()) {
+    if (core.historyMatch.isSnapshotRequested()) {
         // A leader sends its snapshot to a learner that has nothing. This ack may say so only if it does not count for
         // the quorum of the epoch, which has to tell the leader of everything that was acknowledged.
         m_hidesHistory = !ack.currentEpoch;
         if (m_hidesHistory) ack.lastZxid = {};
-        core.fit.endAsking();
+        core.historyMatch.clearSnapshotRequest();
     }
     sendAfter(persist, ack, out);
 }
 
 /// Returns false, and stops following, if the leader belongs to another ensemble. To be called before the learner
 /// changes its history.
-bool Learner::heedId(Core& core, const EnsembleId& id, Effects& out) {
+bool Learner::checkEnsembleId(Core& core, const EnsembleId& id, Effects& out) {
     m_id = id;
-    if (core.isStranger(id.agreedValue())) {
-        unexpected(say<Phrase::LeaderOfAnotherEnsemble>(), trace::Refusal::Impossible);
+    if (core.isForeignId(id.agreedValue())) {
+        rejectPacket(makeText<Phrase::LeaderOfAnotherEnsemble>(), trace::RejectReason::Inconsistent);
         return false;
     }
     core.join(id, out);
@@ -168,10 +169,10 @@ bool Learner::heedId(Core& core, const EnsembleId& id, Effects& out) {
 }
 
 /// Stops following if this server holds other data than the leader, to come back for the leader's snapshot.
-void Learner::heedFit(Core& core) {
-    if (!core.fit.shouldRequestSnapshot()) return;
-    core.fit.requestSnapshot();
-    m_failure = say<Phrase::OtherDataThanLeader>();
+void Learner::checkDivergence(Core& core) {
+    if (!core.historyMatch.shouldRequestSnapshot()) return;
+    core.historyMatch.requestSnapshot();
+    m_failure = makeText<Phrase::DataDiffersFromLeader>();
 }
 
 void Learner::beginSync(Core& core, Zxid committed, Effects& out) {
@@ -182,34 +183,34 @@ void Learner::beginSync(Core& core, Zxid committed, Effects& out) {
 }
 
 void Learner::onDiff(Core& core, const Diff& m, Effects& out) {
-    if (m_stage != Stage::Promised) return unexpected(say<Phrase::PacketOutOfTurn>("DIFF"));
-    if (m_hidesHistory) return unexpected(say<Phrase::DiffInsteadOfSnap>(), trace::Refusal::Impossible);
-    if (!heedId(core, m.id, out)) return;
+    if (m_stage != Stage::Promised) return rejectPacket(makeText<Phrase::PacketOutOfOrder>("DIFF"));
+    if (m_hidesHistory) return rejectPacket(makeText<Phrase::DiffInsteadOfSnap>(), trace::RejectReason::Inconsistent);
+    if (!checkEnsembleId(core, m.id, out)) return;
     beginSync(core, m.zxid, out);
 }
 
 void Learner::onTrunc(Core& core, const Trunc& m, Effects& out) {
-    if (m_stage != Stage::Promised) return unexpected(say<Phrase::PacketOutOfTurn>("TRUNC"));
-    if (!heedId(core, m.id, out)) return;
+    if (m_stage != Stage::Promised) return rejectPacket(makeText<Phrase::PacketOutOfOrder>("TRUNC"));
+    if (!checkEnsembleId(core, m.id, out)) return;
     if (!QS_MUTANT(SyncKeepsTail)) {
         // Everything up to the base of the history counts as committed, so a leader that cuts below it has lost data
         // (disks were lost) and is not followed. Only a base that came from a leader before it served may be replaced.
         // If recovery left part of the log out of memory, the replica first reads the whole log again.
-        if (core.canReadAgain(m.zxid)) out.push_back(StartAgain{StartAgain::With::WholeHistory});
+        if (core.canReload(m.zxid)) out.push_back(RestartReplica{RestartReplica::Source::WholeHistory});
         if (m.zxid < core.history().base().zxid()) {
-            if (!core.fit.isCommitted()) core.fit.requestSnapshot();
-            return unexpected(say<Phrase::TruncBelowSnapshot>(), trace::Refusal::Impossible);
+            if (!core.historyMatch.isCommitted()) core.historyMatch.requestSnapshot();
+            return rejectPacket(makeText<Phrase::TruncBelowSnapshot>(), trace::RejectReason::Inconsistent);
         }
         core.truncate(m.zxid, out);
         if (core.history().lastZxid() != m.zxid)
-            return unexpected(say<Phrase::TruncToUnknownZxid>(), trace::Refusal::Impossible);
+            return rejectPacket(makeText<Phrase::TruncToUnknownZxid>(), trace::RejectReason::Inconsistent);
     }
     beginSync(core, m.zxid, out);
 }
 
 void Learner::onSnap(Core& core, const Snap& m, Effects& out) {
-    if (m_stage != Stage::Promised) return unexpected(say<Phrase::PacketOutOfTurn>("SNAP"));
-    if (!heedId(core, m.id, out)) return;
+    if (m_stage != Stage::Promised) return rejectPacket(makeText<Phrase::PacketOutOfOrder>("SNAP"));
+    if (!checkEnsembleId(core, m.id, out)) return;
     m_incoming = m.snapshot;
     m_piecesLeft = m.pieces;
     beginSync(core, m.snapshot->zxid(), out);
@@ -218,16 +219,16 @@ void Learner::onSnap(Core& core, const Snap& m, Effects& out) {
 /// Installs the snapshot when its last piece arrives. Until then the history stays as it is, so a broken transfer costs
 /// nothing.
 void Learner::onSnapData(Core& core, const SnapData& m, Effects& out) {
-    if (!m_incoming || m.zxid != m_incoming->zxid()) return unexpected(say<Phrase::SnapshotPieceOutOfTurn>());
+    if (!m_incoming || m.zxid != m_incoming->zxid()) return rejectPacket(makeText<Phrase::SnapshotChunkOutOfOrder>());
     if (--m_piecesLeft > 0) return;
     if (QS_MUTANT(SnapInMemoryOnly)) core.mutant.holdBack();
     core.installSnapshot(std::exchange(m_incoming, nullptr), out);
 }
 
 void Learner::onNewLeader(Core& core, const NewLeader& m, Effects& out) {
-    if (m_incoming) return unexpected(say<Phrase::NewLeaderInSnapshot>());
+    if (m_incoming) return rejectPacket(makeText<Phrase::NewLeaderInSnapshot>());
     if (m_stage != Stage::Synchronization || m.epoch != m_epoch)
-        return unexpected(say<Phrase::PacketOutOfTurn>("NEWLEADER"));
+        return rejectPacket(makeText<Phrase::PacketOutOfOrder>("NEWLEADER"));
     if (!QS_MUTANT(SyncLoggedAfterUpToDate)) core.mutant.release(core, out);
     core.proposeEnsemble(m.ensemble, out);
     m_announced = m.ensemble;
@@ -237,19 +238,19 @@ void Learner::onNewLeader(Core& core, const NewLeader& m, Effects& out) {
     m_stage = Stage::AwaitUpToDate;
     out.push_back(CancelTimer{TimerKind::Init});
     // The leader may wait up to initLimit for its quorum of acks before it says UPTODATE.
-    out.push_back(SetTimer{TimerKind::LearnerSilence, core.config.initTimeout()});
+    out.push_back(SetTimer{TimerKind::LeaderTimeout, core.config.initTimeout()});
     sendAfter(QS_MUTANT(NewLeaderAckBeforeFsync) ? 0 : persist, Ack{Zxid::of(m.epoch, 0)}, out);
 }
 
 void Learner::onUpToDate(Core& core, const UpToDate& m, Effects& out) {
-    if (m_stage != Stage::AwaitUpToDate) return unexpected(say<Phrase::PacketOutOfTurn>("UPTODATE"));
+    if (m_stage != Stage::AwaitUpToDate) return rejectPacket(makeText<Phrase::PacketOutOfOrder>("UPTODATE"));
     m_id.agreed = m_id.agreed || m.isAgreed;
     const std::uint64_t idSaved = core.saveId(m_id, out);
     m_stage = Stage::Broadcast;
     core.mutant.release(core, out);
     if (!QS_MUTANT(ServesStaleTree)) core.fastForward(m_committed, true, out);
-    core.fit.serves();
-    heedFit(core);
+    core.historyMatch.onServing();
+    checkDivergence(core);
     if (m_failure) return;
     send(Ack{Zxid::of(m_epoch, 0)}, out);
     for (const auto& [zxid, persist] : m_unacked) {
@@ -259,27 +260,28 @@ void Learner::onUpToDate(Core& core, const UpToDate& m, Effects& out) {
     announce(core, Phase::Broadcast, m_leader, m_epoch, out);
     emitEvent(out, trace::ServingStarted{m_epoch, {}, core.appliedZxid(), core.tree().digest()}, core.applied());
     out.push_back(ServiceUp{false});
-    armSilence(core, out);
-    become(core, m_announced, m_leader, out);
+    restartLeaderTimeout(core, out);
+    applyConfiguration(core, m_announced, m_leader, out);
 }
 
 void Learner::onInform(Core& core, const Inform& m, Effects& out) {
-    onTxn(core, QS_MUTANT(ObserverRewritesTxn) ? laterByOne(*m.txn) : m.txn, out);
-    if (!m_failure) onCommit(core, {m.txn->zxid, m.designated}, out);
+    onTxn(core, QS_MUTANT(ObserverRewritesTxn) ? withAlteredTime(*m.txn) : m.txn, out);
+    if (!m_failure) onCommit(core, {m.txn->zxid, m.designatedLeader}, out);
 }
 
 void Learner::onTxn(Core& core, const tree::TxnPtr& txn, Effects& out) {
-    if (m_stage < Stage::Synchronization || m_incoming) return unexpected(say<Phrase::TxnBeforeSynchronisation>());
+    if (m_stage < Stage::Synchronization || m_incoming)
+        return rejectPacket(makeText<Phrase::TxnBeforeSynchronization>());
     if (txn->zxid <= core.history().lastZxid()) {
         if (QS_MUTANT(SyncKeepsTail)) return;
-        return unexpected(say<Phrase::TxnPassedAlready>(), trace::Refusal::Impossible);
+        return rejectPacket(makeText<Phrase::TxnOlderThanLog>(), trace::RejectReason::Inconsistent);
     }
-    if (core.mayChange() && std::holds_alternative<tree::ReconfigTxn>(txn->body) && !readEnsemble(*txn))
-        return unexpected(say<Phrase::ConfigurationUnreadable>(), trace::Refusal::Impossible);
+    if (core.canReconfigure() && std::holds_alternative<tree::ReconfigTxn>(txn->body) && !parseEnsemble(*txn))
+        return rejectPacket(makeText<Phrase::ConfigurationUnreadable>(), trace::RejectReason::Inconsistent);
     if (QS_MUTANT(HistoryNotAdopted) && m_stage == Stage::Synchronization) return;
     const auto persist = core.append(txn, out);
     m_uncommitted.push_back(txn->zxid);
-    if (QS_MUTANT(CommittedWindowHole) && m_stage == Stage::AwaitUpToDate) core.mutant.leaveOutOfWindow(txn->zxid);
+    if (QS_MUTANT(CommittedWindowHole) && m_stage == Stage::AwaitUpToDate) core.mutant.omitFromCommitLog(txn->zxid);
     if (m_stage != Stage::Broadcast && !(QS_MUTANT(AckOvertakesNewLeaderAck) && m_stage == Stage::Synchronization)) {
         m_unacked.push_back({txn->zxid, persist});
     } else if (!core.isObserver()) {
@@ -289,38 +291,38 @@ void Learner::onTxn(Core& core, const tree::TxnPtr& txn, Effects& out) {
 
 void Learner::onCommit(Core& core, const Commit& m, Effects& out) {
     const Zxid zxid = m.zxid;
-    if (m_stage < Stage::Synchronization) return unexpected(say<Phrase::CommitBeforeSynchronisation>());
+    if (m_stage < Stage::Synchronization) return rejectPacket(makeText<Phrase::CommitBeforeSynchronization>());
     if (QS_MUTANT(CommitBeforeUpToDateFails) && m_stage == Stage::AwaitUpToDate)
-        return unexpected(say<Phrase::CommitBeforeUpToDate>());
+        return rejectPacket(makeText<Phrase::CommitBeforeUpToDate>());
     if ((m_uncommitted.empty() || m_uncommitted.front() != zxid) && !QS_MUTANT(SyncKeepsTail)) {
-        return unexpected(say<Phrase::CommitOfAnother>(), trace::Refusal::Impossible);
+        return rejectPacket(makeText<Phrase::CommitMismatch>(), trace::RejectReason::Inconsistent);
     }
     if (!m_uncommitted.empty()) m_uncommitted.pop_front();
     m_committed = std::max(m_committed, zxid);
     if (serving()) deliverCommitted(core, out);
-    if (m.designated) become(core, core.ensembleAt(zxid), m.designated, out);
+    if (m.designatedLeader) applyConfiguration(core, core.ensembleAt(zxid), m.designatedLeader, out);
 }
 
 /// Activates `ensemble`, if it is not null. The learner stops following if this makes it an observer, or if it was one
 /// and no longer is, or if `leader`, the leader of the new configuration, is not the leader that the learner follows.
-void Learner::become(Core& core, const EnsemblePtr& ensemble, NodeId leader, Effects& out) {
+void Learner::applyConfiguration(Core& core, const EnsemblePtr& ensemble, NodeId leader, Effects& out) {
     const bool observed = core.isObserver();
     core.activateEnsemble(ensemble, out);
-    if (core.mayChange() && (observed != core.isObserver() || leader != m_leader))
-        m_failure = say<Phrase::ConfigurationChanged>();
+    if (core.canReconfigure() && (observed != core.isObserver() || leader != m_leader))
+        m_failure = makeText<Phrase::ConfigurationChanged>();
 }
 
 void Learner::deliverCommitted(Core& core, Effects& out) {
     for (auto next = core.nextToApply(); next && next->zxid <= m_committed; next = core.nextToApply()) {
         core.deliver(next, out);
     }
-    heedFit(core);
+    checkDivergence(core);
 }
 
 void Learner::appendState(const Core& core, StateEncoding& out) const {
     out.add(m_leader, m_dials, m_stage, m_epoch, m_committed, m_unacked.size());
     for (const auto& [zxid, persist] : m_unacked) {
-        out.add(zxid, core.behind(persist));
+        out.add(zxid, core.persistLag(persist));
     }
     out.add(m_incoming != nullptr, m_piecesLeft, m_uncommitted.size());
     for (const Zxid zxid : m_uncommitted)

@@ -30,7 +30,7 @@ public:
     /// The reason why this role is over and the peer must look for a leader again; nullopt: it is not over.
     const std::optional<Text>& failure() const { return m_failure; }
     /// Whether the role is over because the leader serves in an epoch below currentEpoch.
-    bool isStranger() const { return m_isStranger; }
+    bool isForeign() const { return m_isForeign; }
     bool serving() const { return m_stage == Stage::Broadcast; }
     Epoch epoch() const { return m_epoch; }
 
@@ -49,19 +49,19 @@ private:
     void onSnapData(Core& core, const SnapData& m, Effects& out);
     void onNewLeader(Core& core, const NewLeader& m, Effects& out);
     void onUpToDate(Core& core, const UpToDate& m, Effects& out);
-    bool heedId(Core& core, const EnsembleId& id, Effects& out);
-    void heedFit(Core& core);
+    bool checkEnsembleId(Core& core, const EnsembleId& id, Effects& out);
+    void checkDivergence(Core& core);
     void onTxn(Core& core, const tree::TxnPtr& txn, Effects& out);
     void onInform(Core& core, const Inform& m, Effects& out);
     void onCommit(Core& core, const Commit& m, Effects& out);
-    void become(Core& core, const EnsemblePtr& ensemble, NodeId leader, Effects& out);
-    void forReplica(const QuorumPacket& packet, Effects& out);
+    void applyConfiguration(Core& core, const EnsemblePtr& ensemble, NodeId leader, Effects& out);
+    void passToReplica(const QuorumPacket& packet, Effects& out);
     void deliverCommitted(Core& core, Effects& out);
     void beginSync(Core& core, Zxid committed, Effects& out);
     void sendAfter(std::uint64_t persist, QuorumPacket packet, Effects& out);
-    void armSilence(const Core& core, Effects& out) const;
+    void restartLeaderTimeout(const Core& core, Effects& out) const;
     /// Refuses the packet that is being handled, and stops following this leader.
-    void unexpected(Text what, trace::Refusal reason = trace::Refusal::OutOfTurn);
+    void rejectPacket(Text what, trace::RejectReason reason = trace::RejectReason::OutOfOrder);
 
     struct Unacked {
         Zxid zxid;
@@ -81,9 +81,9 @@ private:
     Zxid m_committed;                ///< highest zxid in a DIFF, TRUNC, SNAP, COMMIT or INFORM; applied once serving
     std::deque<Zxid> m_uncommitted;  ///< zxids proposed on this connection and not committed yet, in zxid order
     std::vector<Unacked> m_unacked;  ///< proposals logged before UPTODATE, to be acknowledged after it
-    std::optional<trace::Refusal> m_refusal;
+    std::optional<trace::RejectReason> m_refusal;
     std::optional<Text> m_failure;  ///< see failure()
-    bool m_isStranger = false;
+    bool m_isForeign = false;
 };
 
 }  // namespace qs::zab

@@ -8,7 +8,7 @@ namespace {
 
 using trace::MessageKind;
 
-trace::Emitted sent(MessageKind kind, Zxid zxid = {}, Epoch epoch = {}) {
+trace::EmittedEvent sent(MessageKind kind, Zxid zxid = {}, Epoch epoch = {}) {
     trace::MessageSent event{};
     event.channel = trace::Channel::Quorum;
     event.kind = kind;
@@ -16,20 +16,20 @@ trace::Emitted sent(MessageKind kind, Zxid zxid = {}, Epoch epoch = {}) {
     return {event};
 }
 
-trace::Emitted sentTxn(MessageKind kind, const tree::TxnPtr& txn) {
-    trace::Emitted out = sent(kind, txn->zxid, txn->zxid.epoch());
+trace::EmittedEvent sentTxn(MessageKind kind, const tree::TxnPtr& txn) {
+    trace::EmittedEvent out = sent(kind, txn->zxid, txn->zxid.epoch());
     out.txn = txn;
     return out;
 }
 
-trace::Emitted describePing(const Ping& ping) {
-    trace::Emitted out = sent(MessageKind::Ping, ping.zxid);
+trace::EmittedEvent describePing(const Ping& ping) {
+    trace::EmittedEvent out = sent(MessageKind::Ping, ping.zxid);
     auto& event = std::get<trace::MessageSent>(out.event);
     event.content = trace::SentPacket{ping.zxid, {}, static_cast<std::uint32_t>(ping.touches.size()), {}};
     return out;
 }
 
-trace::Emitted describePacket(const QuorumPacket& packet) {
+trace::EmittedEvent describePacket(const QuorumPacket& packet) {
     return std::visit(
         overload{
             [](const LearnerInfo& m) {
@@ -56,7 +56,7 @@ trace::Emitted describePacket(const QuorumPacket& packet) {
         packet);
 }
 
-trace::Emitted describeNotification(const Notification& n) {
+trace::EmittedEvent describeNotification(const Notification& n) {
     trace::MessageSent event{};
     event.channel = trace::Channel::Election;
     event.kind = MessageKind::Notification;
@@ -66,7 +66,7 @@ trace::Emitted describeNotification(const Notification& n) {
 
 }  // namespace
 
-trace::Emitted describe(const PeerMessage& message) {
+trace::EmittedEvent describe(const PeerMessage& message) {
     return std::visit(overload{[](const Notification& n) { return describeNotification(n); },
                                [](const QuorumPacket& p) { return describePacket(p); }},
                       message);

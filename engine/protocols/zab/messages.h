@@ -12,7 +12,7 @@
 #include "engine/base/state_encoding.h"
 #include "engine/protocols/zab/ensemble.h"
 #include "engine/protocols/zab/ensemble_id.h"
-#include "engine/trace/record/emitted.h"
+#include "engine/trace/record/emitted_event.h"
 #include "engine/trace/record/tables.h"
 #include "engine/zookeeper/tree/request.h"
 #include "engine/zookeeper/tree/tree.h"
@@ -95,11 +95,11 @@ struct Proposal {
 };
 struct Commit {
     Zxid zxid;
-    NodeId designated{};  ///< leader named by a reconfiguration (COMMITANDACTIVATE); else no node
+    NodeId designatedLeader{};  ///< leader named by a reconfiguration (COMMITANDACTIVATE); else no node
 };
 struct Inform {
     tree::TxnPtr txn;
-    NodeId designated{};  ///< leader named by a reconfiguration (INFORMANDACTIVATE); else no node
+    NodeId designatedLeader{};  ///< leader named by a reconfiguration (INFORMANDACTIVATE); else no node
 };
 
 /// The client operation `sync`. A learner forwards it as a REQUEST, but it creates no transaction.
@@ -109,7 +109,7 @@ struct Request {
     SessionId session;
     std::int32_t cxid = 0;
     ForwardedOp op;
-    tree::Identities who;  ///< identities authenticated on the client's connection
+    tree::Identities identities;  ///< identities authenticated on the client's connection
 };
 
 struct SessionTouch {
@@ -134,7 +134,7 @@ using PeerMessage = std::variant<Notification, QuorumPacket>;
 
 trace::MessageKind kindOf(const PeerMessage& message);
 /// The MessageSent event of `message`, without receiver, connection and time, which the driver adds.
-trace::Emitted describe(const PeerMessage& message);
+trace::EmittedEvent describe(const PeerMessage& message);
 /// Whether the packet carries a request or a transaction that opens a session, or acknowledges or commits one. `known`:
 /// tables that hold the transactions of the packet's sender.
 bool opensSession(const QuorumPacket& packet, const trace::Interner& known);

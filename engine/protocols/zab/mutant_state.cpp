@@ -9,7 +9,7 @@
 
 namespace qs::zab {
 
-bool MutantState::takes(const DurableOp& op) {
+bool MutantState::intercept(const DurableOp& op) {
     if (m_holdingBack) m_heldBack.push_back(op);
     return m_holdingBack;
 }
@@ -20,7 +20,7 @@ void MutantState::release(Core& core, Effects& out) {
         core.persist(std::move(op), out);
 }
 
-void MutantState::forget() {
+void MutantState::discard() {
     m_holdingBack = false;
     m_heldBack.clear();
 }
@@ -31,12 +31,12 @@ void MutantState::dropLast(Core& core) {
     core.m_history.truncate(Zxid{last.value - 1});
 }
 
-bool MutantState::inWindow(Zxid zxid) const {
+bool MutantState::isInCommitLog(Zxid zxid) const {
     return std::ranges::find(m_outOfWindow, zxid) == m_outOfWindow.end();
 }
 
 void MutantState::appendState(StateEncoding& out) const {
-    out.add(m_holdingBack, m_heldBack.size(), m_outOfWindow.size(), m_deaf);
+    out.add(m_holdingBack, m_heldBack.size(), m_outOfWindow.size(), m_ignoresNotifications);
 }
 
 }  // namespace qs::zab

@@ -16,21 +16,21 @@ class Core;
 class MutantState {
 public:
     /// Keeps later transactions and snapshots in memory instead of writing them to the disk. release() writes them,
-    /// forget() drops them.
+    /// discard() drops them.
     void holdBack() { m_holdingBack = true; }
     /// Keeps `op` if operations are held back. Returns whether it did; the caller then does not persist `op`.
-    bool takes(const DurableOp& op);
+    bool intercept(const DurableOp& op);
     void release(Core& core, Effects& out);
-    void forget();
+    void discard();
     /// Removes the last transaction from the history in memory while it is still on its way to the disk.
     static void dropLast(Core& core);
 
-    void leaveOutOfWindow(Zxid zxid) { m_outOfWindow.push_back(zxid); }
-    bool inWindow(Zxid zxid) const;
+    void omitFromCommitLog(Zxid zxid) { m_outOfWindow.push_back(zxid); }
+    bool isInCommitLog(Zxid zxid) const;
 
-    void deafen() { m_deaf = true; }
+    void ignoreNotifications() { m_ignoresNotifications = true; }
     /// Whether the peer ignores all notifications.
-    bool deaf() const { return m_deaf; }
+    bool ignoresNotifications() const { return m_ignoresNotifications; }
 
     void appendState(StateEncoding& out) const;
 
@@ -38,7 +38,7 @@ private:
     bool m_holdingBack = false;
     std::vector<DurableOp> m_heldBack;
     std::vector<Zxid> m_outOfWindow;
-    bool m_deaf = false;
+    bool m_ignoresNotifications = false;
 };
 
 #else
@@ -46,14 +46,14 @@ private:
 class MutantState {
 public:
     void holdBack() {}
-    bool takes(const DurableOp&) { return false; }
+    bool intercept(const DurableOp&) { return false; }
     void release(Core&, Effects&) {}
-    void forget() {}
+    void discard() {}
     static void dropLast(Core&) {}
-    void leaveOutOfWindow(Zxid) {}
-    bool inWindow(Zxid) const { return true; }
-    void deafen() {}
-    bool deaf() const { return false; }
+    void omitFromCommitLog(Zxid) {}
+    bool isInCommitLog(Zxid) const { return true; }
+    void ignoreNotifications() {}
+    bool ignoresNotifications() const { return false; }
     void appendState(StateEncoding&) const {}
 };
 

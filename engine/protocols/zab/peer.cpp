@@ -13,11 +13,11 @@ using trace::TimerKind;
 namespace {
 
 /// Number of rounds in a row that may end without service before the peer pauses.
-constexpr int FreeRounds = 3;
+constexpr int RoundsBeforeBackoff = 3;
 
 /// Pause before the next election, after `rounds` rounds without service. It doubles with each round, up to 1.6 s.
-VirtualTime pauseAfter(int rounds) {
-    return VirtualTime::ofMs(100 << std::min(rounds - FreeRounds - 1, 4));
+VirtualTime backoffAfter(int rounds) {
+    return VirtualTime::ofMs(100 << std::min(rounds - RoundsBeforeBackoff - 1, 4));
 }
 
 }  // namespace
@@ -25,7 +25,7 @@ VirtualTime pauseAfter(int rounds) {
 void Peer::start(Effects& out) {
     if (QS_MUTANT(RecoveryDropsLast) && !m_core.history().log().empty())
         m_core.truncate(Zxid{m_core.history().lastZxid().value - 1}, out);
-    m_core.healCurrentEpoch(out);
+    m_core.repairCurrentEpoch(out);
     emitEvent(out, trace::TreeReset{{}, m_core.appliedZxid()}, m_core.applied());
     emitEvent(out, trace::RoleChanged{
                        Role::Looking, Phase::Election, {}, m_core.currentEpoch(), m_core.history().lastZxid()});
@@ -79,17 +79,17 @@ void Peer::onPacket(const Received& m, const QuorumPacket& packet, VirtualTime n
     if (auto* leader = std::get_if<Leader>(&m_role)) {
         leader->onPacket(m_core, m.from, m.connection, packet, now, out);
     } else if (auto* learner = std::get_if<Learner>(&m_role); learner && m.from == learner->leader()) {
-        m_lasts = m_lasts || (m_wasServing && std::holds_alternative<Ping>(packet));
+        m_wasStable = m_wasStable || (m_wasServing && std::holds_alternative<Ping>(packet));
         learner->onPacket(m_core, m.connection, packet, out);
     } else {
-        refuse(m.from, packet, trace::Refusal::Stale, out);
+        reject(m.from, packet, trace::RejectReason::Stale, out);
     }
 }
 
 void Peer::onTimer(TimerKind timer, VirtualTime now, Effects& out) {
-    m_lasts = m_lasts || (m_wasServing && timer == TimerKind::LeaderTick);
+    m_wasStable = m_wasStable || (m_wasServing && timer == TimerKind::LeaderTick);
     std::visit(overload{[&](Draining&) {
-                            if (timer == TimerKind::Notification) m_pauses = false;
+                            if (timer == TimerKind::Notification) m_backingOff = false;
                             startElectionWhenDurable(out);
                         },
                         [&](Election& r) { r.onTimer(m_core, timer, out); },
@@ -106,32 +106,32 @@ void Peer::onPersisted(std::uint64_t id, VirtualTime now, Effects& out) {
 
 /// The notification with which a peer that is not LOOKING answers one that is (zookeeper-protocol.md 4.5).
 Notification Peer::settledVote() const {
-    return {role(), m_finalVote, m_round, m_core.mayChange() ? m_core.ensemble() : nullptr, m_core.agreedId()};
+    return {role(), m_finalVote, m_round, m_core.canReconfigure() ? m_core.ensemble() : nullptr, m_core.agreedId()};
 }
 
 void Peer::onNotification(NodeId from, const Notification& n, Effects& out) {
-    if (QS_MUTANT(VoteKillsReceiver) && !n.vote.leader) m_core.mutant.deafen();
-    if (m_core.mutant.deaf()) return;
-    const bool isForeign = isOfAnotherEnsemble(from, n, out);
-    if (givesWay(from, n)) lookAgain(say<Phrase::ServerWithDataMustLead>(from), out);
+    if (QS_MUTANT(VoteKillsReceiver) && !n.vote.leader) m_core.mutant.ignoreNotifications();
+    if (m_core.mutant.ignoresNotifications()) return;
+    const bool fromOtherEnsemble = isOfAnotherEnsemble(from, n, out);
+    if (shouldYieldTo(from, n)) restartElection(makeText<Phrase::ServerWithDataMustLead>(from), out);
     // A server without data knows only the configuration of its files, even if it has founded an ensemble with it.
     const bool knowsLess = m_core.agreedId() != 0 && n.agreedId == 0 && n.vote.zxid == Zxid{};
-    if (role() == Role::Looking && !isForeign && !knowsLess) heedEnsemble(n.ensemble, out);
+    if (role() == Role::Looking && !fromOtherEnsemble && !knowsLess) adoptNewerEnsemble(n.ensemble, out);
     if (role() != Role::Looking) {
         if (n.state != Role::Looking) {
-            refuse(from, n, trace::Refusal::NotLooking, out);
+            reject(from, n, trace::RejectReason::NotLooking, out);
         } else if (!QS_MUTANT(LookerUnanswered)) {
             out.push_back(Send{from, 0, 0, settledVote()});  // from which a stranger learns that it is one
         }
-    } else if (isForeign) {
-        refuse(from, n, trace::Refusal::Impossible, out);
+    } else if (fromOtherEnsemble) {
+        reject(from, n, trace::RejectReason::Inconsistent, out);
     } else if (!Election::isVote(m_core, from, n)) {
-        refuse(from, n, trace::Refusal::NoVote, out);
+        reject(from, n, trace::RejectReason::NonVoter, out);
         replyToOutdatedPeer(from, n, out);
     } else if (auto* election = std::get_if<Election>(&m_role)) {
         election->onNotification(m_core, from, n, out);
     } else {
-        m_early[from] = n;
+        m_bufferedVotes[from] = n;
     }
 }
 
@@ -139,34 +139,34 @@ void Peer::onNotification(NodeId from, const Notification& n, Effects& out) {
 /// Servers with blank disks have then begun before the one with the data was up. A server of the same ensemble can only
 /// have such data if a later leader must have it, too. Simulated replicas keep their leader in that case, as ZooKeeper
 /// does.
-bool Peer::givesWay(NodeId from, const Notification& n) const {
-    if (!leading() || !m_core.isBlank() || !m_core.idToTell()) return false;
+bool Peer::shouldYieldTo(NodeId from, const Notification& n) const {
+    if (!leading() || !m_core.hasNoData() || !m_core.advertisedId()) return false;
     const bool votesForItself = n.state == Role::Looking && n.vote.leader == from && Election::isVote(m_core, from, n);
     return votesForItself && n.vote.zxid != Zxid{} &&
-           betterVote(n.vote, {m_core.config.self, {}, m_core.currentEpoch()});
+           isBetterVote(n.vote, {m_core.config.self, {}, m_core.currentEpoch()});
 }
 
 /// Whether the sender of `n` belongs to another ensemble than this peer's disk. Notes it for isStranger().
 bool Peer::isOfAnotherEnsemble(NodeId from, const Notification& n, Effects& out) {
-    if (!m_core.isStranger(n.agreedId)) {
-        m_strangers.erase(from);
+    if (!m_core.isForeignId(n.agreedId)) {
+        m_foreignPeers.erase(from);
         return false;
     }
-    if (!m_strangers.contains(from)) {
-        m_strangers.insert(from);
-        emitEvent(out, trace::Noted{}, nullptr, say<Phrase::ServerOfAnotherEnsemble>(from));
+    if (!m_foreignPeers.contains(from)) {
+        m_foreignPeers.insert(from);
+        emitEvent(out, trace::Notice{}, nullptr, makeText<Phrase::ServerOfAnotherEnsemble>(from));
     }
-    m_isStranger = m_isStranger || m_core.isQuorumInForce(m_strangers);
+    m_isForeign = m_isForeign || m_core.isActiveQuorum(m_foreignPeers);
     return true;
 }
 
 /// Adopts a committed configuration that a notification carries and this peer missed. If that changes the members or
 /// the proposed configuration, the election starts again.
-void Peer::heedEnsemble(const EnsemblePtr& heard, Effects& out) {
-    if (!m_core.mayChange() || !heard || heard->version() <= m_core.ensemble()->version()) return;
+void Peer::adoptNewerEnsemble(const EnsemblePtr& received, Effects& out) {
+    if (!m_core.canReconfigure() || !received || received->version() <= m_core.ensemble()->version()) return;
     const Membership before = m_core.membership();
     const EnsemblePtr proposedBefore = m_core.proposedEnsemble();
-    m_core.activateEnsemble(heard, out);
+    m_core.activateEnsemble(received, out);
     const bool others = !(m_core.membership() == before) || m_core.proposedEnsemble() != proposedBefore;
     const auto* election = std::get_if<Election>(&m_role);
     if (!others || !election) return;
@@ -178,17 +178,17 @@ void Peer::heedEnsemble(const EnsemblePtr& heard, Effects& out) {
 /// the configuration in force, from which that server learns its role.
 void Peer::replyToOutdatedPeer(NodeId from, const Notification& n, Effects& out) const {
     const auto* election = std::get_if<Election>(&m_role);
-    const bool behind = m_core.mayChange() && n.ensemble && n.ensemble->version() < m_core.ensemble()->version();
+    const bool behind = m_core.canReconfigure() && n.ensemble && n.ensemble->version() < m_core.ensemble()->version();
     if (election && behind && n.state == Role::Looking) out.push_back(Send{from, 0, 0, election->notification(m_core)});
 }
 
 void Peer::startElectionWhenDurable(Effects& out) {
-    if (m_pauses || (!m_core.allDurable() && !QS_MUTANT(LogFlushedAfterVote))) return;
-    m_core.activateProven(out);
+    if (m_backingOff || (!m_core.allDurable() && !QS_MUTANT(LogFlushedAfterVote))) return;
+    m_core.activateKnownCommitted(out);
     auto& election = m_role.emplace<Election>(m_round);
     election.start(m_core, std::exchange(m_successor, std::nullopt), out);
-    const auto early = std::exchange(m_early, {});
-    for (const auto& [from, n] : early)
+    const auto bufferedVotes = std::exchange(m_bufferedVotes, {});
+    for (const auto& [from, n] : bufferedVotes)
         if (Election::isVote(m_core, from, n)) election.onNotification(m_core, from, n, out);
 }
 
@@ -201,7 +201,7 @@ void Peer::afterStep(Effects& out) {
     if (const auto* learner = std::get_if<Learner>(&m_role)) failure = learner->failure();
     if (const auto* leader = std::get_if<Leader>(&m_role)) failure = leader->failure();
     if (failure) {
-        lookAgain(*std::move(failure), out);
+        restartElection(*std::move(failure), out);
         return;
     }
     // While this peer serves, its vote names the established epoch, so that servers that join late see the same epoch
@@ -217,8 +217,8 @@ void Peer::takeRole(const Vote& winner, Effects& out) {
     if (winner.leader == m_core.config.self) {
         auto& leader = m_role.emplace<Leader>();
         leader.start(m_core, out);
-    } else if (m_core.beforeAlone()) {
-        out.push_back(StartAgain{StartAgain::With::HistoryBeforeAlone});
+    } else if (m_core.preStandaloneEnd()) {
+        out.push_back(RestartReplica{RestartReplica::Source::PreStandaloneHistory});
         m_role.emplace<Draining>();
     } else {
         auto& learner = m_role.emplace<Learner>(winner.leader);
@@ -226,45 +226,45 @@ void Peer::takeRole(const Vote& winner, Effects& out) {
     }
 }
 
-void Peer::lookAgain(Text why, Effects& out) {
+void Peer::restartElection(Text reason, Effects& out) {
     if (auto* leader = std::get_if<Leader>(&m_role)) {
         m_successor = leader->successor();
         leader->stop(out);
     }
     const auto* learner = std::get_if<Learner>(&m_role);
     if (learner) out.push_back(CloseConnection{learner->leader(), learner->connection()});
-    if (!learner || !learner->isStranger()) m_strangerFor = {};
-    for (const auto timer : {TimerKind::Init, TimerKind::LeaderTick, TimerKind::LearnerSilence, TimerKind::Redial}) {
+    if (!learner || !learner->isForeign()) m_foreignBackoffTotal = {};
+    for (const auto timer : {TimerKind::Init, TimerKind::LeaderTick, TimerKind::LeaderTimeout, TimerKind::Redial}) {
         out.push_back(CancelTimer{timer});
     }
-    emitEvent(out, trace::Noted{}, nullptr, std::move(why));
+    emitEvent(out, trace::Notice{}, nullptr, std::move(reason));
     if (m_wasServing) {
         emitEvent(out, trace::ServingStopped{});
         out.push_back(ServiceDown{});
     }
-    m_vainRounds = std::exchange(m_lasts, false) ? 0 : m_vainRounds + 1;
+    m_failedRounds = std::exchange(m_wasStable, false) ? 0 : m_failedRounds + 1;
     m_wasServing = false;
     if (QS_MUTANT(LogFlushedAfterVote)) MutantState::dropLast(m_core);
     if (QS_MUTANT(SyncLoggedAfterUpToDate)) m_core.mutant.release(m_core, out);
-    m_core.mutant.forget();
+    m_core.mutant.discard();
     m_role.emplace<Draining>();
     emitEvent(out, trace::RoleChanged{
                        Role::Looking, Phase::Election, {}, m_core.currentEpoch(), m_core.history().lastZxid()});
-    m_pauses = m_core.config.pausesInVain && m_vainRounds > FreeRounds;
-    if (m_pauses) pause(out);
+    m_backingOff = m_core.config.electionBackoff && m_failedRounds > RoundsBeforeBackoff;
+    if (m_backingOff) startBackoff(out);
     startElectionWhenDurable(out);
     afterStep(out);
 }
 
 /// Begins a pause; one without an end if leaders have refused this peer as a stranger for so long that none of them can
 /// have been a leader whose followers had left it.
-void Peer::pause(Effects& out) {
-    const VirtualTime length = pauseAfter(m_vainRounds);
-    if (m_strangerFor.us > 2 * m_core.config.syncTimeout().us) {
-        m_isStranger = true;
+void Peer::startBackoff(Effects& out) {
+    const VirtualTime length = backoffAfter(m_failedRounds);
+    if (m_foreignBackoffTotal.us > 2 * m_core.config.syncTimeout().us) {
+        m_isForeign = true;
         return;
     }
-    m_strangerFor.us += length.us;
+    m_foreignBackoffTotal.us += length.us;
     out.push_back(SetTimer{TimerKind::Notification, length});
 }
 
@@ -307,8 +307,8 @@ void Peer::appendState(StateEncoding& out) const {
                m_role);
     out.add(m_round);
     zab::appendState(m_finalVote, out);
-    out.add(m_wasServing, m_early.size());
-    for (const auto& [node, n] : m_early) {
+    out.add(m_wasServing, m_bufferedVotes.size());
+    for (const auto& [node, n] : m_bufferedVotes) {
         out.add(node);
         zab::appendState(n, out);
     }

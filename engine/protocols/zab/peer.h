@@ -32,7 +32,7 @@ public:
     bool serving() const;
     bool leading() const { return std::holds_alternative<Leader>(m_role); }
     /// Whether this peer leads and may propose.
-    bool proposes() const { return leading() && asLeader()->proposes(); }
+    bool canPropose() const { return leading() && asLeader()->canPropose(); }
     /// Whether the quorum port must be open: only a leader listens on it.
     bool acceptsLearners() const { return leading(); }
     /// The leader that this peer follows, or itself if it leads; no node while it looks for a leader.
@@ -41,13 +41,13 @@ public:
     /// (acceptedEpoch until it has chosen a new one). While it looks for a leader, currentEpoch.
     Epoch epoch() const;
     /// Whether the other servers have shown that they belong to another ensemble than this peer's disk.
-    bool isStranger() const { return m_isStranger; }
+    bool isForeign() const { return m_isForeign; }
     const Core& core() const { return m_core; }
     /// The role of a leader; null unless leading.
     const Leader* asLeader() const { return std::get_if<Leader>(&m_role); }
 
     /// Appends everything that decides the peer's further behaviour to `out`, for tools that compare states
-    /// (StateEncoding). Leaves out pauses (Config::pausesInVain), strangers, m_successor, and what appendState() of
+    /// (StateEncoding). Leaves out pauses (Config::electionBackoff), strangers, m_successor, and what appendState() of
     /// Core, Election, Learner and Leader leaves out.
     void appendState(StateEncoding& out) const;
 
@@ -55,8 +55,8 @@ private:
     /// State of a peer that waits for its disk, or for the end of a pause, before the next election.
     struct Draining {};
 
-    void lookAgain(Text why, Effects& out);
-    void pause(Effects& out);
+    void restartElection(Text reason, Effects& out);
+    void startBackoff(Effects& out);
     void startElectionWhenDurable(Effects& out);
     void onNotification(NodeId from, const Notification& n, Effects& out);
     void onConnectionUp(const ConnectionUp& up, VirtualTime now, Effects& out);
@@ -66,10 +66,10 @@ private:
     void onPersisted(std::uint64_t id, VirtualTime now, Effects& out);
     void afterStep(Effects& out);
     void takeRole(const Vote& winner, Effects& out);
-    void heedEnsemble(const EnsemblePtr& heard, Effects& out);
+    void adoptNewerEnsemble(const EnsemblePtr& received, Effects& out);
     bool isOfAnotherEnsemble(NodeId from, const Notification& n, Effects& out);
     void replyToOutdatedPeer(NodeId from, const Notification& n, Effects& out) const;
-    bool givesWay(NodeId from, const Notification& n) const;
+    bool shouldYieldTo(NodeId from, const Notification& n) const;
     Notification settledVote() const;
 
     Core m_core;
@@ -78,14 +78,14 @@ private:
     std::optional<Vote> m_successor;  ///< see Leader::successor(); for the next election
     Vote m_finalVote;  ///< winner of the last election that ended; once serving, with the established peerEpoch
     bool m_wasServing = false;
-    bool m_lasts = false;  ///< a ping was due while this peer served
-    int m_vainRounds = 0;  ///< rounds in a row that ended without lasting service
-    /// Sum of the pauses since leaders began to refuse this peer as a stranger (Learner::isStranger()).
-    VirtualTime m_strangerFor;
-    NodeSet m_strangers;                     ///< servers whose last notification told the id of another ensemble
-    bool m_isStranger = false;               ///< see isStranger()
-    bool m_pauses = false;                   ///< while Draining: a pause has not ended yet
-    std::map<NodeId, Notification> m_early;  ///< newest notification from each peer while Draining
+    bool m_wasStable = false;  ///< a ping was due while this peer served
+    int m_failedRounds = 0;    ///< rounds in a row that ended without lasting service
+    /// Sum of the pauses since leaders began to refuse this peer as a stranger (Learner::isForeign()).
+    VirtualTime m_foreignBackoffTotal;
+    NodeSet m_foreignPeers;     ///< servers whose last notification told the id of another ensemble
+    bool m_isForeign = false;   ///< see isForeign()
+    bool m_backingOff = false;  ///< while Draining: a pause has not ended yet
+    std::map<NodeId, Notification> m_bufferedVotes;  ///< newest notification from each peer while Draining
 };
 
 }  // namespace qs::zab

@@ -21,8 +21,8 @@ Result<std::uint64_t> parseNumber(std::string_view text, std::uint64_t max, cons
 
 }  // namespace
 
-std::string doneLine(std::uint64_t orders) {
-    return fmt::format("{}{}", DonePrefix, orders);
+std::string doneLine(std::uint64_t commandCount) {
+    return fmt::format("{}{}", DonePrefix, commandCount);
 }
 
 std::string traceFrame(std::string_view sections) {
@@ -31,36 +31,36 @@ std::string traceFrame(std::string_view sections) {
     return out;
 }
 
-Result<std::optional<ChannelReader::Said>> ChannelReader::next() {
-    const std::string_view in = std::string_view(m_in).substr(m_at);
+Result<std::optional<ChannelReader::Message>> ChannelReader::next() {
+    const std::string_view in = std::string_view(m_in).substr(m_offset);
     const std::size_t end = in.find('\n');
     if (end == std::string_view::npos) {
         if (in.size() > MaxLineBytes) return Error{{}, "line too long"};
-        m_in.erase(0, std::exchange(m_at, 0));
-        return std::optional<Said>();
+        m_in.erase(0, std::exchange(m_offset, 0));
+        return std::optional<Message>();
     }
     const std::string_view line = in.substr(0, end);
     if (line.starts_with(DonePrefix)) {
-        const auto orders =
+        const auto commandCount =
             parseNumber(line.substr(DonePrefix.size()), std::numeric_limits<std::uint64_t>::max(), "a command count");
-        if (!orders) return orders.error();
-        m_at += end + 1;
-        return std::optional<Said>(Done{*orders});
+        if (!commandCount) return commandCount.error();
+        m_offset += end + 1;
+        return std::optional<Message>(Done{*commandCount});
     }
     if (!line.starts_with(TracePrefix)) {
         const auto status = parseStatus(line);
         if (!status) return status.error();
-        m_at += end + 1;
-        return std::optional<Said>(*status);
+        m_offset += end + 1;
+        return std::optional<Message>(*status);
     }
     const auto length = parseNumber(line.substr(TracePrefix.size()), MaxFrameBytes, "a trace frame length");
     if (!length) return length.error();
     if (in.size() - end - 1 < *length) {
-        m_in.erase(0, std::exchange(m_at, 0));
-        return std::optional<Said>();
+        m_in.erase(0, std::exchange(m_offset, 0));
+        return std::optional<Message>();
     }
-    m_at += end + 1 + *length;
-    return std::optional<Said>(Sections{std::string(in.substr(end + 1, *length))});
+    m_offset += end + 1 + *length;
+    return std::optional<Message>(Sections{std::string(in.substr(end + 1, *length))});
 }
 
 }  // namespace qs::control

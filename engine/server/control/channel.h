@@ -28,7 +28,7 @@ inline constexpr const char* DescriptorVariable = "QUORUMSCOPE_CONTROL_FD";
 inline constexpr const char* TraceVariable = "QUORUMSCOPE_TRACE";
 
 /// The DONE line, without its line end.
-std::string doneLine(std::uint64_t orders);
+std::string doneLine(std::uint64_t commandCount);
 /// The TRACE line and `sections` after it. Requires: `sections` is not empty.
 std::string traceFrame(std::string_view sections);
 
@@ -38,21 +38,21 @@ public:
         std::string bytes;
     };
     struct Done {
-        std::uint64_t orders = 0;
+        std::uint64_t commandCount = 0;
     };
-    using Said = std::variant<Status, Done, Sections>;
+    using Message = std::variant<Status, Done, Sections>;
 
     void feed(std::string_view bytes) { m_in += bytes; }
     /// Reads the next status, DONE line or trace sections; nullopt: more bytes are needed. Errors: the bytes are none
     /// of these. After an error nothing can be read.
-    Result<std::optional<Said>> next();
+    Result<std::optional<Message>> next();
 
 private:
     static constexpr std::size_t MaxLineBytes = 1024;
     static constexpr std::size_t MaxFrameBytes = std::size_t{256} << 20U;
 
     std::string m_in;
-    std::size_t m_at = 0;  ///< number of bytes of m_in that have been read
+    std::size_t m_offset = 0;  ///< number of bytes of m_in that have been read
 };
 
 }  // namespace qs::control

@@ -5,7 +5,7 @@
 
 #include "engine/trace/record/fields.h"
 #include "engine/trace/stream/stream_writer.h"
-#include "engine/zookeeper/tree/stand_in.h"
+#include "engine/zookeeper/tree/placeholder_txn.h"
 
 namespace qs::control {
 
@@ -21,13 +21,13 @@ constexpr int MaxSenderWaits = 100;
 /// Most take() calls that wait for a process to report that it runs, or for disk contents before the trace begins.
 constexpr int MaxStartupWaits = 600;
 /// Transit time assumed for a message whose arrival has not been reported yet.
-constexpr VirtualTime UsualFlight = VirtualTime::ofMs(1);
-constexpr std::size_t AtOnce = 4096;
+constexpr VirtualTime DefaultTransitTime = VirtualTime::ofMs(1);
+constexpr std::size_t BatchSize = 4096;
 
 /// Whether the log of another server may hold more than this entry: the transaction's content, or the transactions
 /// before it. Such an entry is added to the common table only when a record needs it.
-bool othersMayKnow(const trace::TxnEntry& entry) {
-    return entry.state || tree::isStandIn(*entry.txn);
+bool isIncomplete(const trace::TxnEntry& entry) {
+    return entry.state || tree::isPlaceholder(*entry.txn);
 }
 
 }  // namespace
@@ -54,13 +54,13 @@ std::optional<Error> Collector::feed(NodeId server, const std::string& sections)
     Run& run = m_runs.at(current->second);
     run.pieces = sections;
     run.awaited = 0;
-    run.reader->goOn(run.pieces);
+    run.reader->continueWith(run.pieces);
     return readInto(run);
 }
 
 std::optional<Error> Collector::readInto(Run& run) {
     for (;;) {
-        auto read = run.reader->next(AtOnce);
+        auto read = run.reader->next(BatchSize);
         if (!read) {
             run.reader.reset();
             return read.error();
@@ -68,7 +68,7 @@ std::optional<Error> Collector::readInto(Run& run) {
         for (const Text& text : read->texts)
             run.texts.push_back(m_journal.text(text));
         run.entries.insert(run.entries.end(), read->txns.begin(), read->txns.end());
-        while (!run.entries.empty() && !othersMayKnow(run.entries.front()))
+        while (!run.entries.empty() && !isIncomplete(run.entries.front()))
             internNext(run);
         if (read->records.empty()) return std::nullopt;
         for (const Record& record : read->records) {
@@ -82,15 +82,15 @@ std::optional<Error> Collector::readInto(Run& run) {
     }
 }
 
-std::uint64_t Collector::note(VirtualTime at, NodeId server, const trace::Emitted& what, std::uint64_t cause) {
-    return hold(at, server, trace::withTexts(what.event, internExternalText(what.text.value_or(Text())), {}), cause);
+std::uint64_t Collector::addEvent(VirtualTime at, NodeId server, const trace::EmittedEvent& what, std::uint64_t cause) {
+    return enqueue(at, server, trace::withTexts(what.event, internExternalText(what.text.value_or(Text())), {}), cause);
 }
 
-std::uint64_t Collector::note(VirtualTime at, const trace::Event& event, const std::pair<Text, Text>& texts,
-                              std::uint64_t cause) {
-    const std::uint64_t out =
-        hold(at, {}, trace::withTexts(event, internExternalText(texts.first), internExternalText(texts.second)), cause);
-    if (cause == 0 && m_own.contains(texts.first.english)) m_speakers[out] = texts.first.english;
+std::uint64_t Collector::addEvent(VirtualTime at, const trace::Event& event, const std::pair<Text, Text>& texts,
+                                  std::uint64_t cause) {
+    const std::uint64_t out = enqueue(
+        at, {}, trace::withTexts(event, internExternalText(texts.first), internExternalText(texts.second)), cause);
+    if (cause == 0 && m_internalClients.contains(texts.first.english)) m_eventClients[out] = texts.first.english;
     return out;
 }
 
@@ -100,9 +100,9 @@ trace::TextRef Collector::internExternalText(const Text& text) {
     return {static_cast<std::uint32_t>(texts.size() - 1)};
 }
 
-std::uint64_t Collector::hold(VirtualTime at, NodeId server, const trace::Event& event, std::uint64_t cause) {
+std::uint64_t Collector::enqueue(VirtualTime at, NodeId server, const trace::Event& event, std::uint64_t cause) {
     Record record;
-    record.seq = ++m_noted;
+    record.seq = ++m_lastEventId;
     record.at = at;
     record.cause = cause;
     record.node = server;
@@ -111,13 +111,13 @@ std::uint64_t Collector::hold(VirtualTime at, NodeId server, const trace::Event&
     return record.seq;
 }
 
-void Collector::starting(VirtualTime at, NodeId server, std::uint64_t cause) {
+void Collector::onProcessStarting(VirtualTime at, NodeId server, std::uint64_t cause) {
     m_startedBy[server] = cause;
     m_starting[server] = {at};
     if (!m_begun) m_expected.insert(server);
 }
 
-void Collector::ended(VirtualTime at, NodeId server, std::uint64_t cause) {
+void Collector::onProcessExited(VirtualTime at, NodeId server, std::uint64_t cause) {
     m_expected.erase(server);
     m_starting.erase(server);
     const auto current = m_current.find(server);
@@ -126,7 +126,7 @@ void Collector::ended(VirtualTime at, NodeId server, std::uint64_t cause) {
     run.ended = true;
     if (!run.waiting.empty()) at = std::max(at, run.waiting.back().at + VirtualTime{1});
     m_current.erase(current);
-    note(at, server, {Event{trace::NodeKilled{}}}, cause);
+    addEvent(at, server, {Event{trace::NodeKilled{}}}, cause);
 }
 
 // --- Order of the records ------------------------------------------------------------------------------------------
@@ -138,7 +138,7 @@ bool Collector::hasBegun() {
 
 /// The time up to which records can be written. Later records may depend on processes that have started and not
 /// reported yet, so they wait for these processes.
-VirtualTime Collector::heardUpTo() {
+VirtualTime Collector::watermark() {
     VirtualTime out = VirtualTime::never();
     for (auto& [server, starting] : m_starting)
         if (++starting.awaited < MaxStartupWaits) out = std::min(out, starting.since);
@@ -147,17 +147,17 @@ VirtualTime Collector::heardUpTo() {
 
 trace::Batch Collector::take(VirtualTime upTo) {
     if (!upTo.isNever()) {
-        if (!hasBegun()) return m_journal.take();
-        upTo = std::min(upTo, heardUpTo());
+        if (!hasBegun()) return m_journal.takeBatch();
+        upTo = std::min(upTo, watermark());
     }
     while (Run* run = next(upTo))
-        tell(*run);
+        writeNextRecord(*run);
     std::erase_if(m_runs, [](const auto& run) { return run.second.ended && run.second.waiting.empty(); });
     if (!upTo.isNever()) m_journal.setTime(std::max(m_journal.now(), upTo - m_origin));
-    return m_journal.take();
+    return m_journal.takeBatch();
 }
 
-std::size_t Collector::waiting(NodeId server) const {
+std::size_t Collector::pendingCount(NodeId server) const {
     std::size_t out = 0;
     for (const auto& [id, run] : m_runs)
         if (run.node == server) out += run.waiting.size();
@@ -173,10 +173,10 @@ Collector::Run* Collector::next(VirtualTime& upTo) {
     Run* awaited = nullptr;
     for (auto& [id, run] : m_runs) {
         if (run.waiting.empty() || run.waiting.front().at != first) continue;
-        const Obstacle obstacle = obstacleOf(run, run.waiting.front());
-        if (obstacle.wait == Wait::No) return &run;
-        if (obstacle.wait == Wait::Tie && !tied) tied = &run;
-        if (obstacle.wait == Wait::Process) awaited = &m_runs.at(obstacle.process);
+        const Blocker blocker = blockerOf(run, run.waiting.front());
+        if (blocker.wait == Wait::No) return &run;
+        if (blocker.wait == Wait::Tie && !tied) tied = &run;
+        if (blocker.wait == Wait::Process) awaited = &m_runs.at(blocker.process);
     }
     if (!awaited) return tied;
     ++awaited->awaited;
@@ -185,7 +185,7 @@ Collector::Run* Collector::next(VirtualTime& upTo) {
 }
 
 /// The reason why `record` must wait. A received message waits for its sender's record, which may be fed later.
-Collector::Obstacle Collector::obstacleOf(const Run& run, const Record& record) const {
+Collector::Blocker Collector::blockerOf(const Run& run, const Record& record) const {
     const auto* e = trace::as<trace::MessageReceived>(record);
     if (!e) return {};
     const auto name = MessageName::from(e->sent);
@@ -202,7 +202,7 @@ Collector::Obstacle Collector::obstacleOf(const Run& run, const Record& record) 
 
 // --- Output --------------------------------------------------------------------------------------------------------
 
-void Collector::tell(Run& run) {
+void Collector::writeNextRecord(Run& run) {
     Record record = run.waiting.front();
     run.waiting.pop_front();
     m_journal.setTime(std::max(m_journal.now(), record.at - m_origin));
@@ -210,7 +210,7 @@ void Collector::tell(Run& run) {
     const auto rename = [&](const char*, auto& field) {
         using Field = std::remove_reference_t<decltype(field)>;
         if constexpr (std::is_same_v<Field, trace::TextRef>) field = run.texts.at(field.index);
-        if constexpr (std::is_same_v<Field, trace::TxnRef>) field = mine(run, field);
+        if constexpr (std::is_same_v<Field, trace::TxnRef>) field = mergedTxn(run, field);
         if constexpr (std::is_same_v<Field, ConnectionId>) {
             const auto client = m_clients.find({run.node, field});
             field = client == m_clients.end() ? ConnectionId{} : client->second;
@@ -218,14 +218,16 @@ void Collector::tell(Run& run) {
     };
     if (auto* e = std::get_if<trace::ClientConnected>(&record.event)) {
         m_clients[{run.node, e->connection}] = {++m_lastClient};
-        e->external = !ownAt(run.node, e->connection);
+        e->external = !findInternalClient(run.node, e->connection);
     }
     const auto* call = std::get_if<trace::ClientCall>(&record.event);
-    if (call && m_journal.cause() == 0) m_journal.setCause(commandBehind(run.node, call->connection));
-    if (&run == &m_runs.at(ExternalRun) && m_journal.cause() == 0) m_journal.setCause(causeOfNote(record.seq));
-    OwnClient* hears = nullptr;
-    if (const auto* response = trace::as<trace::ClientReturn>(record)) hears = ownAt(run.node, response->connection);
-    if (const auto* event = trace::as<trace::WatchFired>(record)) hears = ownAt(run.node, event->connection);
+    if (call && m_journal.cause() == 0) m_journal.setCause(causeOfRequest(run.node, call->connection));
+    if (&run == &m_runs.at(ExternalRun) && m_journal.cause() == 0) m_journal.setCause(causeOfEvent(record.seq));
+    InternalClient* recipient = nullptr;
+    if (const auto* response = trace::as<trace::ClientReturn>(record))
+        recipient = findInternalClient(run.node, response->connection);
+    if (const auto* event = trace::as<trace::WatchFired>(record))
+        recipient = findInternalClient(run.node, event->connection);
     if (const auto* expired = trace::as<trace::SessionExpired>(record)) {
         // A session that was silent for too long has its timer as the cause.
         const auto ordered = m_ending.extract(expired->session);
@@ -233,19 +235,20 @@ void Collector::tell(Run& run) {
     }
     trace::visitFields(record.event, rename);
     run.seqs.push_back(write(run, record));
-    if (hears) hears->heard = run.seqs.back();
+    if (recipient) recipient->lastReceivedSeq = run.seqs.back();
 }
 
-Collector::OwnClient* Collector::ownAt(NodeId server, ConnectionId connection) {
+Collector::InternalClient* Collector::findInternalClient(NodeId server, ConnectionId connection) {
     const std::pair from(server, portOf(connection));
-    const auto own = std::ranges::find_if(m_own, [&](const auto& each) { return each.second.from == from; });
-    return own == m_own.end() ? nullptr : &own->second;
+    const auto own =
+        std::ranges::find_if(m_internalClients, [&](const auto& each) { return each.second.from == from; });
+    return own == m_internalClients.end() ? nullptr : &own->second;
 }
 
 /// Seq of what made a client do its next step: the last thing that it heard, or a command after that. 0: neither is
 /// known.
-std::uint64_t Collector::heardBy(OwnClient& client) const {
-    return std::max(client.heard, newestOf(client.told));
+std::uint64_t Collector::causeOfStep(InternalClient& client) const {
+    return std::max(client.lastReceivedSeq, newestOf(client.stepCauses));
 }
 
 /// Seq of the newest command that was written, and removes those before it; 0: none was.
@@ -256,23 +259,23 @@ std::uint64_t Collector::newestOf(std::deque<std::uint64_t>& commands) const {
     return commands.empty() ? 0 : seqOf(run, commands.front());
 }
 
-std::uint64_t Collector::causeOfNote(std::uint64_t note) {
-    const auto speaker = m_speakers.extract(note);
-    return speaker ? heardBy(m_own.at(speaker.mapped())) : 0;
+std::uint64_t Collector::causeOfEvent(std::uint64_t eventId) {
+    const auto client = m_eventClients.extract(eventId);
+    return client ? causeOfStep(m_internalClients.at(client.mapped())) : 0;
 }
 
 /// A client that no command has asked to do anything runs a recipe, and asks because of what it heard.
-std::uint64_t Collector::commandBehind(NodeId server, ConnectionId connection) {
-    OwnClient* own = ownAt(server, connection);
+std::uint64_t Collector::causeOfRequest(NodeId server, ConnectionId connection) {
+    InternalClient* own = findInternalClient(server, connection);
     if (!own) return 0;
-    return own->requestCauses.empty() ? heardBy(*own) : newestOf(own->requestCauses);
+    return own->requestCauses.empty() ? causeOfStep(*own) : newestOf(own->requestCauses);
 }
 
 std::uint64_t Collector::seqOf(const Run& run, std::uint64_t own) {
     return own < run.seqs.size() ? run.seqs[own] : 0;
 }
 
-trace::TxnRef Collector::mine(Run& run, trace::TxnRef txn) {
+trace::TxnRef Collector::mergedTxn(Run& run, trace::TxnRef txn) {
     while (run.txns.size() <= txn.index)
         internNext(run);
     return run.txns.at(txn.index);
@@ -288,14 +291,14 @@ void Collector::internNext(Run& run) {
 std::uint64_t Collector::write(Run& run, Record record) {
     if (run.found) {
         if (const auto* e = trace::as<trace::Persisted>(record)) {
-            trace::FoundOnDisk& found = *run.found;
+            trace::RecoveredState& found = *run.found;
             if (e->what == trace::DurableKind::AcceptedEpoch) found.acceptedEpoch = e->epoch;
             if (e->what == trace::DurableKind::CurrentEpoch) found.currentEpoch = e->epoch;
-            if (e->what == trace::DurableKind::Snapshot) found.begin = e->txn;
-            if (e->what == trace::DurableKind::Txn) found.read.push_back(e->txn);
+            if (e->what == trace::DurableKind::Snapshot) found.snapshotTxn = e->txn;
+            if (e->what == trace::DurableKind::Txn) found.logTxns.push_back(e->txn);
             return 0;
         }
-        finishFound(run);
+        finishDiskReport(run);
     }
     const NodeId node = record.node;
     if (trace::as<trace::NodeStarted>(record)) return onStarted(run.node);
@@ -320,16 +323,16 @@ std::uint64_t Collector::write(Run& run, Record record) {
     }
     if (trace::as<trace::DiskRead>(record)) run.found.emplace();
     if (trace::as<trace::DiskDamaged>(record)) m_damaged.insert(node);
-    if (const auto* e = trace::as<trace::Persisted>(record)) m_disks[node].note(*e);
+    if (const auto* e = trace::as<trace::Persisted>(record)) m_disks[node].apply(*e);
     if (auto* e = std::get_if<trace::TimerSet>(&record.event)) e->due = e->due - m_origin;
-    return say(node, record.event);
+    return writeEvent(node, record.event);
 }
 
 /// Ends the report of a process about its disk, and records what the trace did not know about the disk.
-void Collector::finishFound(Run& run) {
-    const trace::FoundOnDisk found = *std::exchange(run.found, std::nullopt);
+void Collector::finishDiskReport(Run& run) {
+    const trace::RecoveredState found = *std::exchange(run.found, std::nullopt);
     const std::uint64_t cause = m_journal.cause();
-    m_disks[run.node].learn(run.node, found, m_damaged.erase(run.node) > 0, m_journal);
+    m_disks[run.node].reconcile(run.node, found, m_damaged.erase(run.node) > 0, m_journal);
     m_journal.setCause(cause);
 }
 
@@ -339,10 +342,10 @@ std::uint64_t Collector::onStarted(NodeId node) {
     if (by != m_startedBy.end()) m_journal.setCause(seqOf(m_runs.at(ExternalRun), by->second));
     m_alive.insert(node);
     std::erase_if(m_clients, [node](const auto& client) { return client.first.first == node; });
-    return say(node, Event{trace::NodeStarted{++m_incarnations[node]}});
+    return writeEvent(node, Event{trace::NodeStarted{++m_incarnations[node]}});
 }
 
-std::optional<std::pair<NodeId, std::uint16_t>> Collector::clientAt(ConnectionId client) const {
+std::optional<std::pair<NodeId, std::uint16_t>> Collector::clientEndpoint(ConnectionId client) const {
     const auto isIt = [client](const auto& each) { return each.second == client; };
     const auto it = std::ranges::find_if(m_clients, isIt);
     if (it == m_clients.end()) return std::nullopt;
@@ -352,7 +355,7 @@ std::optional<std::pair<NodeId, std::uint16_t>> Collector::clientAt(ConnectionId
 /// Records that a process was killed. Its ends of connections close; messages to it and its waiting votes are lost.
 std::uint64_t Collector::onKilled(NodeId node) {
     if (m_alive.erase(node) == 0) return 0;
-    const std::uint64_t killed = say(node, Event{trace::NodeKilled{m_incarnations.at(node)}});
+    const std::uint64_t killed = writeEvent(node, Event{trace::NodeKilled{m_incarnations.at(node)}});
     m_journal.setCause(killed);
     std::vector<trace::ConnectionClosed> ends;
     for (const auto& [key, link] : m_links) {
@@ -363,11 +366,11 @@ std::uint64_t Collector::onKilled(NodeId node) {
     for (const trace::ConnectionClosed& end : ends)
         onClosed(node, end);
     for (const auto& [lane, messages] : m_messages)
-        if (lane.to == node) lose(lane, DropReason::ReceiverDown);
+        if (lane.to == node) dropInFlight(lane, DropReason::ReceiverDown);
     std::erase_if(m_leftBySender, [&](const Lane& lane) { return lane.to == node && (m_messages.erase(lane), true); });
     for (const auto& [sent, link] : m_waitingVotes)
         if (link.first == node)
-            say(node, Event{trace::MessageDropped{sent, DropReason::ConnectionBroken, Channel::Election}});
+            writeEvent(node, Event{trace::MessageDropped{sent, DropReason::ConnectionBroken, Channel::Election}});
     std::erase_if(m_waitingVotes, [node](const auto& vote) { return vote.second.first == node; });
     return killed;
 }
@@ -381,15 +384,15 @@ std::uint64_t Collector::onOpened(NodeId node, trace::ConnectionOpened e) {
     if (it == m_links.end() || it->second.open.contains(node) || it->second.closed.contains(node)) {
         for (const Lane& lane :
              {Lane{Channel::Quorum, name, node, e.peer}, Lane{Channel::Quorum, name, e.peer, node}}) {
-            lose(lane, DropReason::ConnectionBroken);
+            dropInFlight(lane, DropReason::ConnectionBroken);
             m_messages.erase(lane);
         }
         it = m_links.insert_or_assign(key, Link{++m_lastLink, {}, {}, 0}).first;
     }
     Link& link = it->second;
     link.open.insert(node);
-    if (m_journal.cause() == 0) m_journal.setCause(link.said);
-    return link.said = say(node, Event{trace::ConnectionOpened{e.peer, Channel::Quorum, link.number}});
+    if (m_journal.cause() == 0) m_journal.setCause(link.lastSeq);
+    return link.lastSeq = writeEvent(node, Event{trace::ConnectionOpened{e.peer, Channel::Quorum, link.number}});
 }
 
 std::uint64_t Collector::onClosed(NodeId node, trace::ConnectionClosed e) {
@@ -397,13 +400,13 @@ std::uint64_t Collector::onClosed(NodeId node, trace::ConnectionClosed e) {
     const auto it = m_links.find({name, {node, e.peer}});
     if (it == m_links.end() || !it->second.open.contains(node)) return 0;
     Link& link = it->second;
-    if (m_journal.cause() == 0 && !link.closed.empty()) m_journal.setCause(link.said);
-    const std::uint64_t closed = say(node, Event{trace::ConnectionClosed{e.peer, Channel::Quorum, link.number}});
-    link.said = closed;
+    if (m_journal.cause() == 0 && !link.closed.empty()) m_journal.setCause(link.lastSeq);
+    const std::uint64_t closed = writeEvent(node, Event{trace::ConnectionClosed{e.peer, Channel::Quorum, link.number}});
+    link.lastSeq = closed;
     link.open.erase(node);
     link.closed.insert(node);
     const Lane in{Channel::Quorum, name, e.peer, node};
-    lose(in, DropReason::ConnectionBroken);
+    dropInFlight(in, DropReason::ConnectionBroken);
     if (!link.open.empty()) return closed;
     m_messages.erase(in);
     m_messages.erase({Channel::Quorum, name, node, e.peer});
@@ -413,7 +416,7 @@ std::uint64_t Collector::onClosed(NodeId node, trace::ConnectionClosed e) {
 
 std::uint64_t Collector::onSent(NodeId node, trace::MessageSent e) {
     if (e.expectedAt.isNever()) {
-        const std::uint64_t sent = say(node, Event{e});
+        const std::uint64_t sent = writeEvent(node, Event{e});
         m_waitingVotes[sent] = {node, e.to};
         return sent;
     }
@@ -421,56 +424,56 @@ std::uint64_t Collector::onSent(NodeId node, trace::MessageSent e) {
     const Lane lane{e.channel, vote ? m_voteLinks[{node, e.to}] : LinkName{e.connection}, node, e.to};
     const auto link = m_links.find({lane.link, {node, e.to}});
     e.connection = vote || link == m_links.end() ? 0 : link->second.number;
-    e.expectedAt = expectedOn(lane);
-    const std::uint64_t sent = say(node, Event{e});
-    leave(lane, sent);
+    e.expectedAt = expectedArrival(lane);
+    const std::uint64_t sent = writeEvent(node, Event{e});
+    markInFlight(lane, sent);
     const bool closed =
         vote ? m_leftByReceiver.contains(lane) : link != m_links.end() && link->second.closed.contains(e.to);
-    loseIfOver(lane, closed);
+    dropIfUndeliverable(lane, closed);
     return sent;
 }
 
 /// Drops the messages under way on a lane if they cannot arrive. `closed`: the receiver has closed the connection.
-void Collector::loseIfOver(const Lane& lane, bool closed) {
+void Collector::dropIfUndeliverable(const Lane& lane, bool closed) {
     if (closed || !m_alive.contains(lane.to))
-        lose(lane, closed ? DropReason::ConnectionBroken : DropReason::ReceiverDown);
+        dropInFlight(lane, closed ? DropReason::ConnectionBroken : DropReason::ReceiverDown);
 }
 
 /// Arrival time of the next message on a lane; never(): the link is cut.
-VirtualTime Collector::expectedOn(const Lane& lane) {
+VirtualTime Collector::expectedArrival(const Lane& lane) {
     if (m_cuts.contains({lane.from, lane.to})) return VirtualTime::never();
     return arrivalOf(lane, m_messages[lane].sent + 1);
 }
 
 VirtualTime Collector::arrivalOf(const Lane& lane, std::uint32_t number) const {
     const auto arrival = m_arrivals.find({lane, number});
-    return arrival == m_arrivals.end() ? m_journal.now() + UsualFlight
+    return arrival == m_arrivals.end() ? m_journal.now() + DefaultTransitTime
                                        : std::max(m_journal.now(), arrival->second - m_origin);
 }
 
 /// Records that one direction of a link was cut or healed. Messages under way there are held until the cut ends.
 std::uint64_t Collector::onLinkChanged(const trace::LinkChanged& e) {
-    const std::uint64_t changed = say({}, Event{e});
+    const std::uint64_t changed = writeEvent({}, Event{e});
     const bool cut = e.state == trace::LinkState::Cut;
-    const bool news = cut ? m_cuts.insert({e.from, e.to}).second : m_cuts.erase({e.from, e.to}) > 0;
-    if (!news) return changed;
+    const bool isChange = cut ? m_cuts.insert({e.from, e.to}).second : m_cuts.erase({e.from, e.to}) > 0;
+    if (!isChange) return changed;
     for (const auto& [lane, messages] : m_messages) {
         if (lane.from != e.from || lane.to != e.to) continue;
-        for (const auto& [number, sent] : messages.underWay) {
+        for (const auto& [number, sent] : messages.inFlight) {
             if (cut && m_arrivals.contains({lane, number})) continue;  // the message arrived before the cut
             if (cut) {
-                say(e.from, Event{trace::MessageHeld{sent}});
+                writeEvent(e.from, Event{trace::MessageHeld{sent}});
             } else {
-                say(e.from, Event{trace::MessageReleased{sent, arrivalOf(lane, number)}});
+                writeEvent(e.from, Event{trace::MessageReleased{sent, arrivalOf(lane, number)}});
             }
         }
     }
     return changed;
 }
 
-void Collector::leave(const Lane& lane, std::uint64_t sent) {
+void Collector::markInFlight(const Lane& lane, std::uint64_t sent) {
     Messages& messages = m_messages[lane];
-    messages.underWay[++messages.sent] = sent;
+    messages.inFlight[++messages.sent] = sent;
 }
 
 /// Records that a vote leaves after it has waited for a connection.
@@ -480,10 +483,10 @@ std::uint64_t Collector::onReleased(NodeId node, trace::MessageReleased e) {
     const NodeId to = waiting->second.second;
     m_waitingVotes.erase(waiting);
     const Lane lane{Channel::Election, m_voteLinks[{node, to}], node, to};
-    e.expectedAt = expectedOn(lane);
-    const std::uint64_t released = say(node, Event{e});
-    leave(lane, e.sent);
-    loseIfOver(lane, m_leftByReceiver.contains(lane));
+    e.expectedAt = expectedArrival(lane);
+    const std::uint64_t released = writeEvent(node, Event{e});
+    markInFlight(lane, e.sent);
+    dropIfUndeliverable(lane, m_leftByReceiver.contains(lane));
     return released;
 }
 
@@ -493,26 +496,26 @@ std::uint64_t Collector::onReceived(NodeId node, trace::MessageReceived e) {
     m_arrivals.erase({lane, name.number});
     const auto messages = m_messages.find(lane);
     if (messages == m_messages.end()) return 0;
-    const auto sent = messages->second.underWay.find(name.number);
-    if (sent == messages->second.underWay.end()) return 0;
+    const auto sent = messages->second.inFlight.find(name.number);
+    if (sent == messages->second.inFlight.end()) return 0;
     e.sent = sent->second;
-    messages->second.underWay.erase(sent);
+    messages->second.inFlight.erase(sent);
     m_journal.setCause(e.sent);
-    return say(node, Event{e});
+    return writeEvent(node, Event{e});
 }
 
 /// Drops the messages that are under way on a lane, except those whose arrival has been reported.
-void Collector::lose(const Lane& lane, DropReason why) {
+void Collector::dropInFlight(const Lane& lane, DropReason reason) {
     const auto messages = m_messages.find(lane);
     if (messages == m_messages.end()) return;
     const std::uint64_t cause = m_journal.cause();
-    for (const auto& [number, sent] : std::exchange(messages->second.underWay, {})) {
+    for (const auto& [number, sent] : std::exchange(messages->second.inFlight, {})) {
         if (m_arrivals.contains({lane, number})) {
-            messages->second.underWay.emplace(number, sent);  // the message arrived before the loss
+            messages->second.inFlight.emplace(number, sent);  // the message arrived before the loss
             continue;
         }
         m_journal.setCause(sent);
-        say(lane.to, Event{trace::MessageDropped{sent, why, lane.channel}});
+        writeEvent(lane.to, Event{trace::MessageDropped{sent, reason, lane.channel}});
     }
     m_journal.setCause(cause);
 }
@@ -525,12 +528,12 @@ void Collector::onVoteLink(NodeId node, const trace::ConnectionOpened& e) {
     const Lane in{Channel::Election, before, e.peer, node};
     const Lane out{Channel::Election, before, node, e.peer};
     if (before != LinkName{}) {
-        lose(in, DropReason::ConnectionBroken);
+        dropInFlight(in, DropReason::ConnectionBroken);
         m_leftByReceiver.insert(in);
         const bool receiverLeft = m_leftByReceiver.erase(out) > 0;
         const auto there = m_voteLinks.find({e.peer, node});
         if (receiverLeft || (there != m_voteLinks.end() && there->second == link)) {
-            lose(out, DropReason::ConnectionBroken);
+            dropInFlight(out, DropReason::ConnectionBroken);
             m_messages.erase(out);
         } else {
             m_leftBySender.insert(out);
@@ -538,7 +541,7 @@ void Collector::onVoteLink(NodeId node, const trace::ConnectionOpened& e) {
     }
     std::erase_if(m_leftBySender, [&](const Lane& lane) {
         if (lane.from != e.peer || lane.to != node || lane.link == link) return false;
-        lose(lane, DropReason::ConnectionBroken);
+        dropInFlight(lane, DropReason::ConnectionBroken);
         m_messages.erase(lane);
         m_leftByReceiver.erase(lane);
         m_leftByReceiver.erase({lane.channel, lane.link, lane.to, lane.from});
@@ -546,7 +549,7 @@ void Collector::onVoteLink(NodeId node, const trace::ConnectionOpened& e) {
     });
     // An earlier connection may have had the same name.
     const Lane sending{Channel::Election, link, node, e.peer};
-    lose(sending, DropReason::ConnectionBroken);
+    dropInFlight(sending, DropReason::ConnectionBroken);
     m_messages.erase(sending);
     m_leftBySender.erase(sending);
     m_leftByReceiver.erase(sending);

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "engine/server/control/link_name.h"
-#include "engine/trace/record/durable.h"
+#include "engine/trace/record/durable_state_tracker.h"
 #include "engine/trace/stream/stream_reader.h"
 
 namespace qs::control {
@@ -28,34 +28,40 @@ public:
     std::optional<Error> feed(NodeId server, const std::string& sections);
     /// Records a command or fault, an event that no server process reports. `at`: time on the monotonic clock, not
     /// before that of the last call. Returns a number that stands for this record in the `cause` of other calls.
-    std::uint64_t note(VirtualTime at, NodeId server, const trace::Emitted& what, std::uint64_t cause = 0);
+    std::uint64_t addEvent(VirtualTime at, NodeId server, const trace::EmittedEvent& what, std::uint64_t cause = 0);
     /// The same for an event of no node that has up to two texts, in the order of its TextRef fields. If the first one
     /// names a client of the collecting program and there is no `cause`, the cause is what that client heard last.
-    std::uint64_t note(VirtualTime at, const trace::Event& event, const std::pair<Text, Text>& texts,
-                       std::uint64_t cause = 0);
+    std::uint64_t addEvent(VirtualTime at, const trace::Event& event, const std::pair<Text, Text>& texts,
+                           std::uint64_t cause = 0);
     /// Announces that a process is about to be started, at the time `at` on the monotonic clock. Later records wait
     /// until the process reports that it runs. The first records of the trace also wait until each process started
     /// before them has reported the content of its disk. A snapshot gives only the zxid of its last transaction; the
     /// log of another process may have the transaction itself and those before it.
-    void starting(VirtualTime at, NodeId server, std::uint64_t cause);
+    void onProcessStarting(VirtualTime at, NodeId server, std::uint64_t cause);
     /// Announces that a client of the collecting program is about to connect to `server` from `port`. Replaces
     /// the earlier announcement for the client `name`. Client connections that were not announced are recorded as
     /// coming from outside.
-    void ownClient(const std::string& name, NodeId server, std::uint16_t port) { m_own[name].from = {server, port}; }
+    void registerClient(const std::string& name, NodeId server, std::uint16_t port) {
+        m_internalClients[name].from = {server, port};
+    }
     /// Announces that a command makes the client `name`, which runs a recipe, do something. `cause`: result of the
     /// note() for the command.
-    void ownStep(const std::string& name, std::uint64_t cause) { m_own[name].told.push_back(cause); }
+    void expectClientStep(const std::string& name, std::uint64_t cause) {
+        m_internalClients[name].stepCauses.push_back(cause);
+    }
     /// The server and the port from which a client has connected. `client`: its connection in the merged trace. None:
     /// there is no such connection.
-    std::optional<std::pair<NodeId, std::uint16_t>> clientAt(ConnectionId client) const;
+    std::optional<std::pair<NodeId, std::uint16_t>> clientEndpoint(ConnectionId client) const;
     /// Announces that the client `name` of the collecting program is about to make a request. `cause`: result of the
     /// note() for the command that tells it to. Requests that wait together are all put down to the last of them.
-    void ownRequest(const std::string& name, std::uint64_t cause) { m_own[name].requestCauses.push_back(cause); }
+    void expectClientRequest(const std::string& name, std::uint64_t cause) {
+        m_internalClients[name].requestCauses.push_back(cause);
+    }
     /// Announces that the ensemble is told to end a session. `cause`: result of the note() for the command.
-    void endingSession(SessionId session, std::uint64_t cause) { m_ending[session] = cause; }
+    void expectSessionExpiry(SessionId session, std::uint64_t cause) { m_ending[session] = cause; }
     /// Announces that a process has ended. `at`: as for note(); the process may have written records until shortly
     /// after, and its end follows them. Requires: everything that it has written was fed.
-    void ended(VirtualTime at, NodeId server, std::uint64_t cause);
+    void onProcessExited(VirtualTime at, NodeId server, std::uint64_t cause);
 
     /// Returns the records up to the time `upTo` on the monotonic clock. Stops before a received message whose sender
     /// has not reported it yet. A silent process can delay the records for a few hundred calls at most. If `upTo` is
@@ -64,7 +70,7 @@ public:
     const trace::Tables& tables() const { return m_journal.tables(); }
     /// Number of records of `server` that were fed and not taken. If it is 0, records of other servers may be waiting
     /// for this server.
-    std::size_t waiting(NodeId server) const;
+    std::size_t pendingCount(NodeId server) const;
 
 private:
     /// The trace of one process since its start, or the records from note().
@@ -76,8 +82,8 @@ private:
         std::vector<trace::TxnRef> txns{{}};    ///< transactions of the merged trace, by the process's own index
         std::deque<trace::TxnEntry> entries;    ///< the process's next transactions, which have no place in `txns` yet
         std::deque<trace::Record> waiting;
-        std::vector<std::uint64_t> seqs{0};       ///< seqs in the merged trace, indexed by the process's own; 0: none
-        std::optional<trace::FoundOnDisk> found;  ///< content of the process's disk, while being reported
+        std::vector<std::uint64_t> seqs{0};  ///< seqs in the merged trace, indexed by the process's own; 0: none
+        std::optional<trace::RecoveredState> found;  ///< content of the process's disk, while being reported
         int awaited = 0;  ///< calls of take() that waited for this process since its last output
         bool ended = false;
     };
@@ -94,60 +100,60 @@ private:
     };
     struct Messages {
         std::uint32_t sent = 0;                           ///< number of messages sent so far
-        std::map<std::uint32_t, std::uint64_t> underWay;  ///< MessageSent record (seq) of each message, by its number
+        std::map<std::uint32_t, std::uint64_t> inFlight;  ///< MessageSent record (seq) of each message, by its number
     };
     struct Link {
         std::uint32_t number = 0;
         std::set<NodeId> open;
         std::set<NodeId> closed;
-        std::uint64_t said = 0;  ///< seq of the last record about this connection
+        std::uint64_t lastSeq = 0;  ///< seq of the last record about this connection
     };
     using LinkKey = std::pair<LinkName, std::set<NodeId>>;  ///< name and both ends
 
     /// Adds a text to those of the records from note(), and returns its index there.
     trace::TextRef internExternalText(const Text& text);
-    std::uint64_t hold(VirtualTime at, NodeId server, const trace::Event& event, std::uint64_t cause);
+    std::uint64_t enqueue(VirtualTime at, NodeId server, const trace::Event& event, std::uint64_t cause);
     std::optional<Error> readInto(Run& run);
     bool hasBegun();
-    VirtualTime heardUpTo();
+    VirtualTime watermark();
     void internNext(Run& run);
     /// The run whose first record is to be written next; null: none. If a record must wait for a process, `upTo`
     /// becomes the time of that record.
     Run* next(VirtualTime& upTo);
     /// Reason why a record must wait: none, a record of the same time, or missing output of a process.
     enum class Wait { No, Tie, Process };
-    struct Obstacle {
+    struct Blocker {
         Wait wait = Wait::No;
         RunId process = 0;
     };
-    Obstacle obstacleOf(const Run& run, const trace::Record& record) const;
-    void tell(Run& run);
+    Blocker blockerOf(const Run& run, const trace::Record& record) const;
+    void writeNextRecord(Run& run);
     static std::uint64_t seqOf(const Run& run, std::uint64_t own);
     /// Seq of the newest command that made the client at this port of `server` ask something; 0: there is none.
-    std::uint64_t commandBehind(NodeId server, ConnectionId connection);
-    struct OwnClient;
+    std::uint64_t causeOfRequest(NodeId server, ConnectionId connection);
+    struct InternalClient;
     /// The client of the collecting program at this port of `server`; null: it is none.
-    OwnClient* ownAt(NodeId server, ConnectionId connection);
+    InternalClient* findInternalClient(NodeId server, ConnectionId connection);
     std::uint64_t newestOf(std::deque<std::uint64_t>& commands) const;
-    std::uint64_t heardBy(OwnClient& client) const;
-    std::uint64_t causeOfNote(std::uint64_t note);
-    trace::TxnRef mine(Run& run, trace::TxnRef txn);
+    std::uint64_t causeOfStep(InternalClient& client) const;
+    std::uint64_t causeOfEvent(std::uint64_t eventId);
+    trace::TxnRef mergedTxn(Run& run, trace::TxnRef txn);
     std::uint64_t write(Run& run, trace::Record record);
     std::uint64_t onStarted(NodeId node);
     std::uint64_t onKilled(NodeId node);
-    void finishFound(Run& run);
+    void finishDiskReport(Run& run);
     std::uint64_t onOpened(NodeId node, trace::ConnectionOpened e);
     std::uint64_t onClosed(NodeId node, trace::ConnectionClosed e);
     std::uint64_t onSent(NodeId node, trace::MessageSent e);
     std::uint64_t onReleased(NodeId node, trace::MessageReleased e);
-    VirtualTime expectedOn(const Lane& lane);
+    VirtualTime expectedArrival(const Lane& lane);
     VirtualTime arrivalOf(const Lane& lane, std::uint32_t number) const;
-    void leave(const Lane& lane, std::uint64_t sent);
+    void markInFlight(const Lane& lane, std::uint64_t sent);
     std::uint64_t onLinkChanged(const trace::LinkChanged& e);
     std::uint64_t onReceived(NodeId node, trace::MessageReceived e);
-    std::uint64_t say(NodeId node, const trace::Event& event) { return m_journal.write(node, event); }
-    void lose(const Lane& lane, trace::DropReason why);
-    void loseIfOver(const Lane& lane, bool closed);
+    std::uint64_t writeEvent(NodeId node, const trace::Event& event) { return m_journal.write(node, event); }
+    void dropInFlight(const Lane& lane, trace::DropReason reason);
+    void dropIfUndeliverable(const Lane& lane, bool closed);
     void onVoteLink(NodeId node, const trace::ConnectionOpened& e);
 
     const VirtualTime m_origin;
@@ -163,11 +169,11 @@ private:
         int awaited = 0;
     };
     std::map<NodeId, Starting> m_starting;  ///< processes that have not reported yet that they run
-    std::uint64_t m_noted = 0;
+    std::uint64_t m_lastEventId = 0;
     std::map<NodeId, std::uint64_t> m_startedBy;  ///< result of the note() that caused the start
     std::map<NodeId, std::uint32_t> m_incarnations;
     std::set<NodeId> m_alive;
-    std::map<NodeId, trace::KnownDurable> m_disks;
+    std::map<NodeId, trace::DurableStateTracker> m_disks;
     std::set<NodeId> m_damaged;
     std::map<Lane, Messages> m_messages;
     std::set<std::pair<NodeId, NodeId>> m_cuts;
@@ -182,15 +188,16 @@ private:
     /// Ids of client connections in the merged trace, by server and id in the server's own trace.
     std::map<std::pair<NodeId, ConnectionId>, ConnectionId> m_clients;
     std::uint32_t m_lastClient = 0;
-    struct OwnClient {
-        std::pair<NodeId, std::uint16_t> from;    ///< server and port, see ownClient()
-        std::deque<std::uint64_t> requestCauses;  ///< see ownRequest(); those before the last request were removed
-        std::deque<std::uint64_t> told;           ///< see ownStep(); those before the last step were removed
-        std::uint64_t heard = 0;                  ///< seq of the last answer or watch event for it; 0: none yet
+    struct InternalClient {
+        std::pair<NodeId, std::uint16_t> from;  ///< server and port, see registerClient()
+        std::deque<std::uint64_t>
+            requestCauses;  ///< see expectClientRequest(); those before the last request were removed
+        std::deque<std::uint64_t> stepCauses;  ///< see expectClientStep(); those before the last step were removed
+        std::uint64_t lastReceivedSeq = 0;     ///< seq of the last answer or watch event for it; 0: none yet
     };
-    std::map<std::string, OwnClient> m_own;
-    std::map<std::uint64_t, std::string> m_speakers;  ///< the client that a waiting note() without a cause is about
-    std::map<SessionId, std::uint64_t> m_ending;      ///< see endingSession(); sessions that have not expired yet
+    std::map<std::string, InternalClient> m_internalClients;
+    std::map<std::uint64_t, std::string> m_eventClients;  ///< the client that a waiting note() without a cause is about
+    std::map<SessionId, std::uint64_t> m_ending;  ///< see expectSessionExpiry(); sessions that have not expired yet
 };
 
 }  // namespace qs::control

@@ -16,7 +16,7 @@ using trace::DiskState;
 constexpr std::array DiskStates{DiskState::Ok, DiskState::Full, DiskState::NoFiles, DiskState::Failing,
                                 DiskState::Slow};
 constexpr std::int64_t MaxDelayUs = 3'600'000'000;
-constexpr std::int64_t LargestFactor = 1000;
+constexpr std::int64_t MaxSlowFactor = 1000;
 
 struct CommandReader {
     explicit CommandReader(std::string_view line) : in(std::string(line)) {}
@@ -30,7 +30,7 @@ struct CommandReader {
         const std::string text = word();
         const auto out = parseInteger<std::int64_t>(text);
         if (out && *out >= min && *out <= max) return *out;
-        refuse(what, text);
+        fail(what, text);
         return min;
     }
     NodeId peer() { return NodeId{static_cast<std::uint8_t>(number("a server ID", 1, NodeId::MaxTraced))}; }
@@ -39,26 +39,26 @@ struct CommandReader {
     /// Reads one of two words and returns it.
     std::string either(const char* first, const char* second) {
         std::string text = word();
-        if (text != first && text != second) refuse(fmt::format("{} or {}", first, second), text);
+        if (text != first && text != second) fail(fmt::format("{} or {}", first, second), text);
         return text;
     }
     SessionId session() {
         const std::string text = word();
         const auto out = parseSession(text);
-        if (!out) refuse("a session ID", text);
+        if (!out) fail("a session ID", text);
         return out.value_or(SessionId{});
     }
-    ChangeDisk disk() {
+    SetDiskFault disk() {
         const std::string text = word();
         for (const DiskState state : DiskStates) {
             if (trace::toString(state) != text) continue;
             const bool slow = state == DiskState::Slow;
-            return {{state, slow ? static_cast<std::uint32_t>(number("a slowdown factor", 2, LargestFactor)) : 1}};
+            return {{state, slow ? static_cast<std::uint32_t>(number("a slowdown factor", 2, MaxSlowFactor)) : 1}};
         }
-        refuse("a disk state", text);
+        fail("a disk state", text);
         return {};
     }
-    void refuse(std::string_view expected, const std::string& found) {
+    void fail(std::string_view expected, const std::string& found) {
         if (problem.empty()) problem = fmt::format("expected {}, found \"{}\"", expected, found);
     }
 
@@ -74,30 +74,31 @@ ControlCommand read(CommandReader& reader) {
     if (verb == "reset") return ResetLink{reader.peer()};
     if (verb == "expire") return ExpireSession{reader.session()};
     if (verb == "drop") return DropClient{reader.session()};
-    if (verb == "client") return ChangeClient{reader.session(), reader.either("open", "cut") == "cut", reader.delay()};
+    if (verb == "client")
+        return SetClientFault{reader.session(), reader.either("open", "cut") == "cut", reader.delay()};
     if (verb == "disk") return reader.disk();
-    reader.refuse("a control command", verb);
+    reader.fail("a control command", verb);
     return {};
 }
 
 }  // namespace
 
-std::string lineOf(const ControlCommand& command) {
+std::string toLine(const ControlCommand& command) {
     return std::visit(overload{
                           [](const CutLink& o) {
                               return fmt::format("{} {} {}", o.cut ? "cut" : "heal", o.peer, o.incoming ? "in" : "out");
                           },
-                          [](const DelayLink& o) { return fmt::format("delay {} {}", o.peer, o.by.us); },
+                          [](const DelayLink& o) { return fmt::format("delay {} {}", o.peer, o.delay.us); },
                           [](const ResetLink& o) { return "reset " + toString(o.peer); },
                           [](const ExpireSession& o) { return "expire " + toString(o.session); },
                           [](const DropClient& o) { return "drop " + toString(o.session); },
-                          [](const ChangeClient& o) {
-                              return fmt::format("client {} {} {}", o.session, o.cut ? "cut" : "open", o.by.us);
+                          [](const SetClientFault& o) {
+                              return fmt::format("client {} {} {}", o.session, o.cut ? "cut" : "open", o.delay.us);
                           },
-                          [](const ChangeDisk& o) {
-                              if (o.what.state == DiskState::Slow)
-                                  return fmt::format("disk {} {}", o.what.state, o.what.factor);
-                              return fmt::format("disk {}", o.what.state);
+                          [](const SetDiskFault& o) {
+                              if (o.change.state == DiskState::Slow)
+                                  return fmt::format("disk {} {}", o.change.state, o.change.factor);
+                              return fmt::format("disk {}", o.change.state);
                           },
                       },
                       command);
@@ -106,7 +107,7 @@ std::string lineOf(const ControlCommand& command) {
 Result<ControlCommand> parseControlCommand(std::string_view line) {
     CommandReader reader(line);
     const ControlCommand out = read(reader);
-    if (const std::string more = reader.word(); !more.empty()) reader.refuse("end of line", more);
+    if (const std::string more = reader.word(); !more.empty()) reader.fail("end of line", more);
     if (!reader.problem.empty()) return Error{{}, reader.problem};
     return out;
 }

@@ -24,7 +24,7 @@ struct CutLink {
 /// Delays everything that arrives from `peer`.
 struct DelayLink {
     NodeId peer;
-    VirtualTime by;
+    VirtualTime delay;
     bool operator==(const DelayLink&) const = default;
 };
 /// Breaks the quorum connections with `peer`.
@@ -43,26 +43,27 @@ struct DropClient {
     bool operator==(const DropClient&) const = default;
 };
 /// Replaces the fault between the session's client and the replica, also for its later connections.
-struct ChangeClient {
+struct SetClientFault {
     SessionId session;
-    bool cut = false;  ///< bytes wait in both directions, silently
-    VirtualTime by;    ///< delay of each direction
-    bool operator==(const ChangeClient&) const = default;
+    bool cut = false;   ///< bytes wait in both directions, silently
+    VirtualTime delay;  ///< delay of each direction
+    bool operator==(const SetClientFault&) const = default;
 };
 /// Gives the disk one more fault, or ends all of them.
-struct ChangeDisk {
-    trace::DiskChanged what{};
-    bool operator==(const ChangeDisk& other) const {
-        return what.state == other.what.state && what.factor == other.what.factor;
+struct SetDiskFault {
+    trace::DiskChanged change{};
+    bool operator==(const SetDiskFault& other) const {
+        return change.state == other.change.state && change.factor == other.change.factor;
     }
 };
-using ControlCommand = std::variant<CutLink, DelayLink, ResetLink, ExpireSession, DropClient, ChangeClient, ChangeDisk>;
+using ControlCommand =
+    std::variant<CutLink, DelayLink, ResetLink, ExpireSession, DropClient, SetClientFault, SetDiskFault>;
 
 /// Environment variable with the orders that a replica follows from its start, separated by ';'.
-inline constexpr const char* OrdersVariable = "QUORUMSCOPE_ORDERS";
+inline constexpr const char* CommandsVariable = "QUORUMSCOPE_ORDERS";
 
 /// The line of an order, without its line end.
-std::string lineOf(const ControlCommand& command);
+std::string toLine(const ControlCommand& command);
 /// Parses the line of an order. Errors say what is wrong with it.
 Result<ControlCommand> parseControlCommand(std::string_view line);
 

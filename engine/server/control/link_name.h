@@ -30,7 +30,7 @@ struct MessageName {
 
 /// The name of a server's connection with a client. `port`: the client's port. `number`: number of the connection at
 /// the server; only the low 16 bits are used.
-inline ConnectionId clientName(std::uint16_t port, std::uint32_t number) {
+inline ConnectionId makeClientId(std::uint16_t port, std::uint32_t number) {
     return {number << 16U | std::uint32_t{port}};
 }
 inline std::uint16_t portOf(ConnectionId client) {

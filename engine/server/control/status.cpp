@@ -10,7 +10,7 @@ namespace qs::control {
 namespace {
 
 template <class E>
-std::optional<E> named(std::string_view word, E last) {
+std::optional<E> parseEnum(std::string_view word, E last) {
     for (int i = 0; i <= static_cast<int>(last); ++i) {
         if (trace::toString(static_cast<E>(i)) == word) return static_cast<E>(i);
     }
@@ -25,7 +25,7 @@ std::optional<NodeId> node(std::string_view word) {
 
 }  // namespace
 
-std::string lineOf(const Status& s) {
+std::string toLine(const Status& s) {
     return fmt::format("{} {} {} {} {} {}", s.role, s.phase, s.leader, s.epoch, s.lastZxid,
                        s.serving ? "serving" : "waiting");
 }
@@ -37,9 +37,9 @@ Result<Status> parseStatus(std::string_view line) {
     const auto wrong = [](const char* what, const std::string& word) {
         return Error{{}, fmt::format("expected {}, found \"{}\"", what, word)};
     };
-    const auto asRole = named(role, trace::Role::Observing);
+    const auto asRole = parseEnum(role, trace::Role::Observing);
     if (!asRole) return wrong("a role", role);
-    const auto asPhase = named(phase, trace::Phase::Broadcast);
+    const auto asPhase = parseEnum(phase, trace::Phase::Broadcast);
     if (!asPhase) return wrong("a phase", phase);
     const auto asLeader = node(leader);
     if (!asLeader) return wrong("a server ID or -", leader);

@@ -21,7 +21,7 @@ struct Status {
 };
 
 /// The line of a status, without its line end.
-std::string lineOf(const Status& status);
+std::string toLine(const Status& status);
 /// Parses the line of a status. Errors say which word is wrong.
 Result<Status> parseStatus(std::string_view line);
 

@@ -17,7 +17,7 @@
 #include "engine/base/format.h"
 #include "engine/base/mutant.h"
 #include "engine/base/overload.h"
-#include "engine/server/files/growing_file.h"
+#include "engine/server/files/append_file.h"
 #include "engine/server/files/inventory.h"
 #include "engine/server/files/log.h"
 #include "engine/server/files/other_writers.h"
@@ -30,7 +30,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-constexpr std::chrono::milliseconds LockEvery{10};
+constexpr std::chrono::milliseconds LockRetryInterval{10};
 constexpr std::string_view InventoryName = "inventory";  ///< in the directory of the snapshots
 /// File in the directory of the snapshots, if the logs are in another one: the name of that directory, and the number
 /// of the last start with these logs.
@@ -45,21 +45,22 @@ bool isLog(const std::string& name) {
 bool belongsToStore(const std::string& name) {
     return isLog(name) || name.starts_with(storage::SnapshotPrefix) ||
            name.starts_with(storage::InstallSnapshotPrefix) || name.starts_with(storage::TruncatePrefix) ||
-           name == storage::AcceptedEpochName || name == storage::CurrentEpochName || name == storage::AloneEpochName ||
-           name == storage::EnsembleIdName || name.ends_with(storage::TemporarySuffix);
+           name == storage::AcceptedEpochName || name == storage::CurrentEpochName ||
+           name == storage::StandaloneEpochName || name == storage::EnsembleIdName ||
+           name.ends_with(storage::TemporarySuffix);
 }
 
 /// Whether a file marks a truncation or replacement of the history that is under way.
-bool isMark(const std::string& name) {
+bool isMarker(const std::string& name) {
     return (name.starts_with(storage::InstallSnapshotPrefix) || name.starts_with(storage::TruncatePrefix)) &&
            !name.ends_with(storage::TemporarySuffix);
 }
 
 /// Whether the operation creates such a file.
-bool marks(const storage::FileOp& op) {
+bool createsMarker(const storage::FileOp& op) {
     const auto* create = std::get_if<storage::Create>(&op);
     const auto* rename = std::get_if<storage::Rename>(&op);
-    return (create && create->name.starts_with(storage::TruncatePrefix)) || (rename && isMark(rename->to));
+    return (create && create->name.starts_with(storage::TruncatePrefix)) || (rename && isMarker(rename->to));
 }
 
 /// Makes a directory, and its parents where they are missing. Also syncs the directory in which it stands, or a loss of
@@ -80,7 +81,7 @@ bool holdsLogs(const fs::path& directory) {
 }
 
 /// Whether a directory holds files of a server, but none of its logs.
-bool hasItsLogsElsewhere(const fs::path& directory) {
+bool hasDataButNoLogs(const fs::path& directory) {
     std::error_code error;
     const fs::directory_iterator files(directory, error);
     return !holdsLogs(directory) && std::any_of(begin(files), end(files), [](const auto& file) {
@@ -91,51 +92,51 @@ bool hasItsLogsElsewhere(const fs::path& directory) {
 /// The number of the last start with the logs in a directory; 0: unknown.
 std::uint64_t lastStartOf(const fs::path& logs) {
     std::uint64_t out = 0;
-    std::istringstream(textOf(logs / StartsName)) >> out;
+    std::istringstream(readFileOrEmpty(logs / StartsName)) >> out;
     return out;
 }
 
-struct LogsNote {
+struct LogLocation {
     std::string directory;     ///< empty: none
     std::uint64_t starts = 0;  ///< 0: unknown
 };
 
-LogsNote noteIn(const fs::path& data) {
-    std::istringstream lines(textOf(data / LogsName));
-    LogsNote out;
+LogLocation readLogLocation(const fs::path& data) {
+    std::istringstream lines(readFileOrEmpty(data / LogsName));
+    LogLocation out;
     std::getline(lines, out.directory);
     lines >> out.starts;
     return out;
 }
 
 /// Notes a start in both directories, first in that of the logs: if the power fails in between, they are not taken for
-/// earlier ones. Returns the same as DataDirectory::carryOut().
-std::string noteStart(const fs::path& data, const fs::path& logs) {
-    const std::string number = std::to_string(std::max(lastStartOf(logs), noteIn(data).starts) + 1);
+/// earlier ones. Returns the same as DataDirectory::execute().
+std::string recordStart(const fs::path& data, const fs::path& logs) {
+    const std::string number = std::to_string(std::max(lastStartOf(logs), readLogLocation(data).starts) + 1);
     const std::string problem = replaceFile(logs / StartsName, number);
     return problem.empty() ? replaceFile(data / LogsName, fs::absolute(logs).string() + '\n' + number) : problem;
 }
 
 /// The error if the logs are missing. A start without them would forget what was acknowledged. Apache's servers do not
 /// note where their logs are.
-std::optional<Error> missLogs(const fs::path& data, const fs::path& logs) {
+std::optional<Error> checkLogsPresent(const fs::path& data, const fs::path& logs) {
     std::error_code error;
-    const LogsNote note = noteIn(data);
-    const fs::path noted = note.directory;
-    const bool elsewhere = !noted.empty() && noted != fs::absolute(logs) && !holdsLogs(logs);
-    if (elsewhere && (!fs::exists(noted, error) || holdsLogs(noted)))
+    const LogLocation location = readLogLocation(data);
+    const fs::path recorded = location.directory;
+    const bool elsewhere = !recorded.empty() && recorded != fs::absolute(logs) && !holdsLogs(logs);
+    if (elsewhere && (!fs::exists(recorded, error) || holdsLogs(recorded)))
         return Error{logs.string(),
                      fmt::format("the transaction logs are missing. They were last in {}. Set dataLogDir to its parent "
                                  "directory in zoo.cfg, or move the logs here. To start without them, remove {}",
-                                 noted.string(), (data / LogsName).string())};
+                                 recorded.string(), (data / LogsName).string())};
     // The two directories are made together. If only that of the logs is gone, its disk may not be mounted.
-    if (!fs::exists(logs, error) && hasItsLogsElsewhere(data))
+    if (!fs::exists(logs, error) && hasDataButNoLogs(data))
         return Error{logs.string(), "directory not found, but " + data.string() +
                                         " contains data. Check that the log disk is mounted"};
     // The mount point may hold logs of an earlier time. Logs that somebody has moved need not have their number.
     const std::uint64_t starts = lastStartOf(logs);
-    const bool moved = noted != fs::absolute(logs) && starts == 0;
-    if (starts < note.starts && !moved)
+    const bool moved = recorded != fs::absolute(logs) && starts == 0;
+    if (starts < location.starts && !moved)
         return Error{logs.string(),
                      fmt::format("these transaction logs are older than those used at the last start. Check that the "
                                  "log disk is mounted. To start with these logs anyway, remove {}",
@@ -145,21 +146,21 @@ std::optional<Error> missLogs(const fs::path& data, const fs::path& logs) {
 
 /// Makes the system read a log from the disk again. After a sync that failed, its page cache may hold what the disk
 /// does not, and the next sync succeeds without writing it.
-void forgetPages(const fs::path& path) {
+void dropPageCache(const fs::path& path) {
     const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
     ::fdatasync(file.get());  // pages that wait to be written stay; whether this fails shows in what the disk has
     ::posix_fadvise(file.get(), 0, 0, POSIX_FADV_DONTNEED);
 }
 
 /// Frees the disk space that a killed process had reserved behind the end of a log.
-void giveRoomBack(const fs::path& path) {
-    struct stat is {};
+void trimPreallocatedSpace(const fs::path& path) {
+    struct stat info {};
     constexpr std::uint64_t BlockBytes = 512;  // unit of st_blocks
-    if (::stat(path.c_str(), &is) != 0) return;
-    const auto size = static_cast<std::uint64_t>(is.st_size);
-    const auto taken = static_cast<std::uint64_t>(is.st_blocks) * BlockBytes;
-    if (taken <= size + static_cast<std::uint64_t>(is.st_blksize)) return;
-    if (::truncate(path.c_str(), is.st_size) != 0) return;  // the space stays reserved, and no data is lost
+    if (::stat(path.c_str(), &info) != 0) return;
+    const auto size = static_cast<std::uint64_t>(info.st_size);
+    const auto taken = static_cast<std::uint64_t>(info.st_blocks) * BlockBytes;
+    if (taken <= size + static_cast<std::uint64_t>(info.st_blksize)) return;
+    if (::truncate(path.c_str(), info.st_size) != 0) return;  // the space stays reserved, and no data is lost
 }
 
 Error systemError(const std::string& path, const char* what) {
@@ -172,66 +173,68 @@ fs::path versionDirectory(const std::string& directory) {
     return fs::path(directory) / "version-2";
 }
 
-struct DataDirectory::Open {
+struct DataDirectory::Impl {
     fs::path data;
     fs::path logs;
     bool forceSync = true;
-    std::uint64_t setAside = 0;
+    std::uint64_t preallocBytes = 0;
     Descriptor dataFd;
     Descriptor logsFd;  ///< descriptor of `logs`; none if that is the same directory as `data`
-    GrowingFile log;    ///< the current transaction log
-    GrowingFile other;  ///< the file written last, transaction logs aside
-    std::vector<std::string> voidMarks;
+    AppendFile log;     ///< the current transaction log
+    AppendFile other;   ///< the file written last, transaction logs aside
+    std::vector<std::string> staleMarkers;
 
     fs::path pathOf(const std::string& name) const { return (isLog(name) ? logs : data) / name; }
     static bool grows(const std::string& name) { return name.starts_with(storage::LogPrefix); }
-    GrowingFile& fileFor(const std::string& name) { return grows(name) ? log : other; }
+    AppendFile& fileFor(const std::string& name) { return grows(name) ? log : other; }
 
     /// Opens the file `name`, unless it is open already. Returns null with errno set after an error.
-    GrowingFile* use(const std::string& name, int flags = 0) {
-        GrowingFile& file = fileFor(name);
+    AppendFile* use(const std::string& name, int flags = 0) {
+        AppendFile& file = fileFor(name);
         if (file.name() == name && (flags & O_TRUNC) == 0) return &file;
-        const bool past = grows(name) && forceSync;
-        const auto way = past ? GrowingFile::Way::PastIt : GrowingFile::Way::PageCache;
-        return file.open(name, pathOf(name), flags, way) ? &file : nullptr;
+        const bool direct = grows(name) && forceSync;
+        const auto mode = direct ? AppendFile::IoMode::Direct : AppendFile::IoMode::PageCache;
+        return file.open(name, pathOf(name), flags, mode) ? &file : nullptr;
     }
     void forget(const std::string& name) {
-        GrowingFile& file = fileFor(name);
+        AppendFile& file = fileFor(name);
         if (file.name() == name) file.close();
     }
     bool append(const storage::Append& op) {
-        GrowingFile* file = use(op.name);
-        return file && file->append(op.bytes, grows(op.name) ? setAside : 0);
+        AppendFile* file = use(op.name);
+        return file && file->append(op.bytes, grows(op.name) ? preallocBytes : 0);
     }
     bool sync(const storage::Fsync& op) {
         if (!forceSync && isLog(op.name)) return true;
-        GrowingFile* file = use(op.name);
+        AppendFile* file = use(op.name);
         return file && file->sync();
     }
     /// Writes down which files there are, before one of them gets a mark that removes others. Returns the same as
-    /// DataDirectory::carryOut().
+    /// DataDirectory::execute().
     std::string takeInventory() const { return replaceFile(data / InventoryName, inventoryOf({data, logs})); }
     /// Whether the marks of an interrupted truncation or replacement of the history are void: a server that does not
     /// know them, such as Apache's, has used the disk since (inventory.h).
-    bool marksAreVoid() const { return hasMore(inventoryOf({data, logs}), textOf(data / InventoryName)); }
+    bool markersAreStale() const {
+        return inventoryHasGrown(inventoryOf({data, logs}), readFileOrEmpty(data / InventoryName));
+    }
     bool syncDirectories() const { return ::fsync(dataFd.get()) == 0 && (!logsFd.ok() || ::fsync(logsFd.get()) == 0); }
 };
 
-DataDirectory::DataDirectory(std::unique_ptr<Open> open) : m_open(std::move(open)) {}
+DataDirectory::DataDirectory(std::unique_ptr<Impl> open) : m_open(std::move(open)) {}
 DataDirectory::DataDirectory(DataDirectory&&) noexcept = default;
 DataDirectory& DataDirectory::operator=(DataDirectory&&) noexcept = default;
 DataDirectory::~DataDirectory() = default;
 
 Result<DataDirectory> DataDirectory::open(const std::string& dataDir, const std::string& dataLogDir, bool forceSync,
-                                          std::uint64_t setAside, std::chrono::milliseconds timeout,
+                                          std::uint64_t preallocBytes, std::chrono::milliseconds timeout,
                                           FileSystem& fileSystem) {
-    auto out = std::make_unique<Open>();
+    auto out = std::make_unique<Impl>();
     out->data = versionDirectory(dataDir);
     out->logs = dataLogDir.empty() ? out->data : versionDirectory(dataLogDir);
     out->forceSync = forceSync;
-    out->setAside = setAside;
+    out->preallocBytes = preallocBytes;
     std::error_code error;
-    if (auto problem = missLogs(out->data, out->logs)) return *problem;
+    if (auto problem = checkLogsPresent(out->data, out->logs)) return *problem;
     for (const fs::path& each : {out->data, out->logs}) {
         makeDirectory(fileSystem, fs::absolute(each), error);
         if (error) return Error{each.string(), "cannot create directory: " + error.message()};
@@ -245,7 +248,7 @@ Result<DataDirectory> DataDirectory::open(const std::string& dataDir, const std:
             if (errno != EWOULDBLOCK) return systemError(path.string(), "cannot lock directory");
             if (std::chrono::steady_clock::now() >= until)
                 return Error{path.string(), "directory is in use by another server"};
-            std::this_thread::sleep_for(LockEvery);
+            std::this_thread::sleep_for(LockRetryInterval);
         }
         return std::nullopt;
     };
@@ -259,34 +262,34 @@ Result<DataDirectory> DataDirectory::open(const std::string& dataDir, const std:
         const fs::path path = opened.m_open->pathOf(name);
         while (hasWriter(path)) {
             if (std::chrono::steady_clock::now() >= until)
-                return Error{path.string(), "file is open for writing in another process" + numberOfWriter(path)};
-            std::this_thread::sleep_for(LockEvery);
+                return Error{path.string(), "file is open for writing in another process" + writerPidSuffix(path)};
+            std::this_thread::sleep_for(LockRetryInterval);
         }
-        if (isLog(name) && forceSync) forgetPages(path);
+        if (isLog(name) && forceSync) dropPageCache(path);
     }
-    if (names && std::ranges::any_of(*names, isMark) && opened.m_open->marksAreVoid())
-        std::ranges::copy_if(*names, std::back_inserter(opened.m_open->voidMarks), isMark);
+    if (names && std::ranges::any_of(*names, isMarker) && opened.m_open->markersAreStale())
+        std::ranges::copy_if(*names, std::back_inserter(opened.m_open->staleMarkers), isMarker);
     return opened;
 }
 
-std::string DataDirectory::settle() {
-    Open& o = *m_open;
-    for (const std::string& name : std::exchange(o.voidMarks, {})) {
+std::string DataDirectory::prepare() {
+    Impl& o = *m_open;
+    for (const std::string& name : std::exchange(o.staleMarkers, {})) {
         logLine(
             Level::Warn,
             o.pathOf(name).string() +
                 " is stale and will be removed, because another server has used this directory since it was written");
-        if (std::string problem = carryOut(storage::Remove{name}); !problem.empty()) return problem;
+        if (std::string problem = execute(storage::Remove{name}); !problem.empty()) return problem;
     }
-    const fs::path note = o.data / LogsName;
+    const fs::path location = o.data / LogsName;
     if (o.logs != o.data) {
-        if (std::string problem = noteStart(o.data, o.logs); !problem.empty()) return problem;
-    } else if (::unlink(note.c_str()) != 0 && errno != ENOENT) {
-        return note.string() + ": " + std::strerror(errno);
+        if (std::string problem = recordStart(o.data, o.logs); !problem.empty()) return problem;
+    } else if (::unlink(location.c_str()) != 0 && errno != ENOENT) {
+        return location.string() + ": " + std::strerror(errno);
     }
     const auto found = names();
     for (const std::string& name : found ? *found : std::vector<std::string>())
-        if (isLog(name)) giveRoomBack(o.pathOf(name));
+        if (isLog(name)) trimPreallocatedSpace(o.pathOf(name));
     return {};
 }
 
@@ -298,7 +301,7 @@ Result<std::vector<std::string>> DataDirectory::names() const {
         for (const auto& entry : fs::directory_iterator(directory, error)) {
             const std::string name = entry.path().filename().string();
             if (!entry.is_regular_file() || !belongsToStore(name)) continue;
-            if (std::ranges::find(m_open->voidMarks, name) != m_open->voidMarks.end()) continue;
+            if (std::ranges::find(m_open->staleMarkers, name) != m_open->staleMarkers.end()) continue;
             if (m_open->logs != m_open->data && isLog(name) != logs) {
                 return Error{entry.path().string(),
                              logs ? "unexpected snapshot or epoch file in the transaction log directory"
@@ -330,29 +333,29 @@ bool DataDirectory::syncsLogs() const {
     return m_open->forceSync;
 }
 
-std::uint64_t DataDirectory::largestSnapshot() const {
+std::uint64_t DataDirectory::largestSnapshotBytes() const {
     std::uint64_t largest = 0;
     const auto found = names();
     for (const std::string& name : found ? *found : std::vector<std::string>()) {
-        struct stat is {};
-        if (name.starts_with(storage::SnapshotPrefix) && ::stat(m_open->pathOf(name).c_str(), &is) == 0)
-            largest = std::max(largest, static_cast<std::uint64_t>(is.st_size));
+        struct stat info {};
+        if (name.starts_with(storage::SnapshotPrefix) && ::stat(m_open->pathOf(name).c_str(), &info) == 0)
+            largest = std::max(largest, static_cast<std::uint64_t>(info.st_size));
     }
     return largest;
 }
 
-std::string DataDirectory::writeBeside(const std::string& name, const Fill& fill) const {
+std::string DataDirectory::writeNewFile(const std::string& name, const Fill& fill) const {
     const std::string path = m_open->pathOf(name).string();
-    GrowingFile file;
-    bool good = file.open(name, path, O_CREAT | O_TRUNC, GrowingFile::Way::PageCache);
+    AppendFile file;
+    bool good = file.open(name, path, O_CREAT | O_TRUNC, AppendFile::IoMode::PageCache);
     if (good) fill([&](std::string_view bytes) { return good = good && file.append(bytes, 0); });
     if (good && file.sync()) return {};
     return path + ": " + std::strerror(errno);
 }
 
-std::string DataDirectory::carryOut(const storage::FileOp& op) {
-    Open& o = *m_open;
-    if (marks(op))
+std::string DataDirectory::execute(const storage::FileOp& op) {
+    Impl& o = *m_open;
+    if (createsMarker(op))
         if (std::string problem = o.takeInventory(); !problem.empty()) return problem;
     std::string name;
     const bool done = std::visit(overload{

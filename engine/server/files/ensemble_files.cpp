@@ -24,22 +24,22 @@ std::string linesOf(const config::ServerList& list) {
 
 /// The text of zoo.cfg with `dynamicFile` as dynamicConfigFile in place of the servers. `portInList`: `dynamicFile`
 /// contains the client port, so clientPort and clientPortAddress are left out.
-std::string naming(const std::string& zooCfg, const fs::path& dynamicFile, bool portInList) {
-    constexpr std::string_view Blanks = " \t\f";
+std::string withDynamicConfigFile(const std::string& zooCfg, const fs::path& dynamicFile, bool portInList) {
+    constexpr std::string_view Whitespace = " \t\f";
     std::istringstream lines(zooCfg);
     std::string out;
     bool dropped = false;
-    bool within = false;  // this line continues the property of the line before
+    bool isContinuation = false;  // this line continues the property of the line before
     for (std::string line; std::getline(lines, line);) {
-        if (!within) {
-            const std::size_t begin = std::min(line.find_first_not_of(Blanks), line.size());
+        if (!isContinuation) {
+            const std::size_t begin = std::min(line.find_first_not_of(Whitespace), line.size());
             const std::string_view rest = std::string_view(line).substr(begin);
             const std::string_view key = rest.substr(0, rest.find_first_of("= :\t\f"));
             const bool ofPort = key == "clientPort" || key == "clientPortAddress";
-            dropped = config::ServerList::hasKey(key) || key == "dynamicConfigFile" || (portInList && ofPort);
-            within = !rest.starts_with('#') && !rest.starts_with('!') && config::isContinued(line);
+            dropped = config::ServerList::isServerListKey(key) || key == "dynamicConfigFile" || (portInList && ofPort);
+            isContinuation = !rest.starts_with('#') && !rest.starts_with('!') && config::isContinued(line);
         } else {
-            within = config::isContinued(line);
+            isContinuation = config::isContinued(line);
         }
         if (!dropped) out += line + "\n";
     }
@@ -47,10 +47,10 @@ std::string naming(const std::string& zooCfg, const fs::path& dynamicFile, bool 
 }
 
 /// Writes the configuration in force, and names its file in zoo.cfg.
-std::string saveInForce(const fs::path& file, NodeId self, const zab::Ensemble& ensemble) {
-    const fs::path inForce = fmt::format("{}.dynamic.{:x}", file.string(), ensemble.version());
-    if (std::string problem = replaceFile(inForce, linesOf(ensemble.list)); !problem.empty()) return problem;
-    const std::string before = textOf(file);
+std::string saveActive(const fs::path& file, NodeId self, const zab::Ensemble& ensemble) {
+    const fs::path active = fmt::format("{}.dynamic.{:x}", file.string(), ensemble.version());
+    if (std::string problem = replaceFile(active, linesOf(ensemble.list)); !problem.empty()) return problem;
+    const std::string before = readFileOrEmpty(file);
     if (before.empty()) return file.string() + ": cannot read file";
     const fs::path backup = file.string() + ".bak";
     std::error_code error;
@@ -59,7 +59,7 @@ std::string saveInForce(const fs::path& file, NodeId self, const zab::Ensemble& 
     }
     const auto& servers = ensemble.list.servers;
     const bool portInList = servers.contains(self) && servers.at(self).client;
-    return replaceFile(file, naming(before, inForce, portInList));
+    return replaceFile(file, withDynamicConfigFile(before, active, portInList));
 }
 
 fs::path fallbackFile(const config::ZooConfig& config) {
@@ -67,7 +67,7 @@ fs::path fallbackFile(const config::ZooConfig& config) {
 }
 
 /// The beginning of a kept file: the servers in zoo.cfg, which the configuration after it replaces.
-std::string replaced(const config::ZooConfig& config) {
+std::string fallbackHeader(const config::ZooConfig& config) {
     return config.ensemble.text() + "\n\n";
 }
 
@@ -79,7 +79,7 @@ std::string saveEnsemble(const config::ZooConfig& config, NodeId self, const zab
     if (error) return config.file + ": " + error.message();
     const fs::path next = file.string() + ".dynamic.next";
     std::string problem;
-    if (ensemble.inForce->version() != 0) problem = saveInForce(file, self, *ensemble.inForce);
+    if (ensemble.active->version() != 0) problem = saveActive(file, self, *ensemble.active);
     if (!ensemble.proposed) {
         if (problem.empty()) fs::remove(next, error);
         return problem;
@@ -88,17 +88,17 @@ std::string saveEnsemble(const config::ZooConfig& config, NodeId self, const zab
     return problem.empty() ? ofNext : problem;
 }
 
-std::string keepEnsemble(const config::ZooConfig& config, const zab::Ensemble& inForce) {
+std::string saveEnsembleFallback(const config::ZooConfig& config, const zab::Ensemble& active) {
     if (QS_MUTANT(ConfigurationForgotten)) return {};
-    const auto read = [](const std::string& path) -> Result<std::string> { return textOf(path); };
-    const auto now = config::parseZooConfig(textOf(config.file), config.file, read);
-    return now ? replaceFile(fallbackFile(config), replaced(*now) + inForce.text) : now.error().message();
+    const auto read = [](const std::string& path) -> Result<std::string> { return readFileOrEmpty(path); };
+    const auto now = config::parseZooConfig(readFileOrEmpty(config.file), config.file, read);
+    return now ? replaceFile(fallbackFile(config), fallbackHeader(*now) + active.text) : now.error().message();
 }
 
 zab::EnsemblePtr loadEnsembleFallback(const config::ZooConfig& config) {
-    const std::string text = textOf(fallbackFile(config));
-    const std::string begin = replaced(config);
-    return text.starts_with(begin) ? zab::readEnsemble(std::string_view(text).substr(begin.size())) : nullptr;
+    const std::string text = readFileOrEmpty(fallbackFile(config));
+    const std::string begin = fallbackHeader(config);
+    return text.starts_with(begin) ? zab::parseEnsemble(std::string_view(text).substr(begin.size())) : nullptr;
 }
 
 }  // namespace qs::host

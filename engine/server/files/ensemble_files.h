@@ -24,9 +24,9 @@ std::string saveEnsemble(const config::ZooConfig& config, NodeId self, const zab
 /// Writes the configuration in force to dataDir/version-2/FILE.kept. To be called when saveEnsemble() has failed: in a
 /// container, and in Debian's package, a server often may not write to the directory of zoo.cfg. Blocks until the file
 /// is on disk. Returns an error message; empty: success.
-std::string keepEnsemble(const config::ZooConfig& config, const zab::Ensemble& inForce);
-/// The configuration that keepEnsemble() has written. Null: there is none, or somebody has changed the servers in
-/// zoo.cfg since.
+std::string saveEnsembleFallback(const config::ZooConfig& config, const zab::Ensemble& active);
+/// The configuration that saveEnsembleFallback() has written. Null: there is none, or somebody has changed the servers
+/// in zoo.cfg since.
 zab::EnsemblePtr loadEnsembleFallback(const config::ZooConfig& config);
 
 }  // namespace qs::host

@@ -5,7 +5,7 @@
 
 #include <cerrno>
 
-#include "engine/server/files/growing_file.h"
+#include "engine/server/files/append_file.h"
 
 namespace qs::host {
 

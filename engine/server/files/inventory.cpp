@@ -17,7 +17,7 @@ namespace {
 
 using Sizes = std::map<std::string, std::uint64_t>;
 
-void note(Sizes& sizes, const std::string& name, std::uint64_t size) {
+void record(Sizes& sizes, const std::string& name, std::uint64_t size) {
     std::uint64_t& largest = sizes[name];
     largest = std::max(largest, size);
 }
@@ -28,7 +28,7 @@ Sizes read(const std::string& inventory) {
     std::string name;
     std::uint64_t size = 0;
     while (lines >> name >> size)
-        note(out, name, size);
+        record(out, name, size);
     return out;
 }
 
@@ -40,15 +40,16 @@ std::string inventoryOf(const std::vector<fs::path>& directories) {
         std::error_code error;
         for (const auto& entry : fs::directory_iterator(directory, error)) {
             const std::string name = entry.path().filename().string();
-            const auto waits = storage::zxidOf(name, storage::InstallLogPrefix);
+            const auto installZxid = storage::zxidFromName(name, storage::InstallLogPrefix);
             if (name == storage::CurrentEpochName) {
                 std::uint64_t epoch = 0;
-                std::istringstream(textOf(entry.path())) >> epoch;
-                note(found, name, epoch);
-            } else if (waits || storage::zxidOf(name, storage::LogPrefix) ||
-                       storage::zxidOf(name, storage::SnapshotPrefix)) {
+                std::istringstream(readFileOrEmpty(entry.path())) >> epoch;
+                record(found, name, epoch);
+            } else if (installZxid || storage::zxidFromName(name, storage::LogPrefix) ||
+                       storage::zxidFromName(name, storage::SnapshotPrefix)) {
                 const std::uint64_t size = entry.file_size(error);
-                if (!error) note(found, waits ? storage::nameOf(storage::LogPrefix, *waits) : name, size);
+                if (!error)
+                    record(found, installZxid ? storage::makeFileName(storage::LogPrefix, *installZxid) : name, size);
             }
         }
     }
@@ -58,7 +59,7 @@ std::string inventoryOf(const std::vector<fs::path>& directories) {
     return out;
 }
 
-bool hasMore(const std::string& now, const std::string& before) {
+bool inventoryHasGrown(const std::string& now, const std::string& before) {
     const Sizes known = read(before);
     return !known.empty() && std::ranges::any_of(read(now), [&known](const auto& file) {
         const auto it = known.find(file.first);

@@ -13,6 +13,6 @@ namespace qs::host {
 /// currentEpoch. A log that waits to be installed has the name that it gets.
 std::string inventoryOf(const std::vector<std::filesystem::path>& directories);
 /// Whether `now` has a file that `before` lacks, a longer one, or a later epoch. False if `before` is empty.
-bool hasMore(const std::string& now, const std::string& before);
+bool inventoryHasGrown(const std::string& now, const std::string& before);
 
 }  // namespace qs::host

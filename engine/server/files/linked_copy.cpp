@@ -17,25 +17,25 @@ std::vector<fs::path> versionDirectories(const std::string& dataDir, const std::
     return out;
 }
 
-std::string linkAll(const fs::path& directory, const fs::path& into, const std::string& but) {
+std::string linkAll(const fs::path& directory, const fs::path& into, const std::string& excluded) {
     std::error_code error;
     fs::remove_all(into, error);
     if (!error) fs::create_directory(into, error);
-    if (error) return problemWith(into, error);
+    if (error) return formatFileError(into, error);
     for (const auto& entry : fs::directory_iterator(directory, error)) {
         const fs::path name = entry.path().filename();
-        if (!entry.is_regular_file() || name == but) continue;
+        if (!entry.is_regular_file() || name == excluded) continue;
         fs::create_hard_link(entry.path(), into / name, error);
         if (error) fs::copy_file(entry.path(), into / name, error);
-        if (error) return problemWith(into / name, error);
+        if (error) return formatFileError(into / name, error);
         if (!io::syncPath(into / name)) return into.string() + ": fsync failed";
     }
-    if (error) return problemWith(directory, error);
+    if (error) return formatFileError(directory, error);
     return io::syncPath(into) && io::syncPath(into.parent_path()) ? std::string() : into.string() + ": fsync failed";
 }
 
-fs::path freeNameBeside(const fs::path& directory, const std::string& ending) {
-    const std::string first = directory.string() + ending;
+fs::path unusedSiblingPath(const fs::path& directory, const std::string& suffix) {
+    const std::string first = directory.string() + suffix;
     fs::path out = first;
     for (int number = 2; fs::exists(out); ++number)
         out = first + "." + std::to_string(number);

@@ -13,9 +13,10 @@ std::vector<std::filesystem::path> versionDirectories(const std::string& dataDir
 
 /// Links every file of `directory` into `into`, which it makes anew; copies them where the file system has no links.
 /// Leaves out the file `but`. Returns the path and the system's error message; empty: success.
-std::string linkAll(const std::filesystem::path& directory, const std::filesystem::path& into, const std::string& but);
+std::string linkAll(const std::filesystem::path& directory, const std::filesystem::path& into,
+                    const std::string& excluded);
 
 /// The path with `ending` behind it, or with "ending.2" and so on if that exists.
-std::filesystem::path freeNameBeside(const std::filesystem::path& directory, const std::string& ending);
+std::filesystem::path unusedSiblingPath(const std::filesystem::path& directory, const std::string& suffix);
 
 }  // namespace qs::host

@@ -7,7 +7,7 @@
 #include <csignal>
 #include <fstream>
 
-#include "engine/server/files/growing_file.h"
+#include "engine/server/files/append_file.h"
 
 namespace qs::host {
 
@@ -24,7 +24,7 @@ bool hasWriter(const fs::path& file) {
     return false;
 }
 
-std::string numberOfWriter(const fs::path& file) {
+std::string writerPidSuffix(const fs::path& file) {
     struct stat wanted {};
     if (::stat(file.c_str(), &wanted) != 0) return {};
     std::error_code error;
@@ -33,9 +33,9 @@ std::string numberOfWriter(const fs::path& file) {
         if (number.find_first_not_of("0123456789") != std::string::npos) continue;
         std::error_code denied;
         for (const auto& open : fs::directory_iterator(process.path() / "fd", denied)) {
-            struct stat is {};
-            if (::stat(open.path().c_str(), &is) != 0) continue;
-            if (is.st_ino != wanted.st_ino || is.st_dev != wanted.st_dev) continue;
+            struct stat status {};
+            if (::stat(open.path().c_str(), &status) != 0) continue;
+            if (status.st_ino != wanted.st_ino || status.st_dev != wanted.st_dev) continue;
             std::ifstream info(process.path() / "fdinfo" / open.path().filename());
             int flags = 0;
             for (std::string word; info >> word && word != "flags:";) {

@@ -11,6 +11,6 @@ namespace qs::host {
 /// system without leases. Requires: this process does not have it open for writing.
 bool hasWriter(const std::filesystem::path& file);
 /// ", number PID" for the process that has the file open for writing; empty if the system does not show it.
-std::string numberOfWriter(const std::filesystem::path& file);
+std::string writerPidSuffix(const std::filesystem::path& file);
 
 }  // namespace qs::host

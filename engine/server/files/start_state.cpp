@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "engine/base/io/trusted_path.h"
-#include "engine/server/files/before_alone.h"
 #include "engine/server/files/ensemble_files.h"
 #include "engine/server/files/log.h"
+#include "engine/server/files/pre_standalone_backup.h"
 
 namespace qs::host {
 
@@ -16,7 +16,7 @@ node::ReplicaConfig replicaConfig(const config::ZooConfig& config, NodeId self, 
     out.zab.tick = config.tick;
     out.zab.initLimit = std::max(config.initLimit, 1);
     out.zab.syncLimit = std::max(config.syncLimit, 1);
-    out.zab.pausesInVain = true;
+    out.zab.electionBackoff = true;
     out.standalone = !config.isEnsemble();
     out.clockOriginMs = nowMs;
     if (out.standalone) {
@@ -26,8 +26,8 @@ node::ReplicaConfig replicaConfig(const config::ZooConfig& config, NodeId self, 
         if (config.finalizeWait) {
             out.zab.finalizeWait = *config.finalizeWait;
             // A vote that is repeated during the wait would begin it anew.
-            const VirtualTime behindWait{2 * config.finalizeWait->us};
-            out.zab.minNotificationInterval = std::max(out.zab.minNotificationInterval, behindWait);
+            const VirtualTime minInterval{2 * config.finalizeWait->us};
+            out.zab.minNotificationInterval = std::max(out.zab.minNotificationInterval, minInterval);
         }
         const zab::EnsemblePtr fallback = loadEnsembleFallback(config);
         out.zab.ensemble = fallback ? fallback : std::make_shared<const zab::Ensemble>(config.ensemble);
@@ -48,7 +48,7 @@ node::ReplicaConfig replicaConfig(const config::ZooConfig& config, NodeId self, 
     out.minSessionTimeoutMs = config.minSessionTimeoutMs;
     out.maxSessionTimeoutMs = config.maxSessionTimeoutMs;
     out.maxFrame = config.maxBuffer;
-    out.words = config.fourLetterWords;
+    out.fourLetterWords = config.fourLetterWords;
     return out;
 }
 
@@ -61,39 +61,41 @@ Result<DataDirectory> openDirectory(const config::ZooConfig& config, std::chrono
         for (const auto& entry : std::filesystem::directory_iterator(versionDirectory(directory), missing))
             if (const auto unsafe = io::checkLinkOwners(entry.path())) return *unsafe;
     }
-    const std::string problem = BeforeAlone(config.dataDir, config.dataLogDir).finish();
+    const std::string problem = PreStandaloneBackup(config.dataDir, config.dataLogDir).finishRestore();
     if (!problem.empty()) return Error{{}, problem};
     return DataDirectory::open(config.dataDir, config.dataLogDir, config.forceSync, config.preAllocBytes, timeout,
                                fileSystem);
 }
 
-Result<storage::Recovered> readDisk(const config::ZooConfig& config, DataDirectory& files, storage::Keep keep) {
-    auto recovered = storage::recover(files, keep, tree::Tree(),
-                                      config.readsLogsAlone ? storage::LogsAlone::Read : storage::LogsAlone::Refused,
-                                      config.extendedTypes);
+Result<storage::Recovered> readDisk(const config::ZooConfig& config, DataDirectory& files, storage::HistoryLimit keep) {
+    auto recovered = storage::recover(
+        files, keep, tree::Tree(),
+        config.trustEmptySnapshot ? storage::LogsWithoutSnapshot::Accept : storage::LogsWithoutSnapshot::Reject,
+        config.extendedTypes);
     if (!recovered) return Error{config.dataDir, recovered.error().message()};
     storage::Recovered found = std::move(recovered).value();
-    if (found.replaced)
-        logLine(Level::Warn, "recovered from an older snapshot and the transaction logs: " + found.replaced->message());
-    found.store.keepSnapshots(config.snapshotsToKeep);
-    const BeforeAlone before(config.dataDir, config.dataLogDir);
-    const auto end = before.end(found.state);
+    if (found.snapshotError)
+        logLine(Level::Warn,
+                "recovered from an older snapshot and the transaction logs: " + found.snapshotError->message());
+    found.store.setSnapshotRetainCount(config.snapshotsToKeep);
+    const PreStandaloneBackup before(config.dataDir, config.dataLogDir);
+    const auto end = before.historyEnd(found.state);
     if (!end) return end.error();
     if (config.isEnsemble()) {
-        found.state.beforeAlone = *end;
+        found.state.preStandaloneEnd = *end;
     } else {
-        found.state.acceptedEpoch = std::max(found.state.acceptedEpoch, found.aloneEpoch);
-        found.store.serveAlone(before.wasMember() && !*end);
+        found.state.acceptedEpoch = std::max(found.state.acceptedEpoch, found.standaloneEpoch);
+        found.store.setStandalone(before.wasMember() && !*end);
     }
     return found;
 }
 
-std::string settleDisk(const config::ZooConfig& config, DataDirectory& files, storage::Recovered& found) {
-    if (std::string problem = files.settle(); !problem.empty()) return problem;
+std::string prepareDisk(const config::ZooConfig& config, DataDirectory& files, storage::Recovered& found) {
+    if (std::string problem = files.prepare(); !problem.empty()) return problem;
     for (const storage::Step& step : std::exchange(found.repairs, {}))
-        if (std::string problem = files.carryOut(step.op); !problem.empty()) return problem;
-    const BeforeAlone before(config.dataDir, config.dataLogDir);
-    return config.isEnsemble() ? before.join(found.state) : before.setAside(found.state);
+        if (std::string problem = files.execute(step.op); !problem.empty()) return problem;
+    const PreStandaloneBackup before(config.dataDir, config.dataLogDir);
+    return config.isEnsemble() ? before.joinEnsemble(found.state) : before.create(found.state);
 }
 
 }  // namespace qs::host

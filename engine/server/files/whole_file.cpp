@@ -10,7 +10,7 @@ namespace qs::host {
 
 namespace fs = std::filesystem;
 
-std::string textOf(const fs::path& path) {
+std::string readFileOrEmpty(const fs::path& path) {
     constexpr std::size_t MaxBytes = std::size_t{256} << 20U;
     auto text = io::readFile(path.string(), MaxBytes);
     return text ? std::move(text).value() : std::string();
@@ -18,7 +18,7 @@ std::string textOf(const fs::path& path) {
 
 std::string replaceFile(const fs::path& path, const std::string& text, const fs::path& like) {
     std::error_code error;
-    if (fs::exists(path, error) && textOf(path) == text) return {};
+    if (fs::exists(path, error) && readFileOrEmpty(path) == text) return {};
     const fs::path temporary = path.string() + ".tmp";
     ::unlink(temporary.c_str());  // A crash may have left it behind.
     const fs::file_status model = fs::status(like.empty() ? path : like, error);
@@ -31,7 +31,7 @@ std::string replaceFile(const fs::path& path, const std::string& text, const fs:
     return problem ? problem->message() : std::string();
 }
 
-std::string problemWith(const fs::path& path, const std::error_code& error) {
+std::string formatFileError(const fs::path& path, const std::error_code& error) {
     return error ? path.string() + ": " + error.message() : std::string();
 }
 

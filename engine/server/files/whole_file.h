@@ -7,13 +7,13 @@
 namespace qs::host {
 
 /// The content of a file; empty if it cannot be read.
-std::string textOf(const std::filesystem::path& path);
+std::string readFileOrEmpty(const std::filesystem::path& path);
 /// Replaces a file atomically. The new file gets the permissions of `like`, or by default those of the old file, if
 /// that file exists. Returns the path and the system's error message, or an empty string on success.
 std::string replaceFile(const std::filesystem::path& path, const std::string& text,
                         const std::filesystem::path& like = {});
 
 /// Returns the path and the message of `error`, or an empty string if there is no error.
-std::string problemWith(const std::filesystem::path& path, const std::error_code& error);
+std::string formatFileError(const std::filesystem::path& path, const std::error_code& error);
 
 }  // namespace qs::host

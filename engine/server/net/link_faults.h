@@ -11,7 +11,7 @@ namespace qs::host {
 
 class LinkFaults {
 public:
-    void note(const control::CutLink& command) {
+    void apply(const control::CutLink& command) {
         std::set<NodeId>& cut = command.incoming ? m_in : m_out;
         if (command.cut) {
             cut.insert(command.peer);
@@ -19,22 +19,24 @@ public:
             cut.erase(command.peer);
         }
     }
-    void note(const control::DelayLink& command) { m_late[command.peer] = std::chrono::microseconds(command.by.us); }
+    void apply(const control::DelayLink& command) {
+        m_delays[command.peer] = std::chrono::microseconds(command.delay.us);
+    }
 
     /// Whether everything that `peer` sends is held back.
-    bool isDeafTo(NodeId peer) const { return m_in.contains(peer); }
+    bool isInboundCut(NodeId peer) const { return m_in.contains(peer); }
     /// Whether no new connection with `peer` can form. On an existing connection each direction is cut separately.
     bool blocksDialing(NodeId peer) const { return m_in.contains(peer) || m_out.contains(peer); }
     /// The delay of everything that `peer` sends.
-    std::chrono::microseconds lateness(NodeId peer) const {
-        const auto it = m_late.find(peer);
-        return it == m_late.end() ? std::chrono::microseconds{} : it->second;
+    std::chrono::microseconds delayFrom(NodeId peer) const {
+        const auto it = m_delays.find(peer);
+        return it == m_delays.end() ? std::chrono::microseconds{} : it->second;
     }
 
 private:
     std::set<NodeId> m_in;
     std::set<NodeId> m_out;
-    std::map<NodeId, std::chrono::microseconds> m_late;
+    std::map<NodeId, std::chrono::microseconds> m_delays;
 };
 
 }  // namespace qs::host

@@ -12,8 +12,8 @@ public:
     /// `self`: this server. Its line is kept when a later configuration has none for it.
     Members(NodeId self, const config::ServerList& list) : m_self(self), m_servers(list.servers) {}
 
-    void follow(const config::ServerList& inForce, const config::ServerList* proposed) {
-        std::map<NodeId, config::ServerLine> all = inForce.servers;
+    void update(const config::ServerList& active, const config::ServerList* proposed) {
+        std::map<NodeId, config::ServerLine> all = active.servers;
         if (proposed) all.insert(proposed->servers.begin(), proposed->servers.end());
         if (const auto own = m_servers.find(m_self); own != m_servers.end()) all.insert(*own);
         m_servers = std::move(all);

@@ -22,13 +22,14 @@ using asio::ip::tcp;
 namespace {
 
 constexpr std::size_t MaxRetainedBytes = std::size_t{64} << 10U;
-constexpr std::chrono::seconds LastBytes{5};     ///< after finish(), time for the other end to accept more bytes
-constexpr std::chrono::milliseconds Breath{50};  ///< pause after a failed accept, for example for lack of descriptors
+constexpr std::chrono::seconds LingerTimeout{5};  ///< after finish(), time for the other end to accept more bytes
+constexpr std::chrono::milliseconds AcceptRetryDelay{
+    50};  ///< pause after a failed accept, for example for lack of descriptors
 constexpr std::size_t ReadBytes = std::size_t{64} * 1024;
 
 /// An address as ZooKeeper writes it, also in `ip` identities. An IPv4 address that came over an IPv6 socket is written
 /// as IPv4, an IPv6 address with all its groups.
-std::string textOf(const asio::ip::address& address) {
+std::string formatAddress(const asio::ip::address& address) {
     if (address.is_v4()) return address.to_string();
     const asio::ip::address_v6 v6 = address.to_v6();
     if (v6.is_v4_mapped()) return asio::ip::make_address_v4(asio::ip::v4_mapped, v6).to_string();
@@ -41,7 +42,7 @@ std::string textOf(const asio::ip::address& address) {
 }
 
 /// Empties a buffer. The memory of a large one is given back: there may be thousands of connections.
-void empty(std::string& buffer) {
+void clearBuffer(std::string& buffer) {
     buffer.clear();
     if (buffer.capacity() > MaxRetainedBytes) buffer.shrink_to_fit();
 }
@@ -50,33 +51,33 @@ void empty(std::string& buffer) {
 
 Stream::Stream(tcp::socket socket)
     : m_socket(std::move(socket)),
-      m_readiness(Readiness::of(m_socket.get_executor())),
+      m_poller(ReadPoller::of(m_socket.get_executor())),
       m_closeTimer(m_socket.get_executor()) {
     asio::error_code ignored;
     m_socket.set_option(tcp::no_delay(true), ignored);
     const auto remote = m_socket.remote_endpoint(ignored);
-    m_address = textOf(remote.address());
+    m_address = formatAddress(remote.address());
     m_port = remote.port();
-    m_ownPort = m_socket.local_endpoint(ignored).port();
+    m_localPort = m_socket.local_endpoint(ignored).port();
     m_socket.non_blocking(true, ignored);
 }
 
 void Stream::start(OnBytes onBytes, OnEnd onEnd) {
     m_onBytes = std::move(onBytes);
     m_onEnd = std::move(onEnd);
-    readOn();
+    startReading();
 }
 
-void Stream::readOn() {
+void Stream::startReading() {
     if (m_reading || m_held || m_cut || m_closed || (m_finishing && !m_shut)) return;
-    m_reading = m_readiness.add(m_socket.native_handle(), shared_from_this());
+    m_reading = m_poller.add(m_socket.native_handle(), shared_from_this());
     if (m_reading) return;
     asio::post(m_socket.get_executor(),  // the caller may not have stored this connection yet
                [self = shared_from_this()] { self->end("cannot add the connection to the epoll set"); });
 }
 
 void Stream::stopReading() {
-    if (std::exchange(m_reading, false)) m_readiness.remove(m_socket.native_handle());
+    if (std::exchange(m_reading, false)) m_poller.remove(m_socket.native_handle());
 }
 
 /// Reads into a buffer that all connections share, so that a silent connection needs none of its own.
@@ -85,13 +86,13 @@ void Stream::onReadable() {
     asio::error_code error;
     const std::size_t count = m_socket.read_some(asio::buffer(buffer), error);
     if (error == asio::error::would_block) return;
-    if (!error && !isLate()) return handOut(std::string_view(buffer.data(), count));
-    if (!isLate()) return end(error.message());
+    if (!error && !isDelayed()) return deliver(std::string_view(buffer.data(), count));
+    if (!isDelayed()) return end(error.message());
     if (error) stopReading();
-    queueLate(std::string(buffer.data(), count), error ? error.message() : std::string());
+    queueDelayed(std::string(buffer.data(), count), error ? error.message() : std::string());
 }
 
-void Stream::handOut(std::string_view bytes) {
+void Stream::deliver(std::string_view bytes) {
     const OnBytes onBytes = m_onBytes;  // a copy: the call may replace m_onBytes
     onBytes(bytes);
 }
@@ -100,7 +101,7 @@ bool Stream::setDelay(std::unique_ptr<Delay>& delay, std::chrono::microseconds b
     if (!delay && by.count() > 0) delay = std::make_unique<Delay>(Delay{asio::steady_timer(m_socket.get_executor())});
     if (!delay || by >= std::exchange(delay->by, by)) return false;
     const auto latest = std::chrono::steady_clock::now() + by;
-    for (Late& each : delay->late)
+    for (DelayedData& each : delay->late)
         each.due = std::min(each.due, latest);
     return true;
 }
@@ -108,51 +109,51 @@ bool Stream::setDelay(std::unique_ptr<Delay>& delay, std::chrono::microseconds b
 void Stream::delay(std::chrono::microseconds by) {
     if (!setDelay(m_delay, by)) return;
     // The caller may be going through its connections, which these bytes may end.
-    asio::post(m_socket.get_executor(), [self = shared_from_this()] { self->handOutLate(); });
+    asio::post(m_socket.get_executor(), [self = shared_from_this()] { self->deliverDelayed(); });
 }
 
-void Stream::queueLate(std::string bytes, std::string why) {
-    m_delay->late.push_back({std::chrono::steady_clock::now() + m_delay->by, std::move(bytes), std::move(why)});
-    if (m_delay->late.size() == 1) handOutLate();
+void Stream::queueDelayed(std::string bytes, std::string reason) {
+    m_delay->late.push_back({std::chrono::steady_clock::now() + m_delay->by, std::move(bytes), std::move(reason)});
+    if (m_delay->late.size() == 1) deliverDelayed();
 }
 
 /// Hands out the delayed bytes that are due, in their order.
-void Stream::handOutLate() {
-    std::deque<Late>& late = m_delay->late;
+void Stream::deliverDelayed() {
+    std::deque<DelayedData>& late = m_delay->late;
     while (!late.empty() && !m_held && !m_cut && !m_closed && !m_finishing) {
         if (late.front().due > std::chrono::steady_clock::now()) {
             m_delay->timer.expires_at(late.front().due);
             m_delay->timer.async_wait([self = shared_from_this()](const asio::error_code& error) {
-                if (!error) self->handOutLate();
+                if (!error) self->deliverDelayed();
             });
             return;
         }
-        const Late next = std::move(late.front());
+        const DelayedData next = std::move(late.front());
         late.pop_front();
-        if (next.bytes.empty()) return end(next.why);
-        handOut(next.bytes);
+        if (next.bytes.empty()) return end(next.reason);
+        deliver(next.bytes);
     }
 }
 
 void Stream::delayWriting(std::chrono::microseconds by) {
-    if (!setDelay(m_leaving, by)) return;
-    asio::post(m_socket.get_executor(), [self = shared_from_this()] { self->releaseLate(); });
+    if (!setDelay(m_writeDelay, by)) return;
+    asio::post(m_socket.get_executor(), [self = shared_from_this()] { self->releaseDelayed(); });
 }
 
 /// Writes the delayed bytes that are due, in their order.
-void Stream::releaseLate() {
-    while (!m_closed && !m_leaving->late.empty()) {
-        auto& [due, bytes, why] = m_leaving->late.front();
+void Stream::releaseDelayed() {
+    while (!m_closed && !m_writeDelay->late.empty()) {
+        auto& [due, bytes, reason] = m_writeDelay->late.front();
         if (due > std::chrono::steady_clock::now()) {
-            m_leaving->timer.expires_at(due);
-            m_leaving->timer.async_wait([self = shared_from_this()](const asio::error_code& error) {
-                if (!error) self->releaseLate();
+            m_writeDelay->timer.expires_at(due);
+            m_writeDelay->timer.async_wait([self = shared_from_this()](const asio::error_code& error) {
+                if (!error) self->releaseDelayed();
             });
             break;
         }
-        m_leaving->size -= bytes.size();
+        m_writeDelay->size -= bytes.size();
         release(bytes);
-        m_leaving->late.pop_front();
+        m_writeDelay->late.pop_front();
     }
     send();
 }
@@ -162,63 +163,63 @@ void Stream::cut(bool on) {
     if (on) return stopReading();
     // The caller may be going through its connections, which these bytes may end.
     asio::post(m_socket.get_executor(), [self = shared_from_this()] {
-        if (self->m_delay) self->handOutLate();
+        if (self->m_delay) self->deliverDelayed();
         self->send();
     });
-    readOn();
+    startReading();
 }
 
 void Stream::flush() {
     // A large buffer is given back after each flush. It would grow anew in steps, each of which copies it. The
     // guess is modest, because one event may be written to thousands of connections at once.
     m_expected =
-        m_gathered.size() > MaxRetainedBytes / 2 ? std::min(m_gathered.size() * 5 / 4, 2 * MaxRetainedBytes) : 0;
-    if (m_leaving && m_leaving->isActive()) {
-        m_leaving->size += m_gathered.size();
-        m_leaving->late.push_back(
-            {std::chrono::steady_clock::now() + m_leaving->by, std::exchange(m_gathered, {}), {}});
-        if (m_leaving->late.size() == 1) releaseLate();
+        m_buffered.size() > MaxRetainedBytes / 2 ? std::min(m_buffered.size() * 5 / 4, 2 * MaxRetainedBytes) : 0;
+    if (m_writeDelay && m_writeDelay->isActive()) {
+        m_writeDelay->size += m_buffered.size();
+        m_writeDelay->late.push_back(
+            {std::chrono::steady_clock::now() + m_writeDelay->by, std::exchange(m_buffered, {}), {}});
+        if (m_writeDelay->late.size() == 1) releaseDelayed();
         return;
     }
-    release(m_gathered);
+    release(m_buffered);
     send();
 }
 
 /// Moves the bytes behind those that wait to be written, and leaves `bytes` empty.
 void Stream::release(std::string& bytes) {
-    if (m_released.size() > Piece) {
-        m_inPieces += m_released.size();
-        m_pieces.push_back(std::exchange(m_released, {}));
+    if (m_released.size() > ChunkBytes) {
+        m_chunkedBytes += m_released.size();
+        m_chunks.push_back(std::exchange(m_released, {}));
     }
     if (m_released.empty()) return std::swap(m_released, bytes);
     m_released += std::exchange(bytes, {});
 }
 
 void Stream::send() {
-    if (!m_underWay.empty() || m_closed || m_cut) return;
-    if (!m_pieces.empty()) {
-        m_underWay = std::move(m_pieces.front());
-        m_pieces.pop_front();
-        m_inPieces -= m_underWay.size();
-        return writeOn();
+    if (!m_inFlight.empty() || m_closed || m_cut) return;
+    if (!m_chunks.empty()) {
+        m_inFlight = std::move(m_chunks.front());
+        m_chunks.pop_front();
+        m_chunkedBytes -= m_inFlight.size();
+        return continueWriting();
     }
     if (!m_released.empty()) {
         asio::error_code error;  // ignored: async_write() reports it again
         const std::size_t sent = m_socket.write_some(asio::buffer(m_released), error);
         if (sent < m_released.size()) {
-            std::swap(m_underWay, m_released);
+            std::swap(m_inFlight, m_released);
             m_written = sent;
-            return writeOn();
+            return continueWriting();
         }
-        empty(m_released);
+        clearBuffer(m_released);
     }
-    if (!m_gathered.empty() || (m_leaving && !m_leaving->late.empty())) return;
+    if (!m_buffered.empty() || (m_writeDelay && !m_writeDelay->late.empty())) return;
     if (m_finishing) return endWriting();
     if (m_onWritten) m_onWritten();
 }
 
-void Stream::writeOn() {
-    m_socket.async_write_some(asio::buffer(m_underWay) + m_written,
+void Stream::continueWriting() {
+    m_socket.async_write_some(asio::buffer(m_inFlight) + m_written,
                               [self = shared_from_this()](const asio::error_code& error, std::size_t count) {
                                   self->onWritten(error, count);
                               });
@@ -227,8 +228,8 @@ void Stream::writeOn() {
 void Stream::onWritten(const asio::error_code& error, std::size_t count) {
     if (m_closed) return;
     m_written += count;
-    if (!error && m_written < m_underWay.size()) return writeOn();
-    empty(m_underWay);
+    if (!error && m_written < m_inFlight.size()) return continueWriting();
+    clearBuffer(m_inFlight);
     m_written = 0;
     if (error) return m_finishing ? close() : end(error.message());
     send();
@@ -238,14 +239,14 @@ void Stream::hold(bool on) {
     if (std::exchange(m_held, on) == on) return;
     if (on) return stopReading();
     // The caller may be going through its connections, which these bytes may end.
-    if (m_delay) asio::post(m_socket.get_executor(), [self = shared_from_this()] { self->handOutLate(); });
-    readOn();
+    if (m_delay) asio::post(m_socket.get_executor(), [self = shared_from_this()] { self->deliverDelayed(); });
+    startReading();
 }
 
-void Stream::end(const std::string& why) {
+void Stream::end(const std::string& reason) {
     const OnEnd onEnd = std::move(m_onEnd);
     close();
-    if (onEnd) onEnd(why);
+    if (onEnd) onEnd(reason);
 }
 
 void Stream::close() {
@@ -255,16 +256,16 @@ void Stream::close() {
     asio::error_code ignored;
     m_closeTimer.cancel();
     if (m_delay) m_delay->timer.cancel();
-    if (m_leaving) m_leaving->timer.cancel();
+    if (m_writeDelay) m_writeDelay->timer.cancel();
     m_socket.close(ignored);
     m_onBytes = nullptr;
     m_onEnd = nullptr;
     m_onWritten = nullptr;
     m_written = 0;
-    m_pieces.clear();
-    m_inPieces = 0;
-    for (std::string* buffer : {&m_gathered, &m_released, &m_underWay})
-        empty(*buffer);  // the owner may keep this stream for a while
+    m_chunks.clear();
+    m_chunkedBytes = 0;
+    for (std::string* buffer : {&m_buffered, &m_released, &m_inFlight})
+        clearBuffer(*buffer);  // the owner may keep this stream for a while
 }
 
 void Stream::finish() {
@@ -279,28 +280,28 @@ void Stream::finish() {
 /// connection, and with it the last answers on their way.
 void Stream::endWriting() {
     if (m_shut) return;
-    if (unaccepted() == 0) return close();
+    if (unackedBytes() == 0) return close();
     m_shut = true;
     asio::error_code ignored;
     m_socket.shutdown(tcp::socket::shutdown_send, ignored);
     m_onBytes = [](std::string_view) {};
     m_held = false;
-    readOn();
+    startReading();
 }
 
 /// Number of bytes that the other end's system has not accepted yet.
-std::size_t Stream::unaccepted() {
+std::size_t Stream::unackedBytes() {
     int inSystem = 0;
     if (::ioctl(m_socket.native_handle(), TIOCOUTQ, &inSystem) != 0) inSystem = 0;
     return unsent() + static_cast<std::size_t>(inSystem);
 }
 
-/// Closes the connection unless the other end accepts some of the last bytes within LastBytes.
+/// Closes the connection unless the other end accepts some of the last bytes within LingerTimeout.
 void Stream::awaitEnd() {
-    m_closeTimer.expires_after(LastBytes);
-    m_closeTimer.async_wait([self = shared_from_this(), before = unaccepted()](const asio::error_code& error) {
+    m_closeTimer.expires_after(LingerTimeout);
+    m_closeTimer.async_wait([self = shared_from_this(), before = unackedBytes()](const asio::error_code& error) {
         if (error) return;
-        if (self->unaccepted() >= before && !self->m_cut) return self->close();
+        if (self->unackedBytes() >= before && !self->m_cut) return self->close();
         self->awaitEnd();
     });
 }
@@ -315,7 +316,7 @@ void flushAll(std::vector<StreamPtr>& streams) {
 
 // --- Listener ------------------------------------------------------------------------------------------------------
 
-tcp::endpoint firstChoice(const tcp::resolver::results_type& found) {
+tcp::endpoint preferredEndpoint(const tcp::resolver::results_type& found) {
     const auto v4 = std::find_if(found.begin(), found.end(), [](const tcp::resolver::results_type::value_type& each) {
         return each.endpoint().address().is_v4();
     });
@@ -328,11 +329,11 @@ Result<tcp::endpoint> resolve(asio::io_context& loop, const config::HostPort& at
     tcp::resolver resolver(loop);
     const auto found = resolver.resolve(at.host, std::to_string(at.port), error);
     if (error || found.empty()) return Error{at.host, "cannot resolve host name: " + error.message()};
-    return firstChoice(found);
+    return preferredEndpoint(found);
 }
 
 struct Listener::State : std::enable_shared_from_this<Listener::State> {
-    State(asio::io_context& loop, OnAccept f) : acceptor(loop), again(loop), onAccept(std::move(f)) {}
+    State(asio::io_context& loop, OnAccept f) : acceptor(loop), retryTimer(loop), onAccept(std::move(f)) {}
 
     void accept() {
         acceptor.async_accept([self = shared_from_this()](const asio::error_code& error, tcp::socket socket) {
@@ -343,14 +344,14 @@ struct Listener::State : std::enable_shared_from_this<Listener::State> {
         });
     }
     void acceptLater() {
-        again.expires_after(Breath);
-        again.async_wait([self = shared_from_this()](const asio::error_code& error) {
+        retryTimer.expires_after(AcceptRetryDelay);
+        retryTimer.async_wait([self = shared_from_this()](const asio::error_code& error) {
             if (!error && self->acceptor.is_open()) self->accept();
         });
     }
 
     tcp::acceptor acceptor;
-    asio::steady_timer again;
+    asio::steady_timer retryTimer;
     OnAccept onAccept;
 };
 
@@ -359,7 +360,7 @@ Listener::Listener(std::shared_ptr<State> state) : m_state(std::move(state)) {}
 // NOLINTNEXTLINE(bugprone-exception-escape): Canceling a timer cannot fail.
 Listener::~Listener() {
     asio::error_code ignored;
-    m_state->again.cancel();
+    m_state->retryTimer.cancel();
     m_state->acceptor.close(ignored);
 }
 
@@ -411,8 +412,8 @@ struct Dialer::State : std::enable_shared_from_this<Dialer::State> {
         : resolver(loop), socket(loop), timeoutTimer(loop), pause(loop), onDone(std::move(f)) {}
 
     void start(const std::string& host, std::uint16_t port, std::chrono::milliseconds maxWait,
-               std::chrono::milliseconds again) {
-        tryUntil = std::chrono::steady_clock::now() + again;
+               std::chrono::milliseconds retryFor) {
+        tryUntil = std::chrono::steady_clock::now() + retryFor;
         timeoutTimer.expires_after(maxWait);
         timeoutTimer.async_wait([self = shared_from_this()](const asio::error_code& error) {
             if (!error) self->done(false);
@@ -445,11 +446,11 @@ struct Dialer::State : std::enable_shared_from_this<Dialer::State> {
     }
     void done(bool connected) {
         const OnDone f = std::exchange(onDone, nullptr);
-        giveUp();
+        cancel();
         if (f) f(connected ? std::make_shared<Stream>(std::move(socket)) : nullptr);
     }
     /// Cancels all that is in progress. A connected socket stays open.
-    void giveUp() {
+    void cancel() {
         timeoutTimer.cancel();
         pause.cancel();
         resolver.cancel();
@@ -465,14 +466,14 @@ struct Dialer::State : std::enable_shared_from_this<Dialer::State> {
 };
 
 Dialer::Dialer(asio::io_context& loop, const std::string& host, std::uint16_t port,
-               std::chrono::milliseconds closeTimer, OnDone onDone, std::chrono::milliseconds again)
+               std::chrono::milliseconds closeTimer, OnDone onDone, std::chrono::milliseconds retryFor)
     : m_state(std::make_shared<State>(loop, std::move(onDone))) {
-    m_state->start(host, port, closeTimer, again);
+    m_state->start(host, port, closeTimer, retryFor);
 }
 
 // NOLINTNEXTLINE(bugprone-exception-escape): Canceling a timer cannot fail.
 Dialer::~Dialer() {
-    m_state->giveUp();
+    m_state->cancel();
     asio::error_code ignored;
     if (m_state->socket.is_open()) m_state->socket.close(ignored);
 }

@@ -12,44 +12,44 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/server/net/readiness.h"
+#include "engine/server/net/read_poller.h"
 #include "engine/server/net/transport.h"
 
 namespace qs::host {
 
-class Stream final : public Connection, public Readiness::Reader, public std::enable_shared_from_this<Stream> {
+class Stream final : public Connection, public ReadPoller::Reader, public std::enable_shared_from_this<Stream> {
 public:
     /// Size in bytes above which a buffer does not grow for bytes that must wait: growing copies it.
-    static constexpr std::size_t Piece = std::size_t{1} << 20U;
+    static constexpr std::size_t ChunkBytes = std::size_t{1} << 20U;
 
     explicit Stream(asio::ip::tcp::socket socket);
 
     void start(OnBytes onBytes, OnEnd onEnd) override;
-    void whenWritten(std::function<void()> f) override { m_onWritten = std::move(f); }
+    void setDrainedCallback(std::function<void()> f) override { m_onWritten = std::move(f); }
     void write(std::string_view bytes) override {
-        if (m_gathered.empty()) m_gathered.reserve(m_expected);
-        m_gathered += bytes;
+        if (m_buffered.empty()) m_buffered.reserve(m_expected);
+        m_buffered += bytes;
     }
     /// The same as write(), but does not copy many bytes if no others are gathered.
-    void hand(std::string&& bytes) {
-        constexpr std::size_t Many = std::size_t{64} * 1024;
-        if (m_gathered.empty() && bytes.size() > Many) {
-            m_gathered = std::move(bytes);
+    void writeOwned(std::string&& bytes) {
+        constexpr std::size_t MinMoveBytes = std::size_t{64} * 1024;
+        if (m_buffered.empty() && bytes.size() > MinMoveBytes) {
+            m_buffered = std::move(bytes);
         } else {
             write(bytes);
         }
     }
     void flush() override;
-    bool hasGathered() const { return !m_gathered.empty(); }
+    bool hasBufferedData() const { return !m_buffered.empty(); }
     std::size_t unsent() const override {
-        return m_gathered.size() + m_released.size() + m_inPieces + m_underWay.size() - m_written +
-               (m_leaving ? m_leaving->size : 0);
+        return m_buffered.size() + m_released.size() + m_chunkedBytes + m_inFlight.size() - m_written +
+               (m_writeDelay ? m_writeDelay->size : 0);
     }
     void hold(bool on) override;
     void delay(std::chrono::microseconds by) override;
     /// Hands out the bytes of the present call again, after the delay. Requires: there is a delay, and nothing waits
     /// for it.
-    void putBack(std::string_view bytes) { queueLate(std::string(bytes), {}); }
+    void putBack(std::string_view bytes) { queueDelayed(std::string(bytes), {}); }
     /// The same as delay() for what is written: flushed bytes leave after `by`.
     void delayWriting(std::chrono::microseconds by);
     /// While `on`, nothing is read and nothing leaves, not even the end of the connection after finish(). Calls no
@@ -62,59 +62,59 @@ public:
     /// The number of the socket among the open files of this process.
     int descriptor() { return m_socket.native_handle(); }
     std::uint16_t port() const override { return m_port; }
-    std::uint16_t ownPort() const override { return m_ownPort; }
+    std::uint16_t localPort() const override { return m_localPort; }
 
 private:
-    void readOn();
+    void startReading();
     void stopReading();
     void onReadable() override;
-    void handOut(std::string_view bytes);
-    bool isLate() const { return m_delay && m_delay->isActive(); }
-    void queueLate(std::string bytes, std::string why);
-    void handOutLate();
-    void releaseLate();
+    void deliver(std::string_view bytes);
+    bool isDelayed() const { return m_delay && m_delay->isActive(); }
+    void queueDelayed(std::string bytes, std::string reason);
+    void deliverDelayed();
+    void releaseDelayed();
     void release(std::string& bytes);
-    void end(const std::string& why);
+    void end(const std::string& reason);
     void send();
-    void writeOn();
+    void continueWriting();
     void onWritten(const asio::error_code& error, std::size_t count);
     void endWriting();
-    std::size_t unaccepted();
+    std::size_t unackedBytes();
     void awaitEnd();
 
     asio::ip::tcp::socket m_socket;
-    Readiness& m_readiness;
+    ReadPoller& m_poller;
     asio::steady_timer m_closeTimer;
     std::string m_address;
     std::uint16_t m_port = 0;
-    std::uint16_t m_ownPort = 0;
-    std::string m_gathered;
+    std::uint16_t m_localPort = 0;
+    std::string m_buffered;
     std::size_t m_expected = 0;       ///< bytes that the next flush() may have, judging by the last one
-    std::string m_released;           ///< the last flushed bytes, to be written after m_pieces
-    std::list<std::string> m_pieces;  ///< earlier flushed bytes, to be written after m_underWay
-    std::size_t m_inPieces = 0;       ///< number of bytes in m_pieces
-    std::string m_underWay;           ///< bytes that are being written; empty: none
-    std::size_t m_written = 0;        ///< bytes of m_underWay that the system has taken
+    std::string m_released;           ///< the last flushed bytes, to be written after m_chunks
+    std::list<std::string> m_chunks;  ///< earlier flushed bytes, to be written after m_inFlight
+    std::size_t m_chunkedBytes = 0;   ///< number of bytes in m_chunks
+    std::string m_inFlight;           ///< bytes that are being written; empty: none
+    std::size_t m_written = 0;        ///< bytes of m_inFlight that the system has taken
     OnBytes m_onBytes;
     OnEnd m_onEnd;
     std::function<void()> m_onWritten;
-    struct Late {
+    struct DelayedData {
         std::chrono::steady_clock::time_point due;
         std::string bytes;  ///< bytes to hand out; empty: the connection ended, for the reason `why`
-        std::string why;
+        std::string reason;
     };
     struct Delay {
         asio::steady_timer timer;
         std::chrono::microseconds by{};
-        std::deque<Late> late = {};
-        std::size_t size = 0;  ///< number of bytes in `late`; only m_leaving counts them
+        std::deque<DelayedData> late = {};
+        std::size_t size = 0;  ///< number of bytes in `late`; only m_writeDelay counts them
         bool isActive() const { return by.count() > 0 || !late.empty(); }
     };
     /// Sets a delay, and creates it if needed. Returns true if it became shorter, so that bytes may be due.
     bool setDelay(std::unique_ptr<Delay>& delay, std::chrono::microseconds by);
 
-    std::unique_ptr<Delay> m_delay;    ///< for received bytes; null if they were never delayed
-    std::unique_ptr<Delay> m_leaving;  ///< for flushed bytes; null if they were never delayed
+    std::unique_ptr<Delay> m_delay;       ///< for received bytes; null if they were never delayed
+    std::unique_ptr<Delay> m_writeDelay;  ///< for flushed bytes; null if they were never delayed
     bool m_reading = false;
     bool m_held = false;
     bool m_cut = false;
@@ -128,7 +128,7 @@ using StreamPtr = std::shared_ptr<Stream>;
 void flushAll(std::vector<StreamPtr>& streams);
 
 /// The endpoint that Java takes of those that a name stands for: the first one of IPv4, if there is one.
-asio::ip::tcp::endpoint firstChoice(const asio::ip::tcp::resolver::results_type& found);
+asio::ip::tcp::endpoint preferredEndpoint(const asio::ip::tcp::resolver::results_type& found);
 /// The endpoint at which a server listens: the address `at`, or every local address with the same port if `anyAddress`.
 /// Blocks on the resolver.
 Result<asio::ip::tcp::endpoint> resolve(asio::io_context& loop, const config::HostPort& at, bool anyAddress);
@@ -162,7 +162,7 @@ class Dialer {
 public:
     using OnDone = std::function<void(StreamPtr)>;
     Dialer(asio::io_context& loop, const std::string& host, std::uint16_t port, std::chrono::milliseconds closeTimer,
-           OnDone onDone, std::chrono::milliseconds again = {});
+           OnDone onDone, std::chrono::milliseconds retryFor = {});
     ~Dialer();  // NOLINT(bugprone-exception-escape)
 
 private:

@@ -1,5 +1,5 @@
-// Connections between servers as ElectionLinks sees them: TCP in a server process (socket_transport.h), and virtual
-// time in the campaign of engine/simulation/operator_fuzz/operators.h.
+// Connections between servers as ElectionConnectionManager sees them: TCP in a server process (socket_transport.h), and
+// virtual time in the campaign of engine/simulation/operator_fuzz/operator_fuzz.h.
 #pragma once
 
 #include <chrono>
@@ -17,14 +17,14 @@ namespace qs::host {
 class Connection {
 public:
     using OnBytes = std::function<void(std::string_view)>;
-    using OnEnd = std::function<void(const std::string& why)>;
+    using OnEnd = std::function<void(const std::string& reason)>;
 
     virtual ~Connection() = default;
     /// Begins to read. `onEnd` is called at most once, when the other end closes or the connection breaks; not after
     /// close() or finish(). Another call of start() replaces both functions.
     virtual void start(OnBytes onBytes, OnEnd onEnd) = 0;
     /// Sets a function that is called whenever nothing is left to be written.
-    virtual void whenWritten(std::function<void()> f) = 0;
+    virtual void setDrainedCallback(std::function<void()> f) = 0;
     /// Gathers bytes until flush(). None of them leaves earlier, even if a write is in progress.
     virtual void write(std::string_view bytes) = 0;
     virtual void flush() = 0;
@@ -45,7 +45,7 @@ public:
     virtual const std::string& address() const = 0;
     virtual std::uint16_t port() const = 0;
     /// Port of this end.
-    virtual std::uint16_t ownPort() const = 0;
+    virtual std::uint16_t localPort() const = 0;
 };
 using ConnectionPtr = std::shared_ptr<Connection>;
 

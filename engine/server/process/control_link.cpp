@@ -40,41 +40,41 @@ ControlLink::ControlLink(asio::io_context& loop, int descriptor, std::function<v
 }
 
 void ControlLink::listen() {
-    m_descriptor.async_read_some(asio::buffer(m_heard), [this](const asio::error_code& error, std::size_t count) {
+    m_descriptor.async_read_some(asio::buffer(m_readBuffer), [this](const asio::error_code& error, std::size_t count) {
         if (error == asio::error::operation_aborted) return;
         if (error) return m_onEnd();
-        hear({m_heard.data(), count});
+        onBytes({m_readBuffer.data(), count});
         listen();
     });
 }
 
-void ControlLink::hear(std::string_view bytes) {
+void ControlLink::onBytes(std::string_view bytes) {
     m_line += bytes;
     for (std::size_t end = m_line.find('\n'); end != std::string::npos; end = m_line.find('\n')) {
         const auto command = control::parseControlCommand(std::string_view(m_line).substr(0, end));
         m_line.erase(0, end + 1);
         if (!command) logLine(Level::Warn, "control channel: " + command.error().message());
         if (command && m_onCommand) m_onCommand(*command);
-        ++m_heardOrders;
-        m_saysDone = true;
+        ++m_commandCount;
+        m_donePending = true;
     }
-    if (m_saysDone && !m_waiting) write();
+    if (m_donePending && !m_waiting) write();
     if (m_line.size() > MaxLineBytes) m_line.clear();
 }
 
-Result<std::vector<control::ControlCommand>> ControlLink::firstOrders() {
+Result<std::vector<control::ControlCommand>> ControlLink::initialCommands() {
     std::vector<control::ControlCommand> out;
-    const char* named = std::getenv(control::OrdersVariable);
+    const char* named = std::getenv(control::CommandsVariable);
     std::istringstream lines{std::string(named ? named : "")};
     for (std::string line; std::getline(lines, line, ';');) {
         const auto command = control::parseControlCommand(line);
-        if (!command) return Error{control::OrdersVariable, command.error().message()};
+        if (!command) return Error{control::CommandsVariable, command.error().message()};
         out.push_back(*command);
     }
     return out;
 }
 
-Result<trace::Level> ControlLink::wantedTrace() {
+Result<trace::Level> ControlLink::requestedTraceLevel() {
     const char* named = std::getenv(control::TraceVariable);
     const std::string_view text = named ? named : "";
     if (text.empty()) return trace::Level::Off;
@@ -83,38 +83,38 @@ Result<trace::Level> ControlLink::wantedTrace() {
     return Error{control::TraceVariable, fmt::format("expected protocol or full, found \"{}\"", text)};
 }
 
-void ControlLink::say(const control::Status& status) {
-    m_next = status;
+void ControlLink::sendStatus(const control::Status& status) {
+    m_pendingStatus = status;
     if (!m_waiting) write();
 }
 
-void ControlLink::tell(const std::string& sections) {
+void ControlLink::sendTrace(const std::string& sections) {
     m_out += control::traceFrame(sections);
-    for (write(); m_written < m_out.size() && !m_over; write()) {
+    for (write(); m_written < m_out.size() && !m_closed; write()) {
         pollfd channel{m_descriptor.native_handle(), POLLOUT, 0};
         if (::poll(&channel, 1, -1) < 0 && errno != EINTR) return;
     }
 }
 
-void ControlLink::takeNews() {
-    if (std::exchange(m_saysDone, false)) m_out += control::doneLine(m_heardOrders) + '\n';
-    if (m_next) m_out += control::lineOf(*std::exchange(m_next, std::nullopt)) + '\n';
+void ControlLink::appendUpdates() {
+    if (std::exchange(m_donePending, false)) m_out += control::doneLine(m_commandCount) + '\n';
+    if (m_pendingStatus) m_out += control::toLine(*std::exchange(m_pendingStatus, std::nullopt)) + '\n';
 }
 
 void ControlLink::write() {
-    takeNews();
-    while (m_written < m_out.size() && !m_over) {
+    appendUpdates();
+    while (m_written < m_out.size() && !m_closed) {
         asio::error_code error;
         const auto left = asio::buffer(m_out.data() + m_written, m_out.size() - m_written);
         m_written += m_descriptor.write_some(left, error);
-        if (error == asio::error::would_block) return writeWhenTaken();
-        m_over = error && error != asio::error::interrupted;
+        if (error == asio::error::would_block) return writeWhenReady();
+        m_closed = error && error != asio::error::interrupted;
     }
     m_out.clear();
     m_written = 0;
 }
 
-void ControlLink::writeWhenTaken() {
+void ControlLink::writeWhenReady() {
     if (std::exchange(m_waiting, true)) return;
     m_descriptor.async_wait(asio::posix::stream_descriptor::wait_write, [this](const asio::error_code& error) {
         if (error == asio::error::operation_aborted) return;

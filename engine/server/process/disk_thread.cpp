@@ -14,7 +14,7 @@ namespace qs::host {
 namespace {
 
 /// Shortest duration assumed for a sync when a Slow disk is simulated: some disks report success at once.
-constexpr std::chrono::steady_clock::duration UsualSync = std::chrono::milliseconds(1);
+constexpr std::chrono::steady_clock::duration MinSyncTime = std::chrono::milliseconds(1);
 
 constexpr std::size_t MaxInlineTxns = 4;  ///< most transactions that submit() writes itself
 
@@ -31,10 +31,10 @@ bool syncsLog(const storage::FileOp& op) {
 
 }  // namespace
 
-DiskThread::DiskThread(DataDirectory directory, storage::Store store, Reports reports)
+DiskThread::DiskThread(DataDirectory directory, storage::Store store, Callbacks callbacks)
     : m_directory(std::move(directory)),
       m_store(std::move(store)),
-      m_reports(std::move(reports)),
+      m_callbacks(std::move(callbacks)),
       m_thread([this] { run(); }) {}
 
 DiskThread::~DiskThread() {
@@ -42,7 +42,7 @@ DiskThread::~DiskThread() {
     if (m_snapshotThread.joinable()) m_snapshotThread.join();
     {
         const std::lock_guard lock(m_mutex);
-        m_ends = true;
+        m_stopping = true;
     }
     m_wake.notify_one();
     m_thread.join();
@@ -51,8 +51,8 @@ DiskThread::~DiskThread() {
 void DiskThread::submit(std::vector<zab::Persist>& persists) {
     {
         const std::lock_guard lock(m_mutex);
-        if (!m_writing && !m_failed && m_waiting.empty() && isSoonDone(persists)) {
-            m_failed = !carryOut(m_store.write(persists));
+        if (!m_writing && !m_failed && m_waiting.empty() && canWriteInline(persists)) {
+            m_failed = !execute(m_store.write(persists));
             persists.clear();
             return;
         }
@@ -61,14 +61,14 @@ void DiskThread::submit(std::vector<zab::Persist>& persists) {
             m_waiting.emplace_back(std::move(each));
         }
         persists.clear();
-        if (!m_urgent && m_waiting.size() < m_enough) return;
+        if (!m_urgent && m_waiting.size() < m_wakeThreshold) return;
     }
     m_wake.notify_one();
 }
 
 /// Whether submit() should write these operations itself. Requires: the disk thread is not writing, and m_mutex is
 /// locked.
-bool DiskThread::isSoonDone(const std::vector<zab::Persist>& persists) const {
+bool DiskThread::canWriteInline(const std::vector<zab::Persist>& persists) const {
     return !m_directory.syncsLogs() && !m_faults.load().any() && m_store.isOpen() && persists.size() <= MaxInlineTxns &&
            std::ranges::all_of(
                persists, [](const zab::Persist& each) { return std::holds_alternative<zab::AppendTxn>(each.op); });
@@ -90,9 +90,9 @@ void DiskThread::writeSnapshot(const zab::SnapshotPtr& snapshot) {
     const Time begin = std::chrono::steady_clock::now();
     const Zxid zxid = snapshot->zxid();
     const std::string name = storage::temporarySnapshot(zxid);
-    std::string problem = refusal(storage::Create{name});
-    if (problem.empty()) problem = refusal(storage::Fsync{name});
-    if (problem.empty()) problem = m_directory.writeBeside(name, fill);
+    std::string problem = injectedError(storage::Create{name});
+    if (problem.empty()) problem = injectedError(storage::Fsync{name});
+    if (problem.empty()) problem = m_directory.writeNewFile(name, fill);
     if (problem.empty()) {
         const std::lock_guard lock(m_timesMutex);
         m_times.snapshots.add(msSince(begin));
@@ -108,7 +108,7 @@ void DiskThread::writeSnapshot(const zab::SnapshotPtr& snapshot) {
 bool DiskThread::finishSnapshot(const SnapshotWritten& written) {
     storage::Steps steps;
     if (!written.problem.empty()) {
-        m_reports.failed(written.problem);
+        m_callbacks.failed(written.problem);
         return false;
     }
     if (std::exchange(m_snapshotIsStale, false)) {
@@ -116,7 +116,7 @@ bool DiskThread::finishSnapshot(const SnapshotWritten& written) {
     } else {
         steps = m_store.rollTo(written.zxid);
     }
-    const bool done = carryOut(steps);
+    const bool done = execute(steps);
     const std::lock_guard lock(m_mutex);
     m_snapshotting = false;
     return done;
@@ -129,22 +129,22 @@ void DiskThread::run() {
         const std::size_t batch = work.size();
         if (!write(work)) return;
         work.clear();
-        m_written = std::chrono::steady_clock::now();
+        m_lastWriteEnd = std::chrono::steady_clock::now();
         const std::lock_guard lock(m_mutex);
         m_writing = false;
-        m_gathering.synced(batch, m_written - begin, m_waiting.size());
+        m_groupCommit.onSynced(batch, m_lastWriteEnd - begin, m_waiting.size());
     }
 }
 
 /// Waits for operations and moves them to `work`. Returns false when the thread must end.
 bool DiskThread::waitForWork(std::vector<Work>& work) {
     std::unique_lock lock(m_mutex);
-    const auto isEnough = [this] { return m_ends || m_urgent || m_waiting.size() >= m_enough; };
-    if (m_directory.syncsLogs() && m_gathering.enough() > 1) {
-        m_enough = m_gathering.enough();
-        m_wake.wait_until(lock, m_written + m_gathering.maxWait(), isEnough);
+    const auto isEnough = [this] { return m_stopping || m_urgent || m_waiting.size() >= m_wakeThreshold; };
+    if (m_directory.syncsLogs() && m_groupCommit.targetBatchSize() > 1) {
+        m_wakeThreshold = m_groupCommit.targetBatchSize();
+        m_wake.wait_until(lock, m_lastWriteEnd + m_groupCommit.maxWait(), isEnough);
     }
-    m_enough = 1;
+    m_wakeThreshold = 1;
     m_wake.wait(lock, isEnough);
     if (m_failed || m_waiting.empty()) return false;
     std::swap(work, m_waiting);
@@ -157,7 +157,7 @@ bool DiskThread::write(std::vector<Work>& work) {
     std::vector<zab::Persist> persists;
     const auto writeThese = [&] {
         if (persists.empty()) return true;
-        const bool done = carryOut(m_store.write(persists));
+        const bool done = execute(m_store.write(persists));
         persists.clear();
         return done;
     };
@@ -176,29 +176,29 @@ bool DiskThread::write(std::vector<Work>& work) {
     return writeThese();
 }
 
-void DiskThread::change(trace::DiskChanged what) {
+void DiskThread::setFault(trace::DiskChanged what) {
     trace::DiskFaults faults = m_faults;
-    faults.change(what);
+    faults.apply(what);
     m_faults = faults;
 }
 
 /// The error that the simulated faults cause for `op`; empty: none.
-std::string DiskThread::refusal(const storage::FileOp& op) const {
+std::string DiskThread::injectedError(const storage::FileOp& op) const {
     const trace::DiskFaults faults = m_faults;
     const auto fails = [](int code) { return std::string("injected fault: ") + std::strerror(code); };
-    if (faults.has(trace::DiskState::Full) && storage::grows(op)) return fails(ENOSPC);
-    if (faults.has(trace::DiskState::NoFiles) && storage::creates(op)) return fails(EMFILE);
+    if (faults.has(trace::DiskState::Full) && storage::needsSpace(op)) return fails(ENOSPC);
+    if (faults.has(trace::DiskState::NoFiles) && storage::createsFile(op)) return fails(EMFILE);
     if (faults.has(trace::DiskState::Failing) && storage::isSync(op)) return fails(EIO);
     return {};
 }
 
-std::string DiskThread::carryOut(const storage::FileOp& op) {
-    std::string problem = refusal(op);
+std::string DiskThread::execute(const storage::FileOp& op) {
+    std::string problem = injectedError(op);
     if (!problem.empty()) return problem;
     const auto begin = std::chrono::steady_clock::now();
-    problem = m_directory.carryOut(op);
+    problem = m_directory.execute(op);
     if (const auto factor = m_faults.load().factor(); factor > 1 && storage::isSync(op)) {
-        const auto took = std::max(std::chrono::steady_clock::now() - begin, UsualSync);
+        const auto took = std::max(std::chrono::steady_clock::now() - begin, MinSyncTime);
         std::this_thread::sleep_for(took * (factor - 1));
     }
     if (syncsLog(op) && m_directory.syncsLogs()) {
@@ -213,19 +213,19 @@ DiskThread::Times DiskThread::times() const {
     return m_times;
 }
 
-void DiskThread::forgetTimes() {
+void DiskThread::resetTimes() {
     const std::lock_guard lock(m_timesMutex);
     m_times = {};
 }
 
-bool DiskThread::carryOut(const storage::Steps& steps) {
+bool DiskThread::execute(const storage::Steps& steps) {
     for (const storage::Step& step : steps) {
-        const std::string problem = carryOut(step.op);
+        const std::string problem = execute(step.op);
         if (!problem.empty()) {
-            m_reports.failed(problem);
+            m_callbacks.failed(problem);
             return false;
         }
-        if (step.durable != 0) m_reports.durable(step.durable);
+        if (step.durable != 0) m_callbacks.durable(step.durable);
     }
     return true;
 }

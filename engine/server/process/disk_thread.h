@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "engine/server/files/data_directory.h"
-#include "engine/server/process/gathering.h"
+#include "engine/server/process/group_commit_policy.h"
 #include "engine/server/replica/statistics.h"
 #include "engine/server/storage/store.h"
 #include "engine/trace/record/disk_faults.h"
@@ -23,11 +23,11 @@ namespace qs::host {
 class DiskThread {
 public:
     /// Functions called on the disk thread or within submit(). They must not call submit().
-    struct Reports {
-        std::function<void(std::uint64_t id)> durable;       ///< persists up to and including `id` are durable
-        std::function<void(const std::string& why)> failed;  ///< the disk has failed; nothing more is written
+    struct Callbacks {
+        std::function<void(std::uint64_t id)> durable;          ///< persists up to and including `id` are durable
+        std::function<void(const std::string& reason)> failed;  ///< the disk has failed; nothing more is written
     };
-    DiskThread(DataDirectory directory, storage::Store store, Reports reports);
+    DiskThread(DataDirectory directory, storage::Store store, Callbacks callbacks);
     /// Waits until the thread has written and reported everything that was ordered, or has failed, then ends it.
     /// Abandons a snapshot that is being written.
     ~DiskThread();
@@ -39,14 +39,14 @@ public:
     void saveSnapshot(zab::SnapshotPtr snapshot);
     /// Simulates one more fault of the disk, or none any more. Full: operations that need space fail. NoFiles: no file
     /// can be created. Failing: syncs fail. Slow: each sync takes `factor` times as long.
-    void change(trace::DiskChanged what);
-    /// Durations in ms since the start or the last forgetTimes().
+    void setFault(trace::DiskChanged what);
+    /// Durations in ms since the start or the last resetTimes().
     struct Times {
         node::Summary logSyncs;
         node::Summary snapshots;
     };
     Times times() const;
-    void forgetTimes();
+    void resetTimes();
 
 private:
     struct SnapshotWritten {
@@ -57,30 +57,30 @@ private:
 
     void run();
     bool waitForWork(std::vector<Work>& work);
-    bool isSoonDone(const std::vector<zab::Persist>& persists) const;
-    bool carryOut(const storage::Steps& steps);
-    std::string carryOut(const storage::FileOp& op);
-    std::string refusal(const storage::FileOp& op) const;
+    bool canWriteInline(const std::vector<zab::Persist>& persists) const;
+    bool execute(const storage::Steps& steps);
+    std::string execute(const storage::FileOp& op);
+    std::string injectedError(const storage::FileOp& op) const;
     bool write(std::vector<Work>& work);
     bool finishSnapshot(const SnapshotWritten& written);
     void writeSnapshot(const zab::SnapshotPtr& snapshot);
 
     DataDirectory m_directory;
     storage::Store m_store;
-    Reports m_reports;
+    Callbacks m_callbacks;
     std::mutex m_mutex;
     std::condition_variable m_wake;
-    std::vector<Work> m_waiting;  ///< work for the thread; guarded by m_mutex, as are the fields marked "guarded"
-    std::size_t m_enough = 1;     ///< guarded; number of waiting operations that wakes the thread
-    bool m_urgent = false;        ///< guarded; an operation other than AppendTxn waits
-    bool m_writing = false;       ///< guarded; the thread is writing, or has given up after an error
-    bool m_failed = false;        ///< guarded; a write within submit() has failed
-    bool m_ends = false;          ///< guarded; the thread must end once nothing waits
-    bool m_snapshotting = false;  ///< guarded; a snapshot is being written, or still has its temporary name
+    std::vector<Work> m_waiting;      ///< work for the thread; guarded by m_mutex, as are the fields marked "guarded"
+    std::size_t m_wakeThreshold = 1;  ///< guarded; number of waiting operations that wakes the thread
+    bool m_urgent = false;            ///< guarded; an operation other than AppendTxn waits
+    bool m_writing = false;           ///< guarded; the thread is writing, or has given up after an error
+    bool m_failed = false;            ///< guarded; a write within submit() has failed
+    bool m_stopping = false;          ///< guarded; the thread must end once nothing waits
+    bool m_snapshotting = false;      ///< guarded; a snapshot is being written, or still has its temporary name
     /// The history was truncated or replaced while a snapshot of it was being written, so the snapshot must be dropped.
     bool m_snapshotIsStale = false;
-    Gathering m_gathering;                            ///< used by the disk thread alone
-    std::chrono::steady_clock::time_point m_written;  ///< end of the last write; used by the disk thread alone
+    GroupCommitPolicy m_groupCommit;                       ///< used by the disk thread alone
+    std::chrono::steady_clock::time_point m_lastWriteEnd;  ///< end of the last write; used by the disk thread alone
     std::atomic<bool> m_abandonSnapshot = false;
     mutable std::mutex m_timesMutex;
     Times m_times;                              ///< guarded by m_timesMutex

@@ -18,9 +18,9 @@
 #include "engine/base/io/read_file.h"
 #include "engine/base/io/standard_streams.h"
 #include "engine/base/printable.h"
-#include "engine/server/files/before_alone.h"
 #include "engine/server/files/data_directory.h"
 #include "engine/server/files/log.h"
+#include "engine/server/files/pre_standalone_backup.h"
 #include "engine/server/process/control_link.h"
 #include "engine/server/process/server.h"
 #include "engine/server/replay/input_log.h"
@@ -32,7 +32,7 @@ using namespace qs;
 constexpr int Failed = 1;
 constexpr int BadInput = 2;
 
-int refuse(const Error& error) {
+int failStartup(const Error& error) {
     std::cerr << "quorumscope-replica: " << printable(error.message()) << "\n";
     return BadInput;
 }
@@ -41,7 +41,7 @@ Result<std::string> readText(const std::string& file) {
     return io::readFile(file, io::MaxConfigBytes);
 }
 
-Result<NodeId> idOf(const config::ZooConfig& config) {
+Result<NodeId> readMyId(const config::ZooConfig& config) {
     if (!config.isEnsemble()) return NodeId{1};
     const std::string file = (std::filesystem::path(config.dataDir) / "myid").string();
     const auto text = readText(file);
@@ -57,7 +57,7 @@ Result<NodeId> idOf(const config::ZooConfig& config) {
 /// Runs as SCHED_BATCH: a server that is woken does not preempt the one that woke it. That saves context switches when
 /// all cores are busy, and delays nothing when one is free. A process that was started in another scheduling class
 /// keeps it.
-void letOthersFinish() {
+void useBatchScheduling() {
     if (::sched_getscheduler(0) != SCHED_OTHER) return;
     const sched_param none{};
     ::sched_setscheduler(0, SCHED_BATCH, &none);  // a failure costs only context switches
@@ -65,17 +65,18 @@ void letOthersFinish() {
 
 /// Allows this process as many open files, and so as many clients, as the system lets it take. Java does the same; the
 /// usual soft limit is 1024.
-void takeAllFiles() {
+void raiseOpenFileLimit() {
     rlimit limit{};
     if (::getrlimit(RLIMIT_NOFILE, &limit) != 0) return;
     limit.rlim_cur = limit.rlim_max;
     ::setrlimit(RLIMIT_NOFILE, &limit);  // a failure leaves the soft limit
 }
 
-using End = std::variant<int, zab::StartAgain::With>;
+using ServeResult = std::variant<int, zab::RestartReplica::Source>;
 
 /// Runs the server. Returns its exit code, or the history with which it must start again.
-End serve(const config::ZooConfig& config, NodeId self, const std::string& inputs, host::Server::Past past) {
+ServeResult serve(const config::ZooConfig& config, NodeId self, const std::string& inputs,
+                  host::Server::HistoryScope history) {
     asio::io_context loop(1);
     asio::signal_set signals(loop, SIGTERM, SIGINT);
     signals.async_wait([&loop](const asio::error_code& error, int) {
@@ -85,14 +86,14 @@ End serve(const config::ZooConfig& config, NodeId self, const std::string& input
         host::logLine(host::Level::Warn, "the parent process has exited; shutting down");
         loop.stop();
     });
-    if (!control) return refuse(control.error());
+    if (!control) return failStartup(control.error());
     host::Server::Supervisor supervisor;
     std::optional<io::OutputFile> log;
     std::optional<Error> logError;
     if (!inputs.empty()) {
         // The log contains the session secret and the clients' credentials.
         auto created = io::OutputFile::create(inputs, io::Access::OwnerOnly);
-        if (!created) return refuse(created.error());
+        if (!created) return failStartup(created.error());
         log.emplace(std::move(created).value());
         // The first frame replaces an existing log, so a server that fails to start leaves that log intact.
         supervisor.inputs = [&log, &logError](const std::string& frame) {
@@ -103,25 +104,27 @@ End serve(const config::ZooConfig& config, NodeId self, const std::string& input
         };
     }
     if (host::ControlLink* link = control->get()) {
-        const auto level = host::ControlLink::wantedTrace();
-        if (!level) return refuse(level.error());
-        auto orders = host::ControlLink::firstOrders();
-        if (!orders) return refuse(orders.error());
-        supervisor.orders = std::move(orders).value();
+        const auto level = host::ControlLink::requestedTraceLevel();
+        if (!level) return failStartup(level.error());
+        auto commands = host::ControlLink::initialCommands();
+        if (!commands) return failStartup(commands.error());
+        supervisor.commands = std::move(commands).value();
         supervisor.level = *level;
-        supervisor.status = [link](const control::Status& status) { link->say(status); };
-        supervisor.trace = [link](const std::string& sections) { link->tell(sections); };
+        supervisor.status = [link](const control::Status& status) { link->sendStatus(status); };
+        supervisor.trace = [link](const std::string& sections) { link->sendTrace(sections); };
     }
-    auto server = host::Server::start(loop, config, self, past, std::move(supervisor));
-    if (!server) return refuse(server.error());
-    if (*control) (*control)->whenOrdered([&](const control::ControlCommand& command) { (*server)->obey(command); });
+    auto server = host::Server::start(loop, config, self, history, std::move(supervisor));
+    if (!server) return failStartup(server.error());
+    if (*control)
+        (*control)->setCommandHandler(
+            [&](const control::ControlCommand& command) { (*server)->executeCommand(command); });
     try {
         loop.run();
     } catch (const CheckFailed& broken) {
         host::logLine(host::Level::Error, broken.what());
         return Failed;
     }
-    if (const auto with = (*server)->startsAgain()) return *with;
+    if (const auto with = (*server)->restartRequest()) return *with;
     const std::string& failure = (*server)->failure();
     if (failure.empty()) return logError ? Failed : 0;
     host::logLine(host::Level::Error, failure);
@@ -129,12 +132,12 @@ End serve(const config::ZooConfig& config, NodeId self, const std::string& input
 }
 
 /// Puts back what the server held before it ran alone. Returns its exit code if that fails.
-std::optional<int> takeBackHistory(const config::ZooConfig& config) {
+std::optional<int> restorePreStandaloneHistory(const config::ZooConfig& config) {
     host::logLine(host::Level::Warn,
                   "the ensemble has moved on without the writes that this server accepted in standalone mode. "
                   "Restoring the earlier data and moving the standalone data to " +
                       host::versionDirectory(config.dataDir).string() + ".alone");
-    const std::string problem = host::BeforeAlone(config.dataDir, config.dataLogDir).takeBack();
+    const std::string problem = host::PreStandaloneBackup(config.dataDir, config.dataLogDir).restore();
     if (problem.empty()) return std::nullopt;
     host::logLine(host::Level::Error, problem);
     return Failed;
@@ -159,29 +162,29 @@ bool isAmongDataFiles(const std::string& path, const config::ZooConfig& config) 
 /// code.
 int serve(const std::string& file, const std::string& inputs) {
     if (holdsOtherData(inputs))
-        return refuse({inputs, "--record-inputs would overwrite a file that is not an input log"});
-    auto past = host::Server::Past::Recent;
+        return failStartup({inputs, "--record-inputs would overwrite a file that is not an input log"});
+    auto history = host::Server::HistoryScope::Recent;
     while (true) {
         const auto text = readText(file);  // each time, because a reconfiguration changes the file
-        if (!text) return refuse(text.error());
+        if (!text) return failStartup(text.error());
         const auto config = config::parseZooConfig(*text, file, readText);
-        if (!config) return refuse(config.error());
+        if (!config) return failStartup(config.error());
         if (!inputs.empty() && isAmongDataFiles(inputs, *config))
-            return refuse(
+            return failStartup(
                 {inputs, "the --record-inputs file must not be in the snapshot or transaction log directory"});
         for (const config::Warning& warning : config->warnings)
             host::logLine(host::Level::Warn, warning.message());
-        const auto self = idOf(*config);
-        if (!self) return refuse(self.error());
-        const End end = serve(*config, *self, inputs, past);
+        const auto self = readMyId(*config);
+        if (!self) return failStartup(self.error());
+        const ServeResult end = serve(*config, *self, inputs, history);
         if (const int* code = std::get_if<int>(&end)) return *code;
-        if (std::get<zab::StartAgain::With>(end) == zab::StartAgain::With::HistoryBeforeAlone) {
-            if (const auto code = takeBackHistory(*config)) return *code;
+        if (std::get<zab::RestartReplica::Source>(end) == zab::RestartReplica::Source::PreStandaloneHistory) {
+            if (const auto code = restorePreStandaloneHistory(*config)) return *code;
         } else {
             host::logLine(host::Level::Warn,
                           "the leader requested a truncation below the in-memory history; restarting with the full "
                           "transaction log");
-            past = host::Server::Past::Whole;
+            history = host::Server::HistoryScope::Whole;
         }
     }
 }
@@ -201,8 +204,8 @@ int run(int argc, char** argv) {
         return io::finishStandardOutput(app.get_name(), app.exit(error) == 0 ? 0 : BadInput);
     }
     std::signal(SIGPIPE, SIG_IGN);
-    letOthersFinish();
-    takeAllFiles();
+    useBatchScheduling();
+    raiseOpenFileLimit();
     return serve(file, inputs);
 }
 

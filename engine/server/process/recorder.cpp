@@ -7,26 +7,26 @@ namespace qs::host {
 using trace::Channel;
 using trace::Event;
 
-Recorder::Recorder(NodeId self, const trace::Setting& setting, std::size_t maxStreamBytes)
+Recorder::Recorder(NodeId self, const trace::EnsembleSettings& setting, std::size_t maxStreamBytes)
     : m_self(self), m_setting(setting), m_maxStreamBytes(maxStreamBytes) {
     m_writer.emplace(m_out, setting);
-    clock();
+    updateClock();
     m_started = m_journal.write(m_self, Event{trace::NodeStarted{}});
 }
 
-void Recorder::clock() {
+void Recorder::updateClock() {
     const auto since = std::chrono::steady_clock::now().time_since_epoch();
     m_journal.setTime(VirtualTime{std::chrono::duration_cast<std::chrono::microseconds>(since).count()});
     m_journal.setCause(0);
 }
 
-void Recorder::read(const storage::Recovered& found) {
-    clock();
+void Recorder::recovered(const storage::Recovered& found) {
+    updateClock();
     m_journal.setCause(m_started);
     const zab::History& history = found.state.history;
     m_journal.write(m_self, Event{trace::DiskRead{history.base().zxid(), history.lastZxid(), found.logs, found.torn,
                                                   found.unfinished}});
-    m_persists.learn(m_self, found.state, false, m_journal);
+    m_persists.recordRecovery(m_self, found.state, false, m_journal);
 }
 
 void Recorder::received(NodeId from, std::uint32_t connection, const zab::PeerMessage& message) {
@@ -62,7 +62,7 @@ void Recorder::closed(NodeId peer, std::uint32_t connection) {
 }
 
 void Recorder::durable(std::uint64_t id) {
-    m_persists.durable(m_self, id, m_journal);
+    m_persists.recordDurable(m_self, id, m_journal);
 }
 
 /// Records only the first SnapData of a snapshot: on a real connection all pieces travel as one.
@@ -70,7 +70,7 @@ void Recorder::sent(NodeId to, std::uint32_t connection, const zab::QuorumPacket
     const auto link = m_links.find(connection);
     const auto* piece = std::get_if<zab::SnapData>(&packet);
     if (link == m_links.end() || (piece && piece->piece > 1)) return;
-    trace::Emitted described = zab::describe(packet);
+    trace::EmittedEvent described = zab::describe(packet);
     auto& event = std::get<trace::MessageSent>(described.event);
     event.to = to;
     event.connection = link->second.name.value;
@@ -79,31 +79,31 @@ void Recorder::sent(NodeId to, std::uint32_t connection, const zab::QuorumPacket
     m_journal.write(m_self, described);
 }
 
-void Recorder::votesGoOver(NodeId peer, control::LinkName link) {
+void Recorder::electionConnected(NodeId peer, control::LinkName link) {
     m_voteLinks[peer] = {link};
     m_journal.write(m_self, Event{trace::ConnectionOpened{peer, Channel::Election, link.value}});
 }
 
-std::uint64_t Recorder::voted(NodeId to, const zab::Notification& vote, bool waits) {
-    trace::Emitted described = zab::describe(vote);
+std::uint64_t Recorder::voteSent(NodeId to, const zab::Notification& vote, bool queued) {
+    trace::EmittedEvent described = zab::describe(vote);
     auto& event = std::get<trace::MessageSent>(described.event);
     event.to = to;
-    event.expectedAt = waits ? VirtualTime::never() : m_journal.now();
-    if (waits) ++m_votesWaiting;
+    event.expectedAt = queued ? VirtualTime::never() : m_journal.now();
+    if (queued) ++m_votesWaiting;
     return m_journal.write(m_self, described);
 }
 
-void Recorder::voteLeft(std::uint64_t vote) {
+void Recorder::voteReleased(std::uint64_t vote) {
     --m_votesWaiting;
     m_journal.write(m_self, Event{trace::MessageReleased{vote, m_journal.now()}});
 }
 
-void Recorder::voteLost(std::uint64_t vote, trace::DropReason why) {
+void Recorder::voteDropped(std::uint64_t vote, trace::DropReason reason) {
     --m_votesWaiting;
-    m_journal.write(m_self, Event{trace::MessageDropped{vote, why, Channel::Election}});
+    m_journal.write(m_self, Event{trace::MessageDropped{vote, reason, Channel::Election}});
 }
 
-void Recorder::ordered(const zab::Persist& persist) {
+void Recorder::submitted(const zab::Persist& persist) {
     m_persists.recordSubmitted(m_self, persist, m_journal);
 }
 
@@ -116,32 +116,32 @@ void Recorder::timerCancelled(TimerKind timer) {
     m_timers.erase(timer);
 }
 
-void Recorder::emitted(const trace::Emitted& what) {
+void Recorder::emitted(const trace::EmittedEvent& what) {
     const bool called = std::holds_alternative<trace::ClientCall>(what.event);
     // Requests that arrive together do not cause each other.
     if (called && m_journal.cause() == m_lastCall) m_journal.setCause(0);
-    const std::uint64_t seq = m_journal.write(m_self, what, m_persists.ordered());
+    const std::uint64_t seq = m_journal.write(m_self, what, m_persists.lastSubmitted());
     if (called && m_journal.cause() == 0) m_journal.setCause(m_lastCall = seq);
 }
 
-void Recorder::snapshotBegun(Zxid zxid) {
-    m_journal.write(m_self, Event{trace::SnapshotBegun{zxid}});
+void Recorder::snapshotStarted(Zxid zxid) {
+    m_journal.write(m_self, Event{trace::SnapshotStarted{zxid}});
 }
 
-void Recorder::failed(const std::string& why) {
-    m_journal.write(m_self, Event{trace::DiskFailed{m_journal.text(why), false}});
+void Recorder::failed(const std::string& reason) {
+    m_journal.write(m_self, Event{trace::DiskFailed{m_journal.text(reason), false}});
 }
 
 std::string Recorder::take() {
-    m_writer->write(m_journal.take());
-    m_told += m_out.size();
+    m_writer->write(m_journal.takeBatch());
+    m_streamBytes += m_out.size();
     std::string out = std::exchange(m_out, {});
     // A new stream cannot refer to records of this one. So it must wait until no persist and no vote is pending.
-    if (m_told > m_repeated + m_maxStreamBytes && m_persists.idle() && m_votesWaiting == 0) beginAnother();
+    if (m_streamBytes > m_repeated + m_maxStreamBytes && m_persists.idle() && m_votesWaiting == 0) startNewStream();
     return out;
 }
 
-void Recorder::beginAnother() {
+void Recorder::startNewStream() {
     trace::Journal next;
     next.setTime(m_journal.now());
     m_persists.moveTo(next, m_journal.tables(), m_committed);
@@ -150,9 +150,9 @@ void Recorder::beginAnother() {
         setBy = 0;
     m_started = m_lastCall = 0;
     m_writer.emplace(m_out, m_setting);
-    m_writer->write(m_journal.take());
+    m_writer->write(m_journal.takeBatch());
     m_repeated = m_out.size();
-    m_told = 0;
+    m_streamBytes = 0;
 }
 
 }  // namespace qs::host

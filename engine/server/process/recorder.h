@@ -18,13 +18,13 @@ class Recorder {
 public:
     /// Records the start of the process. `longest`: size in bytes above which a stream ends as soon as no persist and
     /// no vote is pending. Another stream then begins, so that the transactions of the old one need not be kept.
-    Recorder(NodeId self, const trace::Setting& setting, std::size_t maxStreamBytes = std::size_t{32} << 20U);
+    Recorder(NodeId self, const trace::EnsembleSettings& setting, std::size_t maxStreamBytes = std::size_t{32} << 20U);
 
     /// Records what the process has found on its disk. All these records have the same time. The cause of these and the
-    /// following records, up to the next clock(), is the start of the process.
-    void read(const storage::Recovered& found);
+    /// following records, up to the next updateClock(), is the start of the process.
+    void recovered(const storage::Recovered& found);
     /// Sets the time of the following records to the present, and clears their cause.
-    void clock();
+    void updateClock();
 
     // Inputs of the replica. Each one is the cause of the records after it. After durable(), however, the records have
     // the same cause as the operation that became durable.
@@ -39,20 +39,20 @@ public:
 
     // Effects of the replica, snapshots, and the failure that ends the process.
     void sent(NodeId to, std::uint32_t connection, const zab::QuorumPacket& packet);
-    void ordered(const zab::Persist& persist);
+    void submitted(const zab::Persist& persist);
     void timerSet(const zab::SetTimer& set);
     void timerCancelled(TimerKind timer);
     /// A client's request is an input, and so the cause of the records after it, unless there is a cause already.
-    void emitted(const trace::Emitted& what);
-    void snapshotBegun(Zxid zxid);
-    void failed(const std::string& why);
+    void emitted(const trace::EmittedEvent& what);
+    void snapshotStarted(Zxid zxid);
+    void failed(const std::string& reason);
 
-    // Votes: the connection that they use, and whether they leave or are lost. voted() returns the id of a vote, which
-    // voteLeft() and voteLost() take.
-    void votesGoOver(NodeId peer, control::LinkName link);
-    std::uint64_t voted(NodeId to, const zab::Notification& vote, bool waits);
-    void voteLeft(std::uint64_t vote);
-    void voteLost(std::uint64_t vote, trace::DropReason why);
+    // Votes: the connection that they use, and whether they leave or are lost. voteSent() returns the id of a vote,
+    // which voteReleased() and voteDropped() take.
+    void electionConnected(NodeId peer, control::LinkName link);
+    std::uint64_t voteSent(NodeId to, const zab::Notification& vote, bool queued);
+    void voteReleased(std::uint64_t vote);
+    void voteDropped(std::uint64_t vote, trace::DropReason reason);
 
     /// Notes that no leader truncates the history below `zxid`. A new stream then repeats less of it.
     void committed(Zxid zxid) { m_committed = zxid; }
@@ -65,12 +65,12 @@ private:
         std::uint32_t received = 0;  ///< number of messages received on the connection
     };
 
-    void beginAnother();
+    void startNewStream();
 
     NodeId m_self;
-    trace::Setting m_setting;
+    trace::EnsembleSettings m_setting;
     std::size_t m_maxStreamBytes;
-    std::size_t m_told = 0;  ///< size of the current stream in bytes
+    std::size_t m_streamBytes = 0;  ///< size of the current stream in bytes
     /// Bytes at the beginning of the current stream that repeat the stream before; m_maxStreamBytes does not count
     /// them.
     std::size_t m_repeated = 0;

@@ -11,7 +11,7 @@
 #include "engine/server/files/linked_copy.h"
 #include "engine/server/files/log.h"
 #include "engine/server/files/start_state.h"
-#include "engine/server/process/surroundings.h"
+#include "engine/server/process/environment.h"
 #include "engine/server/process/tree_memory.h"
 
 namespace qs::host {
@@ -35,12 +35,12 @@ std::uint64_t randomId() {
 
 /// Time for which the chores may hold back the packets of other servers. Their PINGs come every half tick, and keep the
 /// quorum and the sessions of their clients alive.
-Turns::Clock::duration maxHold(const config::ZooConfig& config) {
-    return config.isEnsemble() ? std::chrono::microseconds(config.tick.us / 4) : Turns::Clock::duration::max();
+TimeSlicer::Clock::duration maxHold(const config::ZooConfig& config) {
+    return config.isEnsemble() ? std::chrono::microseconds(config.tick.us / 4) : TimeSlicer::Clock::duration::max();
 }
 
-trace::Setting settingOf(const zab::Config& config) {
-    trace::Setting out;
+trace::EnsembleSettings settingOf(const zab::Config& config) {
+    trace::EnsembleSettings out;
     out.membership = config.membership;
     out.limits.tick = config.tick;
     out.limits.initLimit = config.initLimit;
@@ -52,8 +52,8 @@ trace::Setting settingOf(const zab::Config& config) {
 
 }  // namespace
 
-Result<std::unique_ptr<Server>> Server::start(asio::io_context& loop, config::ZooConfig config, NodeId self, Past past,
-                                              Supervisor supervisor) {
+Result<std::unique_ptr<Server>> Server::start(asio::io_context& loop, config::ZooConfig config, NodeId self,
+                                              HistoryScope scope, Supervisor supervisor) {
     if (supervisor.level != trace::Level::Off) {
         if (config.reconfigEnabled) logLine(Level::Warn, "reconfigEnabled is ignored while tracing is on");
         config.reconfigEnabled = false;
@@ -69,26 +69,26 @@ Result<std::unique_ptr<Server>> Server::start(asio::io_context& loop, config::Zo
     if (!directory) return directory.error();
     DataDirectory files = std::move(directory).value();
     node::ReplicaConfig replica = replicaConfig(config, self, wallMs());
-    replica.traced = supervisor.level;
-    replica.turn = ClientLinks::Turn;
+    replica.traceLevel = supervisor.level;
+    replica.sliceBudget = ClientConnectionManager::SliceBudget;
     if (config.isEnsemble()) replica.zab.newEnsembleId = randomId();
     std::unique_ptr<Recorder> recorder;
     if (supervisor.level != trace::Level::Off) {
         recorder = std::make_unique<Recorder>(self, settingOf(replica.zab));
         supervisor.trace(recorder->take());  // before reading the disk, which can take long
     }
-    const storage::Keep recent{zab::Config{}.committedWindow};
+    const storage::HistoryLimit recent{zab::Config{}.commitLogCount};
     // A trace contains every transaction above the snapshot.
-    const bool whole = past == Past::Whole || supervisor.level != trace::Level::Off;
-    const storage::Keep keep = whole ? storage::Keep{} : recent;
-    expectTree(files.largestSnapshot());
+    const bool whole = scope == HistoryScope::Whole || supervisor.level != trace::Level::Off;
+    const storage::HistoryLimit keep = whole ? storage::HistoryLimit{} : recent;
+    reserveTreeMemory(files.largestSnapshotBytes());
     auto recovered = readDisk(config, files, keep);
     if (!recovered) return recovered.error();
     storage::Recovered found = std::move(recovered).value();
-    if (recorder) recorder->read(found);
+    if (recorder) recorder->recovered(found);
     std::unique_ptr<Server> out(new Server(loop, config, replica, found, std::move(supervisor), std::move(recorder)));
     std::string problem = out->listen();
-    if (problem.empty()) problem = settleDisk(config, files, found);
+    if (problem.empty()) problem = prepareDisk(config, files, found);
     if (!problem.empty()) return Error{{}, problem};
     out->begin(std::move(files), std::move(found.store));
     return out;
@@ -97,58 +97,60 @@ Result<std::unique_ptr<Server>> Server::start(asio::io_context& loop, config::Zo
 Server::Server(asio::io_context& loop, const config::ZooConfig& config, const node::ReplicaConfig& replica,
                const storage::Recovered& found, Supervisor supervisor, std::unique_ptr<Recorder> recorder)
     : m_loop(loop),
-      m_readiness(Readiness::of(loop.get_executor())),
+      m_poller(ReadPoller::of(loop.get_executor())),
       m_config(config),
       m_begin(Clock::now()),
-      m_speaker{replica.zab.self, replica.zab.ensemble ? replica.zab.ensemble->text : std::string()},
+      m_sender{replica.zab.self, replica.zab.ensemble ? replica.zab.ensemble->text : std::string()},
       m_members(replica.zab.self, config.ensemble),
       m_replica(replica, found.state, VirtualTime{}),
       m_timers([this](TimerKind kind, VirtualTime time) { wakeAt(kind, time); }),
       m_clients(
           loop, m_config, [this](const node::Input& input) { feed(input); }, m_replica),
-      m_turns(loop, maxHold(config),
-              {[this] { m_clients.resume(); },
-               [this] { flush(); },
-               {[this] { return reportDurable(); }, [this] { return doChores(); },
-                [this] { return m_quorum && m_quorum->resume(); }}}),
+      m_timeSlicer(loop, maxHold(config),
+                   {[this] { m_clients.resume(); },
+                    [this] { flush(); },
+                    {[this] { return reportDurable(); }, [this] { return runDeferredWork(); },
+                     [this] { return m_quorum && m_quorum->resume(); }}}),
       m_electionPort(loop),
       m_sinceSnapshot(found.sinceSnapshot),
       m_supervisor(std::move(supervisor)),
       m_recorder(std::move(recorder)) {
-    if (m_supervisor.inputs) m_beginning = std::make_unique<replay::Begin>(replay::Begin{replica, found.state, 0});
+    if (m_supervisor.inputs)
+        m_inputLogHeader = std::make_unique<replay::Header>(replay::Header{replica, found.state, 0});
     const zab::Core& core = m_replica.peer().core();
-    if (const zab::EnsemblePtr& inForce = core.ensemble()) {
+    if (const zab::EnsemblePtr& active = core.ensemble()) {
         const zab::EnsemblePtr& proposed = core.proposedEnsemble();
-        m_members.follow(inForce->list, proposed ? &proposed->list : nullptr);
+        m_members.update(active->list, proposed ? &proposed->list : nullptr);
     }
     for (auto& wakeUp : m_wakeUps)
         wakeUp.emplace(loop);
     if (!config.isEnsemble()) return;
-    ElectionLinks::Reports votes;
+    ElectionConnectionManager::Callbacks votes;
     votes.received = [this](NodeId from, const codec::ElectionNotification& n) {
         if (const auto vote = wire::decodeVote(n)) feed(zab::Input{zab::Received{from, 0, *vote}});
     };
     votes.connected = [this](NodeId peer, control::LinkName link) {
-        if (m_recorder) m_recorder->votesGoOver(peer, link);
+        if (m_recorder) m_recorder->electionConnected(peer, link);
     };
     votes.sent = [this](NodeId to, const zab::Notification& vote, bool waits) {
-        const std::uint64_t name = m_recorder ? m_recorder->voted(to, vote, waits) : 0;
+        const std::uint64_t name = m_recorder ? m_recorder->voteSent(to, vote, waits) : 0;
         flushTrace();
         return name;
     };
-    votes.left = [this](std::uint64_t vote) {
-        m_recorder->voteLeft(vote);
+    votes.released = [this](std::uint64_t vote) {
+        m_recorder->voteReleased(vote);
         flushTrace();
     };
-    votes.lost = [this](std::uint64_t vote, trace::DropReason why) { m_recorder->voteLost(vote, why); };
+    votes.dropped = [this](std::uint64_t vote, trace::DropReason reason) { m_recorder->voteDropped(vote, reason); };
     votes.unreachable = [this](NodeId peer) {
         const bool isAwaited = m_config.finalizeWait || m_startupWait.isActive(now());
         if (!isAwaited) feed(zab::Input{zab::Unreachable{peer}});
     };
-    m_election =
-        std::make_unique<ElectionLinks>(m_electionPort, m_config, m_speaker, m_members, m_faults, std::move(votes));
-    m_quorum = std::make_unique<QuorumLinks>(loop, m_config, m_speaker, m_members, m_faults, m_turns,
-                                             [this](zab::Input input) { feed(node::Input{std::move(input)}); });
+    m_election = std::make_unique<ElectionConnectionManager>(m_electionPort, m_config, m_sender, m_members, m_faults,
+                                                             std::move(votes));
+    m_quorum =
+        std::make_unique<QuorumConnectionManager>(loop, m_config, m_sender, m_members, m_faults, m_timeSlicer,
+                                                  [this](zab::Input input) { feed(node::Input{std::move(input)}); });
 }
 
 Server::~Server() = default;
@@ -166,7 +168,7 @@ std::string Server::listen() {
     if (m_election) {
         const config::ServerLine& own = m_members.own();
         if (std::string problem = at(own.election, m_election->listen()); !problem.empty()) return problem;
-        if (std::string problem = at(own.quorum, m_quorum->resolveOwn()); !problem.empty()) return problem;
+        if (std::string problem = at(own.quorum, m_quorum->resolveOwnAddress()); !problem.empty()) return problem;
     }
     const config::HostPort client = clientAddress();
     if (client.port == 0) return "clientPort is not set";
@@ -175,64 +177,64 @@ std::string Server::listen() {
 
 /// Applies a change of the configuration to members, ports and files. Connected clients stay connected even if the
 /// client port changes. The server fails if it cannot keep the configuration for its next start.
-void Server::follow(const zab::EnsembleChanged& ensemble) {
+void Server::onEnsembleChanged(const zab::EnsembleChanged& ensemble) {
     const config::ServerLine before = m_members.own();
     const config::HostPort clientBefore = clientAddress();
-    m_members.follow(ensemble.inForce->list, ensemble.proposed ? &ensemble.proposed->list : nullptr);
-    m_election->heedEnsemble(ensemble.inForce);
+    m_members.update(ensemble.active->list, ensemble.proposed ? &ensemble.proposed->list : nullptr);
+    m_election->updateEnsemble(ensemble.active);
     const config::ServerLine& own = m_members.own();
-    const auto say = [](const char* what, const std::string& problem) {
+    const auto logFailure = [](const char* what, const std::string& problem) {
         if (!problem.empty()) logLine(Level::Error, fmt::format("{}: {}", what, problem));
     };
-    if (own.election != before.election) say("cannot listen on the new election port", m_election->listen());
-    if (own.quorum != before.quorum) say("cannot resolve the new quorum address", m_quorum->resolveOwn());
+    if (own.election != before.election) logFailure("cannot listen on the new election port", m_election->listen());
+    if (own.quorum != before.quorum) logFailure("cannot resolve the new quorum address", m_quorum->resolveOwnAddress());
     const config::HostPort client = clientAddress();
     if (client.port != 0 && client != clientBefore)
-        say("cannot listen on the new client port", m_clients.listen(client));
-    if (const std::string problem = saveEnsemble(m_config, m_speaker.self, ensemble); !problem.empty()) {
-        const std::string worse = keepEnsemble(m_config, *ensemble.inForce);
-        if (!worse.empty()) return fail("cannot save the configuration: " + worse);
+        logFailure("cannot listen on the new client port", m_clients.listen(client));
+    if (const std::string problem = saveEnsemble(m_config, m_sender.self, ensemble); !problem.empty()) {
+        const std::string fallbackError = saveEnsembleFallback(m_config, *ensemble.active);
+        if (!fallbackError.empty()) return fail("cannot save the configuration: " + fallbackError);
         logLine(Level::Warn, "saved the configuration in dataDir because zoo.cfg could not be updated: " + problem);
     }
-    std::string line = fmt::format("configuration {:#x} is active", ensemble.inForce->version());
+    std::string line = fmt::format("configuration {:#x} is active", ensemble.active->version());
     if (ensemble.proposed) line += fmt::format(", {:#x} is proposed", ensemble.proposed->version());
     logLine(Level::Info, line);
 }
 
-void Server::obey(const control::ControlCommand& command) {
+void Server::executeCommand(const control::ControlCommand& command) {
     std::visit(overload{
                    [&](const node::OneOf<control::CutLink, control::DelayLink> auto& o) {
-                       m_faults.note(o);
-                       if (m_election) m_election->heedFaults(o.peer);
-                       if (m_quorum) m_quorum->heedFaults(o.peer);
+                       m_faults.apply(o);
+                       if (m_election) m_election->applyFaults(o.peer);
+                       if (m_quorum) m_quorum->applyFaults(o.peer);
                    },
                    [&](const control::ResetLink& o) {
                        if (m_quorum) m_quorum->reset(o.peer);
                    },
                    [&](const control::ExpireSession& o) { feed(node::ExpireSession{o.session}); },
                    [&](const control::DropClient& o) { m_clients.drop(o.session); },
-                   [&](const control::ChangeClient& o) { m_clients.heed(o); },
-                   [&](const control::ChangeDisk& o) { m_disk->change(o.what); },
+                   [&](const control::SetClientFault& o) { m_clients.setFault(o); },
+                   [&](const control::SetDiskFault& o) { m_disk->setFault(o.change); },
                },
                command);
 }
 
 void Server::begin(DataDirectory files, storage::Store store) {
-    DiskThread::Reports reports;
-    reports.durable = [this](std::uint64_t id) { asio::post(m_loop, [this, id] { onDurable(id); }); };
-    reports.failed = [this](const std::string& why) { asio::post(m_loop, [this, why] { fail(why); }); };
-    m_disk = std::make_unique<DiskThread>(std::move(files), std::move(store), std::move(reports));
-    for (const control::ControlCommand& command : m_supervisor.orders)
-        obey(command);
+    DiskThread::Callbacks callbacks;
+    callbacks.durable = [this](std::uint64_t id) { asio::post(m_loop, [this, id] { onDurable(id); }); };
+    callbacks.failed = [this](const std::string& reason) { asio::post(m_loop, [this, reason] { fail(reason); }); };
+    m_disk = std::make_unique<DiskThread>(std::move(files), std::move(store), std::move(callbacks));
+    for (const control::ControlCommand& command : m_supervisor.commands)
+        executeCommand(command);
     node::Effects effects;
     m_replica.start(effects);
-    if (const auto beginning = std::exchange(m_beginning, nullptr)) {
-        beginning->fingerprint = replay::fingerprintOf(effects, beginning->config.zab);
-        m_supervisor.inputs(replay::encode(*beginning));
+    if (const auto inputLogHeader = std::exchange(m_inputLogHeader, nullptr)) {
+        inputLogHeader->fingerprint = replay::fingerprintOf(effects, inputLogHeader->config.zab);
+        m_supervisor.inputs(replay::encode(*inputLogHeader));
     }
     for (node::Effect& effect : effects)
-        carryOut(effect);
-    noteStatus();
+        execute(effect);
+    updateStatus();
     flushSoon();
 }
 
@@ -243,10 +245,10 @@ VirtualTime Server::now() const {
 void Server::feed(const node::Input& input) {
     if (!m_failure.empty()) return;
     if (m_recorder) {
-        if (const auto* ofPeers = std::get_if<zab::Input>(&input)) {
-            record(*ofPeers);
+        if (const auto* peerInput = std::get_if<zab::Input>(&input)) {
+            record(*peerInput);
         } else {
-            m_recorder->clock();
+            m_recorder->updateClock();
         }
     }
     const VirtualTime at = now();
@@ -255,28 +257,28 @@ void Server::feed(const node::Input& input) {
     node::Effects effects =
         std::exchange(m_effects, {});  // taken, because carrying out the effects may call feed() again
     m_replica.step(input, at, effects);
-    m_clients.giveTurns(m_replica.turnsOver());
+    m_clients.scheduleSlices(m_replica.yieldedConnections());
     if (m_supervisor.inputs) {
         const std::uint64_t done = replay::fingerprintOf(effects, m_replica.peer().core().config);
         m_supervisor.inputs(replay::encode(replay::Step{at, m_originMs, input, done}));
     }
     for (node::Effect& effect : effects)
-        carryOut(effect);
+        execute(effect);
     effects.clear();
     m_effects = std::move(effects);
-    // ClientLinks counts the time for clients. A long step for one of them delays the other work, too.
+    // ClientConnectionManager counts the time for clients. A long step for one of them delays the other work, too.
     const std::chrono::microseconds taken((now() - at).us);
-    if (std::holds_alternative<zab::Input>(input) || taken > Slice) m_turns.spend(taken);
-    m_turns.hold(m_replica.preparesCommit());
-    m_turns.hurry(m_replica.delaysWrites());
-    if (m_replica.hasChores()) m_turns.soon();
-    noteStatus();
+    if (std::holds_alternative<zab::Input>(input) || taken > TimeBudget) m_timeSlicer.spend(taken);
+    m_timeSlicer.hold(m_replica.isPreparingCommit());
+    m_timeSlicer.setUrgent(m_replica.delaysWrites());
+    if (m_replica.hasDeferredWork()) m_timeSlicer.schedule();
+    updateStatus();
     flushSoon();
 }
 
 void Server::record(const zab::Input& input) {
     if (std::holds_alternative<zab::Persisted>(input)) return;  // onDurable() has recorded it
-    m_recorder->clock();
+    m_recorder->updateClock();
     std::visit(overload{
                    [&](const zab::ConnectionUp& e) {
                        m_recorder->opened(e.peer, e.connection, *m_quorum->nameOf(e.connection));
@@ -289,7 +291,7 @@ void Server::record(const zab::Input& input) {
                input);
 }
 
-void Server::carryOut(node::Effect& effect) {
+void Server::execute(node::Effect& effect) {
     std::visit(
         overload{
             [&](zab::Send& e) { m_outbox.send(std::move(e), [this](const zab::Send& send) { transmit(send); }); },
@@ -304,41 +306,41 @@ void Server::carryOut(node::Effect& effect) {
             },
             [&](zab::Dial& e) { m_quorum->dial(e.peer); },
             [&](zab::CloseConnection& e) {
-                if (e.connection == 0) return m_quorum->abandon(e.peer);
+                if (e.connection == 0) return m_quorum->cancelDial(e.peer);
                 m_outbox.onClosed(e.peer, e.connection);
                 if (m_recorder) m_recorder->closed(e.peer, e.connection);
                 m_quorum->close(e.connection);
             },
             [&](zab::Emit& e) {
                 // Why this server looks for a leader again.
-                if (std::holds_alternative<trace::Noted>(e.what.event)) logLine(Level::Info, e.what.text->english);
-                if (m_recorder) m_recorder->emitted(e.what);
+                if (std::holds_alternative<trace::Notice>(e.event.event)) logLine(Level::Info, e.event.text->english);
+                if (m_recorder) m_recorder->emitted(e.event);
             },
-            [&](const zab::EnsembleChanged& e) { follow(e); },
-            [&](const zab::StartAgain& e) {
-                m_startsAgain = e.with;
+            [&](const zab::EnsembleChanged& e) { onEnsembleChanged(e); },
+            [&](const zab::RestartReplica& e) {
+                m_restartRequest = e.source;
                 m_loop.stop();
             },
             [&](node::ClientSend& e) { m_clients.send(std::move(e)); },
             [&](node::ClientClose& e) { m_clients.close(e.connection); },
-            [&](const node::EnvironmentRequest& e) { tellSurroundings(e); },
+            [&](const node::EnvironmentRequest& e) { replyWithEnvironment(e); },
         },
         effect);
 }
 
-void Server::tellSurroundings(const node::EnvironmentRequest& request) {
-    node::Surroundings around = surroundings(m_config, m_election ? &m_members.own() : nullptr);
+void Server::replyWithEnvironment(const node::EnvironmentRequest& request) {
+    node::ProcessEnvironment info = collectEnvironment(m_config, m_election ? &m_members.own() : nullptr);
     const DiskThread::Times times = m_disk->times();
-    around.logSyncs = times.logSyncs;
-    around.snapshots = times.snapshots;
-    around.connectionsRefused = m_clients.counts().refused;
-    around.connectionsDropped = m_clients.counts().dropped;
-    around.sessionlessExpired = m_clients.counts().sessionless;
-    std::string response = m_replica.describe(request.word, around);
+    info.logSyncs = times.logSyncs;
+    info.snapshots = times.snapshots;
+    info.connectionsRefused = m_clients.counts().refused;
+    info.connectionsDropped = m_clients.counts().dropped;
+    info.sessionlessExpired = m_clients.counts().sessionless;
+    std::string response = m_replica.describe(request.word, info);
     if (!response.empty()) m_clients.send({request.connection, std::move(response)});
     if (request.word != "srst") return;
-    m_disk->forgetTimes();
-    m_clients.forgetCounts();
+    m_disk->resetTimes();
+    m_clients.resetCounts();
 }
 
 void Server::transmit(const zab::Send& send) {
@@ -353,10 +355,10 @@ void Server::transmit(const zab::Send& send) {
 
 void Server::submit(zab::Persist&& persist) {
     if (std::holds_alternative<zab::AppendTxn>(persist.op)) ++m_sinceSnapshot;
-    m_stops.note(persist, m_replica);
-    if (m_recorder) m_recorder->ordered(persist);
-    if (const auto* save = std::get_if<zab::SaveSnapshot>(&persist.op); save && save->isOther) keepOtherData();
-    m_ordered.push_back(std::move(persist));
+    m_commitBatcher.onSubmitted(persist, m_replica);
+    if (m_recorder) m_recorder->submitted(persist);
+    if (const auto* save = std::get_if<zab::SaveSnapshot>(&persist.op); save && save->hasDiverged) backUpDivergedData();
+    m_pendingPersists.push_back(std::move(persist));
 }
 
 void Server::onDurable(std::uint64_t id) {
@@ -366,10 +368,10 @@ void Server::onDurable(std::uint64_t id) {
 
 /// Tells the replica what is durable, as far as the turn allows. Returns whether more is.
 bool Server::reportDurable() {
-    while (m_outbox.persisted() < m_durable && m_turns.isOpen()) {
-        const std::uint64_t id = m_stops.next(m_durable);
+    while (m_outbox.persisted() < m_durable && m_timeSlicer.acceptsInput()) {
+        const std::uint64_t id = m_commitBatcher.nextBatchEnd(m_durable);
         if (m_recorder) {
-            m_recorder->clock();
+            m_recorder->updateClock();
             m_recorder->durable(id);
         }
         m_outbox.onPersisted(id, [this](const zab::Send& send) { transmit(send); });
@@ -380,17 +382,17 @@ bool Server::reportDurable() {
 }
 
 /// Lets the replica do one turn of its chores. Returns whether more are left.
-bool Server::doChores() {
-    if (m_replica.hasChores() && m_turns.hasTime()) feed(node::ClientTurn{});
-    return m_replica.hasChores();
+bool Server::runDeferredWork() {
+    if (m_replica.hasDeferredWork() && m_timeSlicer.hasTime()) feed(node::ClientSlice{});
+    return m_replica.hasDeferredWork();
 }
 
 void Server::saveSnapshotWhenDue() {
     if (!m_replica.serving() || m_sinceSnapshot < m_config.snapCount) return;
     m_sinceSnapshot = 0;
-    m_disk->submit(m_ordered);
+    m_disk->submit(m_pendingPersists);
     const zab::SnapshotPtr snapshot = m_replica.peer().core().snapshotNow();
-    if (m_recorder) m_recorder->snapshotBegun(snapshot->zxid());
+    if (m_recorder) m_recorder->snapshotStarted(snapshot->zxid());
     m_disk->saveSnapshot(snapshot);
 }
 
@@ -404,36 +406,36 @@ void Server::wakeAt(TimerKind kind, VirtualTime time) {
 
 /// Keeps a copy of the disk before the leader's snapshot replaces data that differs from the leader's: the leader may
 /// be the one that is wrong.
-void Server::keepOtherData() {
+void Server::backUpDivergedData() {
     for (const std::filesystem::path& each : versionDirectories(m_config.dataDir, m_config.dataLogDir)) {
-        const std::filesystem::path copy = freeNameBeside(each, ".other");
+        const std::filesystem::path copy = unusedSiblingPath(each, ".other");
         if (const std::string problem = linkAll(each, copy, {}); !problem.empty()) return fail(problem);
         logLine(Level::Warn,
                 "replacing diverged local data with the leader's snapshot; the old data is saved in " + copy.string());
     }
 }
 
-void Server::noteStatus() {
+void Server::updateStatus() {
     const zab::Peer& peer = m_replica.peer();
     m_startupWait.observe(peer);
     if (m_quorum) {
         const std::string problem = m_quorum->setListening(m_replica.acceptsLearners());
         if (!problem.empty()) fail("cannot listen on the quorum port: " + problem);
     }
-    if (peer.isStranger() && !std::exchange(m_saidStranger, true))
+    if (peer.isForeign() && !std::exchange(m_loggedForeignData, true))
         logLine(Level::Error,
                 "the data in " + versionDirectory(m_config.dataDir).string() +
                     " belongs to a different ensemble than the other servers. Restart this server with the correct "
                     "data or with an empty directory. If this is the data to keep because the other servers started "
                     "empty, stop all servers, move version-2 aside on the others, and restart them");
-    const bool holdsOther = peer.serving() && peer.core().fit.holdsOtherData();
-    if (holdsOther && !m_holdsOther)
+    const bool diverged = peer.serving() && peer.core().historyMatch.hasDiverged();
+    if (diverged && !m_loggedDivergence)
         logLine(Level::Error,
                 "this server's data has diverged from the leader's. While the other servers are up, stop this server, "
                 "move " +
                     versionDirectory(m_config.dataDir).string() +
                     " and its transaction log directory aside, and restart it to fetch the leader's data");
-    m_holdsOther = holdsOther;
+    m_loggedDivergence = diverged;
     const control::Status now{
         peer.role(), peer.phase(), peer.leader(), peer.epoch(), peer.core().history().lastZxid(), m_replica.serving()};
     const bool sameRole = now.role == m_status.role && now.phase == m_status.phase;
@@ -454,7 +456,7 @@ void Server::flushSoon() {
         m_flushing = false;
         flush();
     };
-    if (!m_readiness.afterRound(flushNow)) asio::post(m_loop, flushNow);
+    if (!m_poller.afterRound(flushNow)) asio::post(m_loop, flushNow);
 }
 
 void Server::flushTrace() {
@@ -465,18 +467,18 @@ void Server::flushTrace() {
 
 void Server::flush() {
     flushTrace();
-    if (!m_ordered.empty()) m_disk->submit(m_ordered);
+    if (!m_pendingPersists.empty()) m_disk->submit(m_pendingPersists);
     if (m_quorum) m_quorum->flush();
     m_clients.flush();
-    m_turns.endRound();
+    m_timeSlicer.endRound();
 }
 
-void Server::fail(const std::string& why) {
+void Server::fail(const std::string& reason) {
     if (!m_failure.empty()) return;
-    m_failure = why;
+    m_failure = reason;
     if (m_recorder) {
-        m_recorder->clock();
-        m_recorder->failed(why);
+        m_recorder->updateClock();
+        m_recorder->failed(reason);
         flushTrace();
     }
     m_loop.stop();

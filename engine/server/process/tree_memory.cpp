@@ -17,38 +17,38 @@ namespace qs::host {
 namespace {
 
 // Bytes for one call of madvise(). Between two calls other threads can map memory.
-constexpr std::size_t Piece = std::size_t{8} << 20U;
-constexpr std::size_t Unit = std::size_t{64} << 20U;  // size and alignment of an area for the allocator
+constexpr std::size_t ChunkBytes = std::size_t{8} << 20U;
+constexpr std::size_t ArenaAlignment = std::size_t{64} << 20U;  // size and alignment of an area for the allocator
 
 std::size_t roundedUp(std::size_t bytes) {
-    return (bytes + Unit - 1) / Unit * Unit;
+    return (bytes + ArenaAlignment - 1) / ArenaAlignment * ArenaAlignment;
 }
 
 /// Reserves addresses without memory, beginning at a multiple of Unit; null: there are none.
 char* reserve(std::size_t bytes) {
-    void* const found =
-        ::mmap(nullptr, bytes + Unit, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+    void* const found = ::mmap(nullptr, bytes + ArenaAlignment, PROT_READ | PROT_WRITE,
+                               MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
     if (found == MAP_FAILED) return nullptr;
     const auto at = reinterpret_cast<std::uintptr_t>(found);
     const std::size_t before = roundedUp(at) - at;
     char* const out = static_cast<char*>(found) + before;
     if (before > 0) ::munmap(found, before);
-    ::munmap(out + bytes, Unit - before);
+    ::munmap(out + bytes, ArenaAlignment - before);
     return out;
 }
 
 /// Gets memory for all pages of an area. Stops early when the process ends, or if madvise() fails, for example on a
 /// system without MADV_POPULATE_WRITE.
 void touch(char* address, std::size_t bytes, const std::stop_token& stop) {
-    for (std::size_t at = 0; at < bytes && !stop.stop_requested(); at += Piece)
-        if (::madvise(address + at, std::min(Piece, bytes - at), MADV_POPULATE_WRITE) != 0) return;
+    for (std::size_t at = 0; at < bytes && !stop.stop_requested(); at += ChunkBytes)
+        if (::madvise(address + at, std::min(ChunkBytes, bytes - at), MADV_POPULATE_WRITE) != 0) return;
 }
 
 }  // namespace
 
-void expectTree(std::uint64_t snapshotBytes) {
+void reserveTreeMemory(std::uint64_t snapshotBytes) {
     static bool expected = false;  // a server that reads its disk again uses the same memory
-    if (snapshotBytes < Unit || expected) return;
+    if (snapshotBytes < ArenaAlignment || expected) return;
     const std::size_t bytes =
         roundedUp(snapshotBytes + snapshotBytes / 2);  // small znodes take more space in memory than in the file
     char* const address = reserve(bytes);
@@ -61,13 +61,14 @@ void expectTree(std::uint64_t snapshotBytes) {
     }
     // The thread touches the pages while the snapshot is read; otherwise the reader would wait for each page. The tree
     // needs at least `snapshotBytes`.
-    static const std::jthread touching(
-        [address, snapshotBytes](const std::stop_token& stop) { touch(address, snapshotBytes / Piece * Piece, stop); });
+    static const std::jthread touching([address, snapshotBytes](const std::stop_token& stop) {
+        touch(address, snapshotBytes / ChunkBytes * ChunkBytes, stop);
+    });
 }
 
 #else
 
-void expectTree(std::uint64_t) {}
+void reserveTreeMemory(std::uint64_t) {}
 
 #endif
 

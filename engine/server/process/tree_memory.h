@@ -8,6 +8,6 @@ namespace qs::host {
 
 /// Prepares memory for a snapshot of `snapshotBytes`. Does nothing for a small snapshot, if memory was prepared before,
 /// or in a build without mimalloc. Reserved memory that the tree does not fill costs only address space.
-void expectTree(std::uint64_t snapshotBytes);
+void reserveTreeMemory(std::uint64_t snapshotBytes);
 
 }  // namespace qs::host

@@ -10,7 +10,7 @@
 #include "engine/zookeeper/codec/jute.h"
 #include "engine/zookeeper/codec/snapshot.h"
 #include "engine/zookeeper/codec/txn_record.h"
-#include "engine/zookeeper/tree/stand_in.h"
+#include "engine/zookeeper/tree/placeholder_txn.h"
 
 namespace qs::replay {
 
@@ -27,15 +27,15 @@ enum class Kind : std::int32_t {
     ConnectionDown,
     Unreachable,
     Vote,
-    OfLeader,
-    OfLearner,
+    FromLeader,
+    FromLearner,
     SnapData,
     Timer,
     Persisted,
     ClientOpened,
     ClientReceived,
     ClientClosed,
-    ClientTurn,
+    ClientSlice,
     ExpireSession,
 };
 
@@ -46,9 +46,10 @@ enum class Kind : std::int32_t {
 template <class Config, class Visit>
 void forEachSetting(Config& config, Visit visit) {
     // Only the simulator sets these two. The trace level is omitted as well, because a replay writes no trace.
-    const std::set<const void*> omitted{&config.zab.acksEarly, &config.takesHashes};
+    const std::set<const void*> omitted{&config.zab.acksEarly, &config.acceptsHashedAuth};
     const auto visitSetting = [&]<class T>(T& setting) {
-        if constexpr (std::is_same_v<const T, const Membership> || std::is_same_v<const T, const tree::Rules>) {
+        if constexpr (std::is_same_v<const T, const Membership> ||
+                      std::is_same_v<const T, const tree::ValidationOptions>) {
             forEachMember(setting, visit);
         } else if constexpr (!std::is_same_v<const T, const trace::Level>) {
             if (!omitted.contains(&setting)) visit(setting);
@@ -97,7 +98,7 @@ struct Get {
     Reader& r;
     void operator()(NodeId& v) {
         const std::int32_t id = r.i32();
-        if (id < 0 || id > NodeId::Max) return r.refuse("invalid server ID");
+        if (id < 0 || id > NodeId::Max) return r.setError("invalid server ID");
         v = NodeId{static_cast<std::uint8_t>(id)};
     }
     void operator()(NodeSet& v) {
@@ -110,15 +111,15 @@ struct Get {
     }
     void operator()(zab::EnsemblePtr& v) {
         const std::string text = r.string();
-        v = text.empty() ? nullptr : zab::readEnsemble(text);
-        if (!text.empty() && !v) r.refuse("invalid ensemble configuration");
+        v = text.empty() ? nullptr : zab::parseEnsemble(text);
+        if (!text.empty() && !v) r.setError("invalid ensemble configuration");
     }
     void operator()(VirtualTime& v) { v.us = r.i64(); }
     void operator()(bool& v) { v = r.boolean(); }
     void operator()(int& v) { v = r.i32(); }
     void operator()(PasswordHash& v) {
         const std::int32_t n = r.i32();
-        if (n < 0 || n > static_cast<std::int32_t>(PasswordHash::Sha512)) r.refuse("unknown password hash algorithm");
+        if (n < 0 || n > static_cast<std::int32_t>(PasswordHash::Sha512)) r.setError("unknown password hash algorithm");
         v = static_cast<PasswordHash>(n);
     }
     void operator()(std::uint32_t& v) { v = static_cast<std::uint32_t>(r.i32()); }
@@ -157,14 +158,14 @@ void put(Writer& w, const zab::DurableState& state) {
     const zab::History& history = state.history;
     w.i32(static_cast<std::int32_t>(state.acceptedEpoch.value));
     w.i32(static_cast<std::int32_t>(state.currentEpoch.value));
-    w.boolean(state.readAgainFrom.has_value());
-    if (state.readAgainFrom) w.zxid(*state.readAgainFrom);
-    w.boolean(state.beforeAlone.has_value());
-    if (state.beforeAlone) {
-        w.i32(static_cast<std::int32_t>(state.beforeAlone->currentEpoch.value));
-        w.zxid(state.beforeAlone->lastZxid);
+    w.boolean(state.reloadableFrom.has_value());
+    if (state.reloadableFrom) w.zxid(*state.reloadableFrom);
+    w.boolean(state.preStandaloneEnd.has_value());
+    if (state.preStandaloneEnd) {
+        w.i32(static_cast<std::int32_t>(state.preStandaloneEnd->currentEpoch.value));
+        w.zxid(state.preStandaloneEnd->lastZxid);
     }
-    wire::writeId(w, state.id);
+    wire::writeEnsembleId(w, state.id);
     w.zxid(history.base().zxid());
     w.string(codec::encodeSnapshot(history.base().tree));
     w.i32(static_cast<std::int32_t>(history.log().size()));
@@ -176,19 +177,19 @@ Result<zab::DurableState> readDurable(Reader& r, bool extendedTypes) {
     zab::DurableState out;
     out.acceptedEpoch = Epoch{static_cast<std::uint32_t>(r.i32())};
     out.currentEpoch = Epoch{static_cast<std::uint32_t>(r.i32())};
-    if (r.boolean()) out.readAgainFrom = r.zxid();
+    if (r.boolean()) out.reloadableFrom = r.zxid();
     if (r.boolean()) {
         const Epoch epoch{static_cast<std::uint32_t>(r.i32())};
-        out.beforeAlone = zab::HistoryEnd{epoch, r.zxid()};
+        out.preStandaloneEnd = zab::HistoryEnd{epoch, r.zxid()};
     }
-    out.id = wire::readId(r);
+    out.id = wire::readEnsembleId(r);
     auto base = std::make_shared<zab::Snapshot>();
     const Zxid zxid = r.zxid();
     auto tree = codec::decodeSnapshot(r.string(), zxid, extendedTypes);
     if (!r.ok()) return r.error("durable state");
     if (!tree) return tree.error();
     base->tree = std::move(tree).value();
-    if (zxid != Zxid{}) base->last = tree::standInFor(zxid);
+    if (zxid != Zxid{}) base->last = tree::placeholderTxn(zxid);
     out.history.reset(std::move(base));
     for (std::int32_t left = r.i32(); left > 0; --left) {
         auto txn = codec::decodeTxn(r.string());
@@ -204,7 +205,7 @@ Result<zab::DurableState> readDurable(Reader& r, bool extendedTypes) {
 
 /// Whether a leader sent the packet. PING and REVALIDATE go both ways, so their content decides. A learner's PING
 /// without sessions counts as a leader's, which has the same content.
-bool isOfLeader(const zab::QuorumPacket& packet) {
+bool isFromLeader(const zab::QuorumPacket& packet) {
     return std::visit(overload{
                           [](const zab::LearnerInfo&) { return false; },
                           [](const zab::AckEpoch&) { return false; },
@@ -225,10 +226,10 @@ void putLinkHeader(Writer& w, Kind kind, NodeId peer, std::uint32_t connection) 
 
 void put(Writer& w, const zab::Received& input) {
     const auto head = [&](Kind kind) { putLinkHeader(w, kind, input.from, input.connection); };
-    const wire::Speaker speaker{input.from, {}};
+    const wire::SenderInfo sender{input.from, {}};
     if (const auto* vote = std::get_if<zab::Notification>(&input.message)) {
         head(Kind::Vote);
-        w.string(std::string_view(wire::encodeVote(*vote, speaker)).substr(codec::LengthSize));
+        w.string(std::string_view(wire::encodeVote(*vote, sender)).substr(codec::LengthSize));
         return;
     }
     const auto& packet = std::get<zab::QuorumPacket>(input.message);
@@ -238,9 +239,9 @@ void put(Writer& w, const zab::Received& input) {
         w.i32(static_cast<std::int32_t>(piece->piece));
         return;
     }
-    const bool ofLeader = isOfLeader(packet);
-    head(ofLeader ? Kind::OfLeader : Kind::OfLearner);
-    w.string(wire::encodeQuorumPacket(packet, ofLeader, speaker));
+    const bool fromLeader = isFromLeader(packet);
+    head(fromLeader ? Kind::FromLeader : Kind::FromLearner);
+    w.string(wire::encodeQuorumPacket(packet, fromLeader, sender));
 }
 
 Result<zab::PeerMessage> readMessage(Reader& r, Kind kind) {
@@ -257,11 +258,11 @@ Result<zab::PeerMessage> readMessage(Reader& r, Kind kind) {
         if (!vote) return Error{{}, "invalid vote"};
         return zab::PeerMessage{*vote};
     }
-    wire::QuorumPackets packets(kind == Kind::OfLeader, MaxPacketBytes);
+    wire::QuorumPacketDecoder packets(kind == Kind::FromLeader, MaxPacketBytes);
     packets.admit();  // the packet is any one of its connection
     packets.feed(bytes);
     auto packet = packets.next();
-    if (!packet) return Error{{}, packets.problem().empty() ? "truncated packet" : packets.problem()};
+    if (!packet) return Error{{}, packets.errorMessage().empty() ? "truncated packet" : packets.errorMessage()};
     return zab::PeerMessage{std::move(*packet)};
 }
 
@@ -273,7 +274,7 @@ void put(Writer& w, const node::Input& input) {
         kind(k);
         w.i32(static_cast<std::int32_t>(id.value));
     };
-    const auto ofPeers = overload{
+    const auto putPeerInput = overload{
         [&](const zab::ConnectionUp& e) { putLinkHeader(w, Kind::ConnectionUp, e.peer, e.connection); },
         [&](const zab::ConnectionDown& e) { putLinkHeader(w, Kind::ConnectionDown, e.peer, e.connection); },
         [&](const zab::Unreachable& e) { putLinkHeader(w, Kind::Unreachable, e.peer, 0); },
@@ -289,7 +290,7 @@ void put(Writer& w, const node::Input& input) {
         [](const auto&) { QS_CHECK(false); },  // Propose and SendPacket come from the replica itself
     };
     std::visit(overload{
-                   [&](const zab::Input& e) { std::visit(ofPeers, e); },
+                   [&](const zab::Input& e) { std::visit(putPeerInput, e); },
                    [&](const node::ClientOpened& e) {
                        client(Kind::ClientOpened, e.connection);
                        w.boolean(e.external);
@@ -301,7 +302,7 @@ void put(Writer& w, const node::Input& input) {
                        w.string(e.bytes);
                    },
                    [&](const node::ClientClosed& e) { client(Kind::ClientClosed, e.connection); },
-                   [&](const node::ClientTurn& e) { client(Kind::ClientTurn, e.connection); },
+                   [&](const node::ClientSlice& e) { client(Kind::ClientSlice, e.connection); },
                    [&](const node::ExpireSession& e) {
                        client(Kind::ExpireSession, {});
                        w.i64(e.session.value);
@@ -325,8 +326,8 @@ Result<node::Input> readInput(Reader& r) {
             connection();
             return node::Input{zab::Input{zab::Unreachable{peer}}};
         case Kind::Vote:
-        case Kind::OfLeader:
-        case Kind::OfLearner:
+        case Kind::FromLeader:
+        case Kind::FromLearner:
         case Kind::SnapData: {
             const std::uint32_t on = connection();
             auto message = readMessage(r, kind);
@@ -349,8 +350,8 @@ Result<node::Input> readInput(Reader& r) {
             return node::Input{node::ClientReceived{ConnectionId{number}, r.string()}};
         case Kind::ClientClosed:
             return node::Input{node::ClientClosed{ConnectionId{number}}};
-        case Kind::ClientTurn:
-            return node::Input{node::ClientTurn{ConnectionId{number}}};
+        case Kind::ClientSlice:
+            return node::Input{node::ClientSlice{ConnectionId{number}}};
         case Kind::ExpireSession:
             return node::Input{node::ExpireSession{SessionId{r.i64()}}};
     }
@@ -364,19 +365,19 @@ void put(Writer& w, const zab::SnapshotPtr& snapshot) {
     w.i64(static_cast<std::int64_t>(snapshot->tree.digest()));
 }
 
-void put(Writer& w, const zab::PeerMessage& message, const wire::Speaker& speaker) {
-    if (const auto* vote = std::get_if<zab::Notification>(&message)) return w.raw(wire::encodeVote(*vote, speaker));
+void put(Writer& w, const zab::PeerMessage& message, const wire::SenderInfo& sender) {
+    if (const auto* vote = std::get_if<zab::Notification>(&message)) return w.raw(wire::encodeVote(*vote, sender));
     const auto& packet = std::get<zab::QuorumPacket>(message);
     w.i32(static_cast<std::int32_t>(packet.index()));
     if (const auto* snap = std::get_if<zab::Snap>(&packet)) {
         put(w, snap->snapshot);
         w.i32(static_cast<std::int32_t>(snap->pieces));
-        wire::writeId(w, snap->id);
+        wire::writeEnsembleId(w, snap->id);
     } else if (const auto* piece = std::get_if<zab::SnapData>(&packet)) {
         w.zxid(piece->zxid);
         w.i32(static_cast<std::int32_t>(piece->piece));
     } else {
-        w.raw(wire::encodeQuorumPacket(packet, isOfLeader(packet), speaker));
+        w.raw(wire::encodeQuorumPacket(packet, isFromLeader(packet), sender));
     }
 }
 
@@ -388,12 +389,12 @@ void put(Writer& w, const zab::DurableOp& op) {
                    [&](const zab::SaveSnapshot& e) { put(w, e.snapshot); },
                    [&](const zab::SaveAcceptedEpoch& e) { w.i32(static_cast<std::int32_t>(e.epoch.value)); },
                    [&](const zab::SaveCurrentEpoch& e) { w.i32(static_cast<std::int32_t>(e.epoch.value)); },
-                   [&](const zab::SaveEnsembleId& e) { wire::writeId(w, e.id); },
+                   [&](const zab::SaveEnsembleId& e) { wire::writeEnsembleId(w, e.id); },
                },
                op);
 }
 
-void put(Writer& w, const node::Effect& effect, const wire::Speaker& speaker) {
+void put(Writer& w, const node::Effect& effect, const wire::SenderInfo& sender) {
     w.i32(static_cast<std::int32_t>(effect.index()));
     const auto link = [&w](NodeId peer, std::uint32_t connection) {
         w.i32(peer.value);
@@ -404,7 +405,7 @@ void put(Writer& w, const node::Effect& effect, const wire::Speaker& speaker) {
                    [&](const zab::Send& e) {
                        link(e.to, e.connection);
                        w.i64(static_cast<std::int64_t>(e.afterPersist));
-                       put(w, e.message, speaker);
+                       put(w, e.message, sender);
                    },
                    [&](const zab::Persist& e) {
                        w.i64(static_cast<std::int64_t>(e.id));
@@ -418,9 +419,9 @@ void put(Writer& w, const node::Effect& effect, const wire::Speaker& speaker) {
                    [&](const zab::Dial& e) { link(e.peer, 0); },
                    [&](const zab::CloseConnection& e) { link(e.peer, e.connection); },
                    [](const zab::Emit&) {},
-                   [](const zab::StartAgain&) {},
+                   [](const zab::RestartReplica&) {},
                    [&](const zab::EnsembleChanged& e) {
-                       w.raw(e.inForce->text);
+                       w.raw(e.active->text);
                        if (e.proposed) w.raw(e.proposed->text);
                    },
                    [&](const node::ClientSend& e) {
@@ -442,17 +443,17 @@ void put(Writer& w, const node::Effect& effect, const wire::Speaker& speaker) {
 std::uint64_t fingerprintOf(const node::Effects& effects, const zab::Config& config) {
     constexpr std::uint64_t Offset = 14695981039346656037U;
     constexpr std::uint64_t Prime = 1099511628211U;
-    const wire::Speaker speaker{config.self, config.ensemble ? config.ensemble->text : std::string()};
+    const wire::SenderInfo sender{config.self, config.ensemble ? config.ensemble->text : std::string()};
     Writer w;
     for (const node::Effect& effect : effects)
-        if (!std::holds_alternative<zab::Emit>(effect)) put(w, effect, speaker);
+        if (!std::holds_alternative<zab::Emit>(effect)) put(w, effect, sender);
     std::uint64_t out = Offset;
     for (const char c : w.bytes())
         out = (out ^ static_cast<unsigned char>(c)) * Prime;
     return out;
 }
 
-std::string encode(const Begin& begin) {
+std::string encode(const Header& begin) {
     Writer w;
     w.string(Magic);
     forEachSetting(begin.config, Put{w});
@@ -475,18 +476,18 @@ bool isStartOfInputLog(std::string_view start) {
     return start.find(Magic.substr(0, Magic.rfind(' '))) == LengthsBeforeMagic;
 }
 
-Result<Begin> decodeBegin(std::string_view frame) {
+Result<Header> decodeHeader(std::string_view frame) {
     Reader r(frame);
-    Begin out;
+    Header out;
     if (r.string() != Magic || !r.ok()) return Error{{}, "not an input log"};
     forEachSetting(out.config, Get{r});
     if (!r.ok()) return r.error("configuration");
-    const Text problem = out.config.zab.membership.problem();
+    const Text problem = out.config.zab.membership.validate();
     if (!problem.empty()) return Error{{}, "invalid configuration: " + problem.english};
     const NodeId self = out.config.zab.self;
     if (!out.config.zab.membership.all().contains(self))
         return Error{{}, "invalid configuration: the server is not a member of its ensemble"};
-    out.config.traced = trace::Level::Off;
+    out.config.traceLevel = trace::Level::Off;
     auto durable = readDurable(r, out.config.rules.extendedTypes);
     if (!durable) return durable.error();
     out.durable = std::move(durable).value();

@@ -15,7 +15,7 @@
 
 namespace qs::replay {
 
-struct Begin {
+struct Header {
     node::ReplicaConfig config;
     zab::DurableState durable;
     std::uint64_t fingerprint = 0;
@@ -31,14 +31,14 @@ struct Step {
 std::uint64_t fingerprintOf(const node::Effects& effects, const zab::Config& config);
 
 /// Encode whole frames. Requires: the step's input comes from a driver, so it is neither Propose nor SendPacket.
-std::string encode(const Begin& begin);
+std::string encode(const Header& begin);
 std::string encode(const Step& step);
 
 /// Returns true if `start`, the first 64 bytes of a file, is the start of an input log of any version.
 bool isStartOfInputLog(std::string_view start);
 
 /// Decode one frame without its length. Errors: the frame is cut short or holds something else.
-Result<Begin> decodeBegin(std::string_view frame);
+Result<Header> decodeHeader(std::string_view frame);
 Result<Step> decodeStep(std::string_view frame);
 
 }  // namespace qs::replay

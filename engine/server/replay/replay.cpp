@@ -21,7 +21,7 @@ std::optional<std::string_view> nextFrame(std::string_view& rest) {
 }
 
 std::string toText(const node::Input& input) {
-    const overload ofPeers{
+    const overload describePeerInput{
         [](const zab::ConnectionUp& e) { return fmt::format("a new connection to {}", e.peer); },
         [](const zab::ConnectionDown& e) { return fmt::format("a closed connection to {}", e.peer); },
         [](const zab::Unreachable& e) { return fmt::format("{} becoming unreachable", e.peer); },
@@ -34,11 +34,11 @@ std::string toText(const node::Input& input) {
         return fmt::format("{} on client connection {}", what, id.value);
     };
     const overload describe{
-        [&](const zab::Input& e) { return std::visit(ofPeers, e); },
+        [&](const zab::Input& e) { return std::visit(describePeerInput, e); },
         [&](const node::ClientOpened& e) { return on("a connect", e.connection); },
         [&](const node::ClientReceived& e) { return on(fmt::format("{} bytes", e.bytes.size()), e.connection); },
         [&](const node::ClientClosed& e) { return on("a disconnect", e.connection); },
-        [&](const node::ClientTurn& e) {
+        [&](const node::ClientSlice& e) {
             return e.connection ? on("a time slice", e.connection) : "a time slice for deferred work";
         },
         [](const node::ExpireSession& e) { return fmt::format("a command to expire session {}", e.session); },
@@ -57,7 +57,7 @@ std::string toText(const node::Effects& effects) {
         [&](const zab::Dial& e) { add(fmt::format("dials {}", e.peer)); },
         [&](const zab::CloseConnection& e) { add(fmt::format("closes a connection to {}", e.peer)); },
         [](const zab::Emit&) {},
-        [&](const zab::StartAgain&) { add("requests a restart with a different history"); },
+        [&](const zab::RestartReplica&) { add("requests a restart with a different history"); },
         [&](const zab::EnsembleChanged&) { add("changes the ensemble configuration"); },
         [&](const node::ClientSend& e) { add(fmt::format("sends {} bytes to a client", e.bytes.size())); },
         [&](const node::ClientClose&) { add("closes a client connection"); },
@@ -77,7 +77,7 @@ Result<Outcome> replay(std::string_view log) {
     };
     const auto first = nextFrame(rest);
     if (!first) return Error{"byte 0", "not an input log"};
-    const auto begin = decodeBegin(*first);
+    const auto begin = decodeHeader(*first);
     if (!begin) return at(*first, begin.error());
     Outcome out;
     out.self = begin->config.zab.self;

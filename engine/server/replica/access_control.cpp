@@ -10,23 +10,24 @@ namespace qs::node {
 bool AccessControl::authenticate(ClientConnection& c, const codec::AuthRequest& request, StepContext& ctx) {
     constexpr std::size_t MaxBytes = std::size_t{64} * 1024;  // for all identities of a connection
     constexpr std::size_t Overhead = 512;                     // per identity
-    const bool hashed = ctx.config.takesHashes && request.scheme == tree::HashedScheme;
+    const bool hashed = ctx.config.acceptsHashedAuth && request.scheme == tree::HashedScheme;
     if (!hashed && request.scheme != "digest") return true;
     const std::string_view proof = request.auth ? std::string_view(*request.auth) : std::string_view();
     std::size_t capacity = MaxBytes;
     if (hashed && !tree::resolveAcl({{0, "digest", std::string(proof)}}, {}, capacity)) return false;
-    const tree::Identity who{"digest",
-                             hashed ? std::string(proof) : tree::digestIdentity(proof, ctx.config.passwordHash)};
-    if (std::find(c.who.begin(), c.who.end(), who) != c.who.end()) return true;
-    std::size_t bytes = Overhead + who.id.size();
-    for (const tree::Identity& each : c.who)
+    const tree::Identity newIdentity{
+        "digest", hashed ? std::string(proof) : tree::digestIdentity(proof, ctx.config.passwordHash)};
+    if (std::find(c.identities.begin(), c.identities.end(), newIdentity) != c.identities.end()) return true;
+    std::size_t bytes = Overhead + newIdentity.id.size();
+    for (const tree::Identity& each : c.identities)
         bytes += Overhead + each.id.size();
     if (bytes > MaxBytes) return false;
-    c.who.push_back(who);
+    c.identities.push_back(newIdentity);
     m_cache.erase(c.id);
-    const bool super = who.id == ctx.config.superDigest;
-    if (super) c.who.push_back({std::string(tree::SuperScheme), {}});
-    const std::uint64_t identity = super ? tree::superuserHash() : tree::identityHash(who.scheme, who.id);
+    const bool super = newIdentity.id == ctx.config.superDigest;
+    if (super) c.identities.push_back({std::string(tree::SuperScheme), {}});
+    const std::uint64_t identity =
+        super ? tree::superuserHash() : tree::identityHash(newIdentity.scheme, newIdentity.id);
     ctx.emitEvent(trace::Authenticated{c.id, c.session, identity});
     return true;
 }
@@ -34,11 +35,11 @@ bool AccessControl::authenticate(ClientConnection& c, const codec::AuthRequest& 
 bool AccessControl::permits(const ClientConnection& c, const tree::AclList& acl, tree::Perm perm, StepContext& ctx) {
     constexpr std::size_t EntryCost = 16;
     if (ctx.config.rules.skipAcl) return true;
-    if (!tree::Permissions::isLong(acl, c.who)) return tree::permits(acl, perm, c.who);
-    tree::Permissions& cached = m_cache[c.id];
-    const std::size_t before = cached.looked();
-    const bool permitted = cached.permits(acl, perm, c.who);
-    ctx.budget.charge((cached.looked() - before) * EntryCost);
+    if (!tree::PermissionCache::isWorthCaching(acl, c.identities)) return tree::permits(acl, perm, c.identities);
+    tree::PermissionCache& cached = m_cache[c.id];
+    const std::size_t before = cached.entriesExamined();
+    const bool permitted = cached.permits(acl, perm, c.identities);
+    ctx.budget.charge((cached.entriesExamined() - before) * EntryCost);
     return permitted;
 }
 

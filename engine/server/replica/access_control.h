@@ -19,7 +19,7 @@ public:
     bool permits(const ClientConnection& c, const tree::AclList& acl, tree::Perm perm, StepContext& ctx);
 
 private:
-    std::map<ConnectionId, tree::Permissions> m_cache;  ///< results of the expensive checks in this step
+    std::map<ConnectionId, tree::PermissionCache> m_cache;  ///< results of the expensive checks in this step
 };
 
 }  // namespace qs::node

@@ -219,7 +219,7 @@ std::string dump(const StepContext& ctx) {
 // --- mntr and conf -------------------------------------------------------------------------------------------------
 
 std::string peerState(const zab::Peer& peer) {
-    const std::string role = config::lowered(trace::toString(peer.role()));
+    const std::string role = config::toLowerAscii(trace::toString(peer.role()));
     return peer.phase() == trace::Phase::Election ? role : fmt::format("{} - {}", role, peer.phase());
 }
 
@@ -263,7 +263,7 @@ std::string mntr(VirtualTime uptime, const StepContext& ctx) {
     out.put("commit_count", s.commits);
     out.put("snap_count", s.snaps);
     out.put("diff_count", s.diffs);
-    out.put("looking_count", s.lookings);
+    out.put("looking_count", s.lookingCount);
     out.put("response_bytes", s.responseBytes);
     out.put("watch_bytes", s.watchBytes);
     out.put("propagation_latency", s.propagation);
@@ -274,8 +274,8 @@ std::string mntr(VirtualTime uptime, const StepContext& ctx) {
     if (ctx.config.standalone) return out.take();
     out.put("election_time", s.elections);
     out.put("unavailable_time", s.outages);
-    out.put("learner_proposal_received_count", s.proposalsHeard);
-    out.put("learner_commit_received_count", s.commitsHeard);
+    out.put("learner_proposal_received_count", s.proposalsReceived);
+    out.put("learner_commit_received_count", s.commitsReceived);
     out.put("peer_state", peerState(peer));
     out.put("quorum_size", peer.core().membership().voters.size());
     const zab::Leader* leader = peer.asLeader();
@@ -293,17 +293,17 @@ std::string mntr(VirtualTime uptime, const StepContext& ctx) {
     return out.take();
 }
 
-std::string conf(const Surroundings& around, const ReplicaConfig& config, const zab::Core& core) {
+std::string conf(const ProcessEnvironment& environment, const ReplicaConfig& config, const zab::Core& core) {
     const zab::Config& zab = config.zab;
     Lines out("", "=");
-    out.put("clientPort", around.clientPort);
+    out.put("clientPort", environment.clientPort);
     out.put("secureClientPort", -1);
-    out.put("dataDir", around.dataDir);
-    out.put("dataDirSize", around.dataBytes);
-    out.put("dataLogDir", around.dataLogDir);
-    out.put("dataLogSize", around.logBytes);
+    out.put("dataDir", environment.dataDir);
+    out.put("dataDirSize", environment.dataBytes);
+    out.put("dataLogDir", environment.dataLogDir);
+    out.put("dataLogSize", environment.logBytes);
     out.put("tickTime", zab.tick.ms());
-    out.put("maxClientCnxns", around.maxClientConnections);
+    out.put("maxClientCnxns", environment.maxClientConnections);
     out.put("minSessionTimeout", config.sessionTimeoutMs(std::numeric_limits<std::int32_t>::min()));
     out.put("maxSessionTimeout", config.sessionTimeoutMs(std::numeric_limits<std::int32_t>::max()));
     out.put("clientPortListenBacklog", -1);  // the system default
@@ -312,8 +312,8 @@ std::string conf(const Surroundings& around, const ReplicaConfig& config, const 
     out.put("initLimit", zab.initLimit);
     out.put("syncLimit", zab.syncLimit);
     out.put("electionAlg", 3);  // fast leader election
-    out.put("electionPort", around.electionPort);
-    out.put("quorumPort", around.quorumPort);
+    out.put("electionPort", environment.electionPort);
+    out.put("quorumPort", environment.quorumPort);
     out.put("peerType", core.isObserver() ? 1 : 0);
     std::string text = out.take() + "membership: \n";
     if (core.ensemble()) return text + core.ensemble()->text;
@@ -327,7 +327,7 @@ std::string conf(const Surroundings& around, const ReplicaConfig& config, const 
 
 void AdminCommands::handle(ClientConnection& c, StepContext& ctx) {
     const std::string word = c.frames.buffered().substr(0, WordSize);
-    const bool allowed = !ctx.config.words || ctx.config.words->contains(word);
+    const bool allowed = !ctx.config.fourLetterWords || ctx.config.fourLetterWords->contains(word);
     if (allowed && word == "stmk" && c.frames.bufferedSize() < WordSize + sizeof(m_traceMask))
         return;  // await the mask
     ctx.statistics.countReceived(c.statistics, WordSize);
@@ -346,7 +346,7 @@ void AdminCommands::handle(ClientConnection& c, StepContext& ctx) {
     if (!response.empty()) ctx.out.push_back(ClientSend{c.id, std::move(response)});
     if (allowed && available && isOneOf(word, {"conf", "dirs", "envi", "mntr", "srst"}))
         ctx.out.push_back(EnvironmentRequest{c.id, word});
-    ctx.connections.close(c.id, say<Phrase::FourLetterWord>(word), ctx);
+    ctx.connections.close(c.id, makeText<Phrase::FourLetterWord>(word), ctx);
 }
 
 /// Returns the part of the response that does not depend on the process.
@@ -379,35 +379,35 @@ std::string AdminCommands::execute(const ClientConnection& c, std::string_view w
     return out;
 }
 
-std::string AdminCommands::describe(std::string_view word, const Surroundings& around, const ReplicaConfig& config,
-                                    const zab::Core& core) {
-    if (word == "conf") return conf(around, config, core);
+std::string AdminCommands::describe(std::string_view word, const ProcessEnvironment& environment,
+                                    const ReplicaConfig& config, const zab::Core& core) {
+    if (word == "conf") return conf(environment, config, core);
     if (word == "dirs") {
         Lines out("", ": ");
-        out.put("datadir_size", around.dataBytes);
-        out.put("logdir_size", around.logBytes);
+        out.put("datadir_size", environment.dataBytes);
+        out.put("logdir_size", environment.logBytes);
         return out.take();
     }
     if (word == "envi") {
         Lines out("", "=");
         out.put("zookeeper.version", VersionText);
-        for (const auto& [key, value] : around.environment)
+        for (const auto& [key, value] : environment.environment)
             out.put(key, value);
         return "Environment:\n" + out.take();
     }
     if (word == "srst") return {};  // The driver only resets its counters.
     Lines out("zk_", "\t");
-    out.put("fsynctime", around.logSyncs);
-    out.put("snapshottime", around.snapshots);
-    out.put("connection_rejected", around.connectionsRefused);
-    out.put("connection_drop_count", around.connectionsDropped);
-    out.put("sessionless_connections_expired", around.sessionlessExpired);
-    out.put("open_file_descriptor_count", around.openDescriptors);
-    out.put("max_file_descriptor_count", around.maxDescriptors);
+    out.put("fsynctime", environment.logSyncs);
+    out.put("snapshottime", environment.snapshots);
+    out.put("connection_rejected", environment.connectionsRefused);
+    out.put("connection_drop_count", environment.connectionsDropped);
+    out.put("sessionless_connections_expired", environment.sessionlessExpired);
+    out.put("open_file_descriptor_count", environment.openDescriptors);
+    out.put("max_file_descriptor_count", environment.maxDescriptors);
     return out.take();
 }
 
-void AdminCommands::observe(const trace::Emitted& emitted, VirtualTime now, Statistics& statistics) {
+void AdminCommands::observe(const trace::EmittedEvent& emitted, VirtualTime now, Statistics& statistics) {
     constexpr std::uint64_t DigestInterval = 128;
     constexpr std::size_t MaxDigests = 1024;
     if (const auto* applied = std::get_if<trace::Applied>(&emitted.event)) {
@@ -425,7 +425,7 @@ void AdminCommands::observe(const trace::Emitted& emitted, VirtualTime now, Stat
         ++(chosen->mode == trace::SyncMode::Snap ? statistics.snaps : statistics.diffs);
     } else if (const auto* changed = std::get_if<trace::RoleChanged>(&emitted.event)) {
         if (changed->role == trace::Role::Looking) {
-            ++statistics.lookings;
+            ++statistics.lookingCount;
             m_lookingSince = m_lookingSince.value_or(now);
             m_downSince = m_downSince.value_or(now);
         } else if (m_lookingSince) {

@@ -8,8 +8,8 @@
 
 #include <list>
 
+#include "engine/server/replica/process_environment.h"
 #include "engine/server/replica/step_context.h"
-#include "engine/server/replica/surroundings.h"
 
 namespace qs::node {
 
@@ -20,11 +20,11 @@ public:
     /// Responds on a connection that begins with a four-letter word, and closes it.
     void handle(ClientConnection& c, StepContext& ctx);
     /// See Replica::describe().
-    static std::string describe(std::string_view word, const Surroundings& around, const ReplicaConfig& config,
-                                const zab::Core& core);
+    static std::string describe(std::string_view word, const ProcessEnvironment& environment,
+                                const ReplicaConfig& config, const zab::Core& core);
 
     /// Updates the metrics from a trace event of the peer.
-    void observe(const trace::Emitted& emitted, VirtualTime now, Statistics& statistics);
+    void observe(const trace::EmittedEvent& emitted, VirtualTime now, Statistics& statistics);
     void onServiceUp(VirtualTime now, Statistics& statistics);
 
 private:

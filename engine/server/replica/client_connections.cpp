@@ -20,7 +20,7 @@ using Stage = ClientConnection::Stage;
 namespace {
 
 bool shouldTrace(trace::Level level, const codec::Request& request, bool forwarded) {
-    if (level == trace::Level::Protocol) return forwarded || codec::changesClient(request);
+    if (level == trace::Level::Protocol) return forwarded || codec::changesClientState(request);
     return level == trace::Level::Full && !std::holds_alternative<codec::PingRequest>(request);
 }
 
@@ -62,7 +62,7 @@ void ClientConnections::open(const ClientOpened& opened, StepContext& ctx) {
     c.frames = codec::FrameReader(ctx.config.maxFrame);
     c.openedMs = ctx.wallMs();
     c.lastReceivedAt = ctx.now;
-    c.who = {{"ip", opened.address}};
+    c.identities = {{"ip", opened.address}};
     ctx.emitEvent(trace::ClientConnected{c.id, opened.external});
     if (ctx.config.rules.skipAcl) ctx.emitEvent(trace::Authenticated{c.id, {}, tree::superuserHash()});
 }
@@ -142,7 +142,7 @@ void ClientConnections::readFrames(ConnectionId id, StepContext& ctx) {
     while (ClientConnection* c = find(id)) {
         if (c->stage == Stage::Opening || c->stage == Stage::Revalidating || mustYield(*c, ctx.budget)) return;
         std::optional<std::string> payload = c->frames.next();
-        if (c->frames.broken()) return close(id, say<Phrase::ImpossibleFrame>(), ctx);
+        if (c->frames.broken()) return close(id, makeText<Phrase::InvalidFrameLength>(), ctx);
         if (!payload) return;
         if (ctx.writes.mustDelay(*c, *payload, ctx.budget)) {
             ctx.writes.delay(id, std::move(*payload));
@@ -172,7 +172,7 @@ void ClientConnections::enqueue(ClientConnection& c, codec::ClientFrame&& frame,
     const ConnectionId id = c.id;
     ctx.sessions.touch(c, ctx);
     auto op = forwardedOp(frame);
-    const bool isTraced = shouldTrace(ctx.config.traced, frame.request, op.has_value());
+    const bool isTraced = shouldTrace(ctx.config.traceLevel, frame.request, op.has_value());
     if (isTraced) {
         ctx.emitEvent(trace::ClientCall{id, c.session, frame.xid, frame.opcode, {}},
                       std::string(codec::pathOf(frame.request)));
@@ -185,7 +185,7 @@ void ClientConnections::enqueue(ClientConnection& c, codec::ClientFrame&& frame,
     ++m_outstanding;
     if (op && ctx.replication.readOnly()) return WritePath::rejectLast(c, ctx);
     PendingRequest& request = c.queue.back();
-    const std::size_t cost = op ? forwardingCost(*op, c.who) : 0;
+    const std::size_t cost = op ? forwardingCost(*op, c.identities) : 0;
     ctx.budget.charge(cost);
     request.bytes = frameSize + cost;
     m_outstandingBytes += request.bytes;
@@ -217,7 +217,7 @@ void ClientConnections::pump(ConnectionId id, StepContext& ctx) {
         } else {
             if (c->writesInFlight == 0 && mustYield(*c, ctx.budget)) return;
             if (c->writesInFlight > 0 && ReadPath::wouldStall(head.frame.request, readWork, ctx))
-                return close(id, say<Phrase::TooMuchBeforeWrite>(), ctx);
+                return close(id, makeText<Phrase::ReadsBeforeWriteTooLarge>(), ctx);
             const std::size_t before = ctx.budget.used();
             if (!ctx.watches.restore(*c, head, ctx)) continue;
             if (!ctx.reads.serveFirst(*c, ctx)) return;
@@ -245,11 +245,11 @@ void ClientConnections::replyToFirst(ClientConnection& c, StepContext& ctx) {
                                   r.isWrite());
     } else if (r.error != ErrorCode::Ok) {
         ++ctx.statistics.authenticationsFailed;
-        close(id, say<Phrase::AuthenticationFailed>(), ctx);
+        close(id, makeText<Phrase::AuthenticationFailed>(), ctx);
     }
     if (r.error == ErrorCode::Unimplemented && !codec::isKnownOpcode(r.frame.opcode))
-        close(id, say<Phrase::UnknownOpcode>(), ctx);
-    if (ctx.watches.isOverLimit(id)) close(id, say<Phrase::TooManyWatches>(), ctx);
+        close(id, makeText<Phrase::UnknownOpcode>(), ctx);
+    if (ctx.watches.isOverLimit(id)) close(id, makeText<Phrase::TooManyWatches>(), ctx);
 }
 
 void ClientConnections::send(ClientConnection& c, std::string bytes, StepContext& ctx) {

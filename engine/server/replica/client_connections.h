@@ -46,7 +46,7 @@ struct ClientConnection {
     std::string address;
     std::uint16_t port = 0;
     codec::FrameReader frames;
-    tree::Identities who;
+    tree::Identities identities;
     std::int64_t openedMs = 0;  ///< wall clock in ms since 1970
     VirtualTime lastReceivedAt;
     ConnectionStatistics statistics;
@@ -66,7 +66,7 @@ struct ClientConnection {
     std::list<zab::Request> held;    ///< writes and syncs that wait for earlier reads; see ClientConnections::pump()
     bool hasWritten = false;
     bool awaitsBarrier = false;  ///< writes of the session's earlier connections may be in flight; see WritePath
-    bool hasYielded = false;     ///< no request is decoded and no read is served until the next ClientTurn
+    bool hasYielded = false;     ///< no request is decoded and no read is served until the next ClientSlice
     bool isParked = false;       ///< the connection waits for deferred work. Invariant: implies `hasYielded`
 
     VirtualTime idleTimeout() const { return session ? VirtualTime::ofMs(timeoutMs) : SessionlessTimeout; }
@@ -93,9 +93,9 @@ public:
     void replyToFirst(ClientConnection& c, StepContext& ctx);
     static void send(ClientConnection& c, std::string bytes, StepContext& ctx);
 
-    /// Whether the connection must wait for a ClientTurn. It yields once any clients have exhausted the step's budget.
+    /// Whether the connection must wait for a ClientSlice. It yields once any clients have exhausted the step's budget.
     bool mustYield(ClientConnection& c, const WorkBudget& budget);
-    /// Handles a ClientTurn.
+    /// Handles a ClientSlice.
     void resume(ConnectionId id, StepContext& ctx);
     /// Makes the connection yield, and ignores its ClientTurns until unpark().
     void park(ClientConnection& c);

@@ -21,10 +21,10 @@ void LeaderProcessor::start(StepContext& ctx) {
 void LeaderProcessor::compactTree(const Replication& replication) {
     constexpr std::size_t MinInterval = 64;  // in transactions
     const zab::Core& core = replication.peer().core();
-    if (++m_sinceCompaction < MinInterval || m_sinceCompaction / 16 < core.unapplied()) return;
-    if (replication.hasUnappliedLongTxn()) return;  // treeOfLog() would apply it in one step
+    if (++m_sinceCompaction < MinInterval || m_sinceCompaction / 16 < core.unappliedCount()) return;
+    if (replication.hasUnappliedLongTxn()) return;  // treeWithLogApplied() would apply it in one step
     m_sinceCompaction = 0;
-    m_speculative = core.treeOfLog();
+    m_speculative = core.treeWithLogApplied();
 }
 
 // --- Requests ------------------------------------------------------------------------------------------------------
@@ -37,13 +37,13 @@ void LeaderProcessor::enqueue(NodeId from, LeaderQueue::Packet packet, StepConte
     const zab::Leader* leader = ctx.replication.peer().asLeader();
     if (!leader) return;
     const auto* request = std::get_if<zab::Request>(&packet);
-    const bool isLong = request && LongWrite::takesMore(*request, ctx.budget.changesPerSlice());
+    const bool isLong = request && LongWrite::exceedsChanges(*request, ctx.budget.changesPerSlice());
     m_queue.push({from, leader->connectionOf(from), std::move(packet), isLong});
 }
 
 void LeaderProcessor::process(NodeId from, zab::Request&& request, StepContext& ctx) {
     const zab::Leader* leader = ctx.replication.peer().asLeader();
-    if (!leader || !leader->proposes()) return;  // The leadership is ending, which closes the client's connection.
+    if (!leader || !leader->canPropose()) return;  // The leadership is ending, which closes the client's connection.
     if (std::holds_alternative<zab::SyncRequest>(request.op)) {
         const PendingSync sync{leader->lastProposed(), from, leader->connectionOf(from)};
         // Syncs can be pending without an outstanding proposal while a commit is being delivered.
@@ -57,7 +57,8 @@ void LeaderProcessor::process(NodeId from, zab::Request&& request, StepContext& 
     const auto error =
         ctx.sessions.checkSession(session, from, std::holds_alternative<tree::CloseSessionRequest>(write));
     if (error != tree::ErrorCode::Ok) return propose(session, request.cxid, tree::ErrorTxn{error}, ctx);
-    if (LongWrite::takesMore(request, ctx.budget.changesPerSlice())) return m_longWrite.validate(std::move(request));
+    if (LongWrite::exceedsChanges(request, ctx.budget.changesPerSlice()))
+        return m_longWrite.validate(std::move(request));
     propose(session, request.cxid, prepare(request, write, ctx), ctx);
 }
 
@@ -65,10 +66,10 @@ tree::TxnBody LeaderProcessor::prepare(const zab::Request& request, const tree::
                                        const StepContext& ctx) const {
     const auto* reconfig = std::get_if<tree::ReconfigRequest>(&write);
     if (reconfig && ctx.config.zab.reconfigEnabled)
-        return prepareReconfig(*reconfig, request.who, m_speculative, ctx.replication.peer(), ctx.config);
+        return prepareReconfig(*reconfig, request.identities, m_speculative, ctx.replication.peer(), ctx.config);
     if (std::holds_alternative<tree::CloseSessionRequest>(write))
         return prepareClose(request.session, ctx.config.maxTxnBytes());
-    return tree::prepare(m_speculative, {request.session, request.who}, write, ctx.config.rules);
+    return tree::prepare(m_speculative, {request.session, request.identities}, write, ctx.config.rules);
 }
 
 /// Omits the list of ephemerals if it is too long to propose. Each replica then finds them itself.
@@ -98,7 +99,8 @@ void LeaderProcessor::propose(SessionId session, std::int32_t cxid, tree::TxnBod
         txn->body = closes ? tree::TxnBody(tree::CloseSessionTxn{}) : tree::ErrorTxn{tree::ErrorCode::MarshallingError};
         size = codec::encodeTxn(*txn).size();
     }
-    if (m_speculative.takesMore(*txn, ctx.budget.changesPerSlice())) return m_longWrite.apply(m_speculative, txn, size);
+    if (m_speculative.exceedsBudget(*txn, ctx.budget.changesPerSlice()))
+        return m_longWrite.apply(m_speculative, txn, size);
     broadcast(txn, size, m_speculative.apply(*txn), ctx);
 }
 
@@ -143,11 +145,11 @@ void LeaderProcessor::runDeferredWork(StepContext& ctx) {
 }
 
 void LeaderProcessor::continueLongWrite(StepContext& ctx) {
-    if (!ctx.replication.peer().proposes()) {
+    if (!ctx.replication.peer().canPropose()) {
         m_longWrite = {};
         return;
     }
-    LongWrite::Done done = m_longWrite.goOn(m_speculative, ctx.config.rules, ctx.budget.changesPerSlice());
+    LongWrite::SliceResult done = m_longWrite.advance(m_speculative, ctx.config.rules, ctx.budget.changesPerSlice());
     std::visit(overload{[](std::monostate) {},
                         [&](LongWrite::Validated& v) { propose(v.session, v.cxid, std::move(v.body), ctx); },
                         [&](const LongWrite::Applied& a) { broadcast(a.txn, a.size, a.outcome, ctx); }},
@@ -175,7 +177,7 @@ void LeaderProcessor::drainExpired(StepContext& ctx) {
     while (!m_expired.empty() && !hasLongWrite() && !ctx.budget.exhausted()) {
         const SessionId session = m_expired.front();
         m_expired.pop_front();
-        if (!ctx.replication.peer().proposes()) continue;
+        if (!ctx.replication.peer().canPropose()) continue;
         ++ctx.statistics.staleSessionsExpired;
         ctx.emitEvent(trace::SessionExpired{session});
         propose(session, 0, prepareClose(session, ctx.config.maxTxnBytes()), ctx);
@@ -183,7 +185,7 @@ void LeaderProcessor::drainExpired(StepContext& ctx) {
 }
 
 void LeaderProcessor::onContainerTick(StepContext& ctx) {
-    if (!ctx.replication.peer().proposes()) return;
+    if (!ctx.replication.peer().canPropose()) return;
     ctx.out.push_back(zab::SetTimer{trace::TimerKind::ContainerTick, ctx.config.containerCheckInterval});
     if (!m_scan) m_scan = Scan{{}, ctx.config.containersPerCheck};
     continueScan(ctx);
@@ -194,13 +196,13 @@ void LeaderProcessor::onContainerTick(StepContext& ctx) {
 /// because the previous leader's clock may have been behind.
 void LeaderProcessor::continueScan(StepContext& ctx) {
     if (!m_scan || hasLongWrite()) return;
-    auto found = m_speculative.outlived(ctx.wallMs(), m_scan->nextPath, ctx.budget.changesPerSlice() / 2);
+    auto found = m_speculative.findExpired(ctx.wallMs(), m_scan->nextPath, ctx.budget.changesPerSlice() / 2);
     found.paths.resize(std::min(found.paths.size(), m_scan->deletionsLeft));
     *m_scan = {std::move(found.next), m_scan->deletionsLeft - found.paths.size()};
     if (m_scan->nextPath.empty() || m_scan->deletionsLeft == 0) m_scan.reset();
     const std::int64_t uptimeMs = (ctx.now - m_startedAt).ms();
     for (const std::string& path : found.paths) {
-        if (!ctx.replication.peer().proposes()) return;
+        if (!ctx.replication.peer().canPropose()) return;
         const tree::Znode* znode = m_speculative.find(path);
         if (znode && znode->kind == tree::ZnodeKind::Ttl && uptimeMs <= znode->ttlMs()) continue;
         tree::TxnBody body = tree::prepare(m_speculative, {}, tree::DeleteContainerRequest{path});

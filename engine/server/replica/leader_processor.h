@@ -18,7 +18,7 @@ public:
 
     /// Handles a write or sync from server `from`, or queues it if a long write precedes it.
     void onRequest(NodeId from, zab::Request&& request, StepContext& ctx);
-    bool hasLongWrite() const { return m_longWrite.isUnderWay(); }
+    bool hasLongWrite() const { return m_longWrite.isInProgress(); }
     bool mustQueue() const { return hasLongWrite() || !m_queue.empty(); }
     void enqueue(NodeId from, LeaderQueue::Packet packet, StepContext& ctx);
     void dropQueuedWrites(NodeId from, SessionId session) { m_queue.dropWrites(from, session); }

@@ -10,14 +10,14 @@ SessionId sessionOf(const LeaderQueue::Entry& entry) {
 
 /// The operation of a request, if it is an `Op`; else null.
 template <class Op>
-const Op* asksFor(const LeaderQueue::Entry& entry) {
+const Op* operationAs(const LeaderQueue::Entry& entry) {
     const auto* request = std::get_if<zab::Request>(&entry.packet);
     return request ? std::get_if<Op>(&request->op) : nullptr;
 }
 
 bool mustStayOrdered(const LeaderQueue::Entry& a, const LeaderQueue::Entry& b) {
     if (sessionOf(a) == sessionOf(b)) return true;
-    return a.from == b.from && asksFor<zab::SyncRequest>(a) && asksFor<zab::SyncRequest>(b);
+    return a.from == b.from && operationAs<zab::SyncRequest>(a) && operationAs<zab::SyncRequest>(b);
 }
 
 }  // namespace
@@ -43,7 +43,7 @@ LeaderQueue::Entry LeaderQueue::pop() {
 
 void LeaderQueue::dropWrites(NodeId from, SessionId session) {
     std::erase_if(m_entries, [&](const Entry& each) {
-        const auto* write = asksFor<tree::WriteRequest>(each);
+        const auto* write = operationAs<tree::WriteRequest>(each);
         return each.from == from && sessionOf(each) == session && write &&
                !std::holds_alternative<tree::CloseSessionRequest>(*write);
     });

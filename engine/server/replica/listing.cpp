@@ -10,9 +10,9 @@ using tree::ErrorCode;
 namespace {
 
 /// Work for finding a znode by its path.
-constexpr std::size_t FindZnode = 4 * LookAtZnode;
+constexpr std::size_t ZnodeLookupCost = 4 * ZnodeVisitCost;
 
-ErrorCode refusalOf(const Listing::Task& task, const tree::Znode* znode) {
+ErrorCode checkReadable(const Listing::Task& task, const tree::Znode* znode) {
     if (!znode) return ErrorCode::NoNode;
     return task.mayRead(znode->acl) ? ErrorCode::Ok : ErrorCode::NoAuth;
 }
@@ -26,8 +26,8 @@ bool Listing::handles(const codec::Request& request) {
            std::holds_alternative<codec::MultiReadRequest>(request);
 }
 
-void Listing::goOn(const Task& task, std::size_t maxWork) {
-    m_workLimit = m_worked + std::min(maxWork, SIZE_MAX - m_worked);
+void Listing::advance(const Task& task, std::size_t maxWork) {
+    m_workLimit = m_workDone + std::min(maxWork, SIZE_MAX - m_workDone);
     if (const auto* list = std::get_if<codec::GetChildrenRequest>(&task.request)) {
         m_isDone = children(task, *list);
     } else if (const auto* count = std::get_if<codec::GetAllChildrenNumberRequest>(&task.request)) {
@@ -37,12 +37,12 @@ void Listing::goOn(const Task& task, std::size_t maxWork) {
     } else {
         m_isDone = parts(task, std::get<codec::MultiReadRequest>(task.request));
     }
-    if (!m_isDone) m_reply.cut();
+    if (!m_isDone) m_reply.startChunk();
 }
 
 bool Listing::children(const Task& task, const codec::GetChildrenRequest& request) {
     const tree::Znode* znode = task.tree.find(request.path);
-    if (!m_next) m_error = refusalOf(task, znode);
+    if (!m_next) m_error = checkReadable(task, znode);
     if (m_error != ErrorCode::Ok) return true;
     if (!names(task, request.path, 0)) return false;
     if (request.withStat) m_reply.stat(tree::statOf(*znode));
@@ -50,12 +50,13 @@ bool Listing::children(const Task& task, const codec::GetChildrenRequest& reques
 }
 
 bool Listing::descendants(const Task& task, const std::string& path) {
-    if (!m_next) m_error = refusalOf(task, task.tree.find(path));
+    if (!m_next) m_error = checkReadable(task, task.tree.find(path));
     if (m_error != ErrorCode::Ok) return true;
-    tree::Tree::Counted counted = task.tree.countDescendants(path, m_next.value_or(""), [this](std::string_view seen) {
-        m_worked += LookAtZnode + seen.size();
-        return hasTime();
-    });
+    tree::Tree::PartialCount counted =
+        task.tree.countDescendants(path, m_next.value_or(""), [this](std::string_view seen) {
+            m_workDone += ZnodeVisitCost + seen.size();
+            return hasTime();
+        });
     m_count += counted.znodes;
     m_next = std::move(counted.next);
     if (m_next->empty()) m_reply.number(m_count);
@@ -66,7 +67,7 @@ bool Listing::ephemerals(const Task& task, const std::string& prefix) {
     if (!m_next) m_reply.beginNames();
     const std::string from = std::exchange(m_next, std::nullopt).value_or(prefix);
     task.tree.forEachEphemeral(task.session, from, [&](const std::string& path) {
-        return path.starts_with(prefix) && add(task, path, 0, LookAtZnode);
+        return path.starts_with(prefix) && add(task, path, 0, ZnodeVisitCost);
     });
     return endNames();
 }
@@ -81,21 +82,21 @@ bool Listing::parts(const Task& task, const codec::MultiReadRequest& request) {
 }
 
 bool Listing::part(const Task& task, const codec::MultiReadRequest::Part& request) {
-    constexpr std::size_t Name = 64;  // bytes that each name counts besides its own
+    constexpr std::size_t NameOverhead = 64;  // bytes that each name counts besides its own
     const std::string& path = std::visit([](const auto& each) -> const std::string& { return each.path; }, request);
-    if (m_next) return names(task, path, Name);
-    m_worked += FindZnode + path.size();
+    if (m_next) return names(task, path, NameOverhead);
+    m_workDone += ZnodeLookupCost + path.size();
     const tree::Znode* znode = task.tree.find(path);
     codec::ReplyBody::Part result;
-    result.error = refusalOf(task, znode);
+    result.error = checkReadable(task, znode);
     result.failed = result.error != ErrorCode::Ok;
     if (!result.failed && std::holds_alternative<codec::GetChildrenRequest>(request)) {
         m_reply.beginChildrenResult();
-        return names(task, path, Name);
+        return names(task, path, NameOverhead);
     }
     if (!result.failed) {
         if (!fits(task, znode->data.size())) return true;
-        m_worked += znode->data.size();
+        m_workDone += znode->data.size();
         result.opcode = static_cast<std::int32_t>(codec::Opcode::GetData);
         result.body.data = znode->data;
         result.body.stat = tree::statOf(*znode);
@@ -109,7 +110,8 @@ bool Listing::names(const Task& task, const std::string& parent, std::size_t ext
     const std::string from = std::exchange(m_next, std::nullopt).value_or("");
     task.tree.forEachChild(
         parent,
-        [&](std::string_view name, const tree::Znode&) { return add(task, name, extra, lookAtChildOf(parent)); }, from);
+        [&](std::string_view name, const tree::Znode&) { return add(task, name, extra, childVisitCost(parent)); },
+        from);
     return endNames();
 }
 
@@ -119,7 +121,7 @@ bool Listing::add(const Task& task, std::string_view name, std::size_t extra, st
     if (!hasTime()) m_next = name;
     if (m_next || !fits(task, name.size() + extra)) return false;
     m_reply.name(name);
-    m_worked += work + name.size();
+    m_workDone += work + name.size();
     return true;
 }
 

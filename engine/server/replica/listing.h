@@ -11,15 +11,15 @@
 namespace qs::node {
 
 /// Work for looking at one znode, in the unit of ReplicaConfig::turn.
-inline constexpr std::size_t LookAtZnode = 64;
+inline constexpr std::size_t ZnodeVisitCost = 64;
 /// The same for a child of this znode, whose path is compared for each one.
-inline std::size_t lookAtChildOf(std::string_view parent) {
-    return LookAtZnode + parent.size() / 8;
+inline std::size_t childVisitCost(std::string_view parent) {
+    return ZnodeVisitCost + parent.size() / 8;
 }
 
 class Listing {
 public:
-    /// The read and its circumstances. They must be the same in each call of goOn().
+    /// The read and its circumstances. They must be the same in each call of advance().
     struct Task {
         const codec::Request& request;  ///< Requires: answers(request)
         const tree::Tree& tree;
@@ -31,14 +31,14 @@ public:
     static bool handles(const codec::Request& request);
 
     /// Goes on until the answer is complete, or about `most` more work is done. Requires: !isDone().
-    void goOn(const Task& task, std::size_t maxWork);
+    void advance(const Task& task, std::size_t maxWork);
     /// The work so far, in the unit of ReplicaConfig::turn.
-    std::size_t work() const { return m_worked; }
+    std::size_t work() const { return m_workDone; }
     bool isDone() const { return m_isDone; }
     /// NoNode, NoAuth, or MarshallingError for an answer that is too long; Ok: none so far. A part of a multiRead that
     /// fails is no error.
     tree::ErrorCode error() const { return m_error; }
-    /// The frame of the reply, in one piece for each call of goOn() at most. Requires: isDone().
+    /// The frame of the reply, in one piece for each call of advance() at most. Requires: isDone().
     std::list<std::string> frame(std::int32_t xid, Zxid zxid) && {
         return std::move(m_reply).frame({xid, zxid, m_error});
     }
@@ -55,7 +55,7 @@ private:
     bool add(const Task& task, std::string_view name, std::size_t extra, std::size_t work);
     bool fits(const Task& task, std::size_t bytes);
     bool endNames();
-    bool hasTime() const { return m_worked < m_workLimit; }
+    bool hasTime() const { return m_workDone < m_workLimit; }
 
     codec::ReplyWriter m_reply;
     tree::ErrorCode m_error = tree::ErrorCode::Ok;
@@ -64,8 +64,8 @@ private:
     std::size_t m_parts = 0;            ///< multiRead: number of parts that are complete
     std::int32_t m_count = 0;           ///< getAllChildrenNumber: znodes so far
     std::size_t m_size = 0;       ///< bytes of data and names so far. Invariant: above Task::longest only with an error
-    std::size_t m_worked = 0;     ///< see work()
-    std::size_t m_workLimit = 0;  ///< limit for m_worked in the present call of goOn()
+    std::size_t m_workDone = 0;   ///< see work()
+    std::size_t m_workLimit = 0;  ///< limit for m_workDone in the present call of advance()
 };
 
 }  // namespace qs::node

@@ -25,13 +25,13 @@ public:
         tree::Outcome outcome = {};
     };
     /// The result of a turn; std::monostate: more turns are needed.
-    using Done = std::variant<std::monostate, Validated, Applied>;
+    using SliceResult = std::variant<std::monostate, Validated, Applied>;
 
     /// Whether the request is a write with more than `changes` ACL entries, or whose parts or new quota are work for
-    /// more changes (see tree::changesFor()).
-    static bool takesMore(const zab::Request& request, std::size_t changes);
+    /// more changes (see tree::changeCost()).
+    static bool exceedsChanges(const zab::Request& request, std::size_t changes);
 
-    bool isUnderWay() const { return !std::holds_alternative<std::monostate>(m_stage); }
+    bool isInProgress() const { return !std::holds_alternative<std::monostate>(m_stage); }
     /// Requires: the request is a write, and no reconfiguration.
     void validate(zab::Request request) { m_stage = Validating{std::move(request)}; }
     /// `size`: see Applied.
@@ -39,8 +39,8 @@ public:
         m_stage = Applying{{speculative, txn}, {txn, size}};
     }
     /// Goes on for about `changes` changes. `speculative` changes only with the result Applied.
-    /// Requires: isUnderWay(), and nobody else has changed `speculative` since.
-    Done goOn(tree::Tree& speculative, const tree::Rules& rules, std::size_t changes);
+    /// Requires: isInProgress(), and nobody else has changed `speculative` since.
+    SliceResult advance(tree::Tree& speculative, const tree::ValidationOptions& rules, std::size_t changes);
 
 private:
     struct Validating {
@@ -48,7 +48,7 @@ private:
         std::optional<tree::MultiPreparation> multi = {};
     };
     struct Applying {
-        tree::Tree::Application application;
+        tree::Tree::IncrementalApply application;
         Applied result;
     };
 

@@ -54,9 +54,9 @@ struct SimpleRead {
     }
     /// Reports only the user name of a digest identity, so that the hash does not leave the server.
     ErrorCode operator()(const codec::WhoAmIRequest&) {
-        body.identities = c.who;
-        for (tree::Identity& who : body.identities)
-            if (who.scheme == "digest") who.id = who.id.substr(0, who.id.find(':'));
+        body.identities = c.identities;
+        for (tree::Identity& identity : body.identities)
+            if (identity.scheme == "digest") identity.id = identity.id.substr(0, identity.id.find(':'));
         return ErrorCode::Ok;
     }
     ErrorCode operator()(const codec::AddWatchRequest& r) {
@@ -82,8 +82,8 @@ struct SimpleRead {
     }
     ErrorCode operator()(const codec::AuthRequest& r) {
         header.zxid = {};
-        const bool known =
-            r.scheme == "digest" || r.scheme == "ip" || (ctx.config.takesHashes && r.scheme == tree::HashedScheme);
+        const bool known = r.scheme == "digest" || r.scheme == "ip" ||
+                           (ctx.config.acceptsHashedAuth && r.scheme == tree::HashedScheme);
         return known ? ErrorCode::Ok : ErrorCode::AuthFailed;
     }
     ErrorCode operator()(const codec::UnsupportedRequest&) {
@@ -92,7 +92,7 @@ struct SimpleRead {
         return ErrorCode::Unimplemented;
     }
     ErrorCode operator()(const codec::MalformedRequest& r) {
-        ctx.emitEvent(trace::Noted{}, say<Phrase::UnreadableRequest>(r.problem));
+        ctx.emitEvent(trace::Notice{}, makeText<Phrase::MalformedRequest>(r.error));
         return ErrorCode::MarshallingError;
     }
     /// Listing and WritePath handle these requests.
@@ -108,15 +108,15 @@ struct SimpleRead {
 
 std::size_t minWorkToList(const tree::Tree& tree, const std::string& path) {
     const tree::Znode* parent = tree.find(path);
-    return parent ? lookAtChildOf(path) * static_cast<std::size_t>(parent->childCount) : 0;
+    return parent ? childVisitCost(path) * static_cast<std::size_t>(parent->childCount) : 0;
 }
 
 /// Continues the listing for the connection's first request, for about `maxWork`.
-void advance(Listing& listing, const ClientConnection& c, const tree::Tree& tree, std::size_t maxWork,
-             StepContext& ctx) {
+void advanceListing(Listing& listing, const ClientConnection& c, const tree::Tree& tree, std::size_t maxWork,
+                    StepContext& ctx) {
     const auto mayRead = [&c, &ctx](const tree::AclList& acl) { return ctx.access.permits(c, acl, Perm::Read, ctx); };
     const std::size_t before = listing.work();
-    listing.goOn({c.queue.front().frame.request, tree, c.session, mayRead, ctx.config.maxResponseBytes()}, maxWork);
+    listing.advance({c.queue.front().frame.request, tree, c.session, mayRead, ctx.config.maxResponseBytes()}, maxWork);
     ctx.budget.charge(listing.work() - before);
 }
 
@@ -151,7 +151,7 @@ std::size_t ReadPath::estimateWork(const codec::Request& read, StepContext& ctx)
         std::size_t work = BaseCost + 2 * minWorkToList(tree, r->path);
         if (ctx.budget.exceedsReadSlice(work)) return work;
         tree.forEachChild(r->path, [&](std::string_view name, const tree::Znode&) {
-            ctx.budget.charge(lookAtChildOf(r->path));
+            ctx.budget.charge(childVisitCost(r->path));
             return !ctx.budget.exceedsReadSlice(work += name.size());
         });
         return work;
@@ -180,7 +180,7 @@ bool ReadPath::serveListing(ClientConnection& c, StepContext& ctx) {
     // Only the work for getChildren is known in advance. The connection's last long read is the estimate for others.
     const auto* children = mustWait ? std::get_if<codec::GetChildrenRequest>(&first.frame.request) : nullptr;
     const std::size_t expected = children ? minWorkToList(tree, children->path) : c.longReadWork;
-    if (!children || expected <= maxWork) advance(listing, c, tree, maxWork, ctx);
+    if (!children || expected <= maxWork) advanceListing(listing, c, tree, maxWork, ctx);
     if (!listing.isDone()) {
         ctx.connections.park(c);
         m_waiting.push(c.id, maxWork + expected);
@@ -209,8 +209,8 @@ void ReadPath::runLongReads(StepContext& ctx) {
         if (!m_active) {
             admitNext(slice - before, ctx);
         } else if (!m_active->listing.isDone()) {
-            advance(m_active->listing, ctx.connections.at(m_active->connection), m_active->view.tree, slice - before,
-                    ctx);
+            advanceListing(m_active->listing, ctx.connections.at(m_active->connection), m_active->view.tree,
+                           slice - before, ctx);
         } else {
             sendChunk(ctx);
         }
@@ -225,7 +225,7 @@ void ReadPath::admitNext(std::size_t maxWork, StepContext& ctx) {
     if (!ctx.watches.catchUp(c.id, SendMode::Sliced, ctx)) return;
     c.hasYielded = true;
     Listing listing;
-    advance(listing, c, ctx.replication.tree(), maxWork, ctx);
+    advanceListing(listing, c, ctx.replication.tree(), maxWork, ctx);
     activateNext(std::move(listing), ctx);
 }
 

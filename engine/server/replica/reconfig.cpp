@@ -19,13 +19,13 @@ namespace {
 constexpr std::size_t MaxConfigBytes = std::size_t{64} * 1024;
 
 /// The requested configuration. `beyond`: a joining server has an id above NodeId::Max and is left out of `list`.
-struct Wanted {
+struct RequestedConfig {
     ServerList list;
-    bool beyond = false;
+    bool idOutOfRange = false;
 };
-using ConfigOrError = std::variant<Wanted, ErrorCode>;
+using ConfigOrError = std::variant<RequestedConfig, ErrorCode>;
 
-std::vector<std::string_view> partsOf(std::string_view text, char separator) {
+std::vector<std::string_view> splitAndTrim(std::string_view text, char separator) {
     std::vector<std::string_view> out;
     while (!text.empty()) {
         const std::size_t end = std::min(text.find(separator), text.size());
@@ -48,36 +48,36 @@ std::vector<config::HostPort> addressesOf(const ServerLine& line) {
 
 /// Whether `host` is a name that every computer has for itself. Servers with such an address may be on different
 /// computers.
-bool isOwn(const std::string& host) {
+bool isLocalAddress(const std::string& host) {
     return host == "localhost" || host == "0.0.0.0" || host.starts_with("127.") || host == "::" || host == "::1";
 }
 
 bool shareAddress(const ServerLine& a, const ServerLine& b) {
     const auto others = addressesOf(b);
     return std::ranges::any_of(addressesOf(a), [&](const config::HostPort& each) {
-        return !isOwn(each.host) && std::ranges::find(others, each) != others.end();
+        return !isLocalAddress(each.host) && std::ranges::find(others, each) != others.end();
     });
 }
 
-ConfigOrError whole(std::string_view text) {
+ConfigOrError parseNewMembers(std::string_view text) {
     std::string lines(text);
     std::ranges::replace(lines, ',', '\n');
     auto list = config::parseServerList(lines);
     if (!list) return ErrorCode::BadArguments;
-    return Wanted{std::move(list).value(), false};
+    return RequestedConfig{std::move(list).value(), false};
 }
 
 /// Adds the server of a line "server.N=..." to `out`. nullopt: no error.
-std::optional<ErrorCode> join(std::string_view joiner, Wanted& out) {
-    const auto halves = partsOf(joiner, '=');
+std::optional<ErrorCode> addJoiningServer(std::string_view joiner, RequestedConfig& out) {
+    const auto halves = splitAndTrim(joiner, '=');
     if (halves.size() != 2) return ErrorCode::BadArguments;
     const std::string_view id = halves[0].substr(halves[0].rfind('.') + 1);
-    if (!config::numberOf(id)) return ErrorCode::MarshallingError;
+    if (!config::parseJavaInteger(id)) return ErrorCode::MarshallingError;
     const auto known = config::parseServerId(id);
     const auto line = config::parseServerLine(known ? *known : NodeId{}, halves[1]);
     if (!line || !line->client) return ErrorCode::BadArguments;
     if (!known) {
-        out.beyond = true;
+        out.idOutOfRange = true;
         return std::nullopt;
     }
     for (const auto& [other, its] : out.list.servers)
@@ -86,47 +86,49 @@ std::optional<ErrorCode> join(std::string_view joiner, Wanted& out) {
     return std::nullopt;
 }
 
-ConfigOrError changed(const ServerList& now, const tree::ReconfigRequest& request) {
+ConfigOrError applyIncremental(const ServerList& now, const tree::ReconfigRequest& request) {
     if (!now.groups.empty() || !now.weights.empty()) return ErrorCode::BadArguments;
-    Wanted out{now, false};
+    RequestedConfig out{now, false};
     const auto listOf = [](const tree::Data& text) {
-        return partsOf(text ? std::string_view(*text) : std::string_view(), ',');
+        return splitAndTrim(text ? std::string_view(*text) : std::string_view(), ',');
     };
     for (const std::string_view leaver : listOf(request.leaving)) {
-        if (!config::numberOf(leaver)) return ErrorCode::MarshallingError;
+        if (!config::parseJavaInteger(leaver)) return ErrorCode::MarshallingError;
         if (const auto id = config::parseServerId(leaver)) out.list.servers.erase(*id);
     }
     for (const std::string_view joiner : listOf(request.joining))
-        if (const auto problem = join(joiner, out)) return *problem;
+        if (const auto problem = addJoiningServer(joiner, out)) return *problem;
     return out;
 }
 
 }  // namespace
 
-tree::TxnBody prepareReconfig(const tree::ReconfigRequest& request, const tree::Identities& who,
+tree::TxnBody prepareReconfig(const tree::ReconfigRequest& request, const tree::Identities& identities,
                               const tree::Tree& speculative, const zab::Peer& peer, const ReplicaConfig& config) {
-    const auto refuse = [](ErrorCode code) { return tree::ErrorTxn{code}; };
+    const auto reject = [](ErrorCode code) { return tree::ErrorTxn{code}; };
     const zab::Core& core = peer.core();
-    if (!core.ensemble()) return refuse(ErrorCode::Unimplemented);  // a standalone server
-    if (core.proposedEnsemble()) return refuse(ErrorCode::ReconfigInProgress);
+    if (!core.ensemble()) return reject(ErrorCode::Unimplemented);  // a standalone server
+    if (core.proposedEnsemble()) return reject(ErrorCode::ReconfigInProgress);
     if (request.fromVersion != -1 && static_cast<std::uint64_t>(request.fromVersion) != core.ensemble()->version())
-        return refuse(ErrorCode::BadVersion);
-    ConfigOrError result = request.newMembers ? whole(*request.newMembers) : changed(core.ensemble()->list, request);
-    if (const auto* problem = std::get_if<ErrorCode>(&result)) return refuse(*problem);
-    auto& wanted = std::get<Wanted>(result);
+        return reject(ErrorCode::BadVersion);
+    ConfigOrError result =
+        request.newMembers ? parseNewMembers(*request.newMembers) : applyIncremental(core.ensemble()->list, request);
+    if (const auto* problem = std::get_if<ErrorCode>(&result)) return reject(*problem);
+    auto& wanted = std::get<RequestedConfig>(result);
     const Membership membership = wanted.list.membership();
-    if (membership.voters.size() < config.minVoters) return refuse(ErrorCode::BadArguments);
+    if (membership.voters.size() < config.minVoters) return reject(ErrorCode::BadArguments);
     NodeSet synced = peer.asLeader()->syncedFollowers();
     synced.insert(config.zab.self);
-    if (!membership.isQuorum(synced)) return refuse(ErrorCode::NewConfigNoQuorum);
+    if (!membership.isQuorum(synced)) return reject(ErrorCode::NewConfigNoQuorum);
     const tree::Znode* znode = speculative.find(tree::ConfigPath);
-    const bool may = config.rules.skipAcl || (znode && tree::permits(znode->acl, tree::Perm::Write, who));
-    if (!may) return refuse(ErrorCode::NoAuth);
-    if (wanted.beyond) return refuse(ErrorCode::BadArguments);
+    const bool permitted = config.rules.skipAcl || (znode && tree::permits(znode->acl, tree::Perm::Write, identities));
+    if (!permitted) return reject(ErrorCode::NoAuth);
+    if (wanted.idOutOfRange) return reject(ErrorCode::BadArguments);
     wanted.list.version = peer.asLeader()->nextZxid().value;
     const std::string text = wanted.list.text();
-    return text.size() <= MaxConfigBytes && zab::readEnsemble(text) ? tree::TxnBody(tree::ReconfigTxn{tree::Data(text)})
-                                                                    : tree::TxnBody(refuse(ErrorCode::BadArguments));
+    return text.size() <= MaxConfigBytes && zab::parseEnsemble(text)
+               ? tree::TxnBody(tree::ReconfigTxn{tree::Data(text)})
+               : tree::TxnBody(reject(ErrorCode::BadArguments));
 }
 
 }  // namespace qs::node

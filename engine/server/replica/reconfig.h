@@ -8,7 +8,7 @@
 namespace qs::node {
 
 /// Returns a ReconfigTxn or an ErrorTxn. `peer` must be leading, and `speculative` must include all its proposals.
-tree::TxnBody prepareReconfig(const tree::ReconfigRequest& request, const tree::Identities& who,
+tree::TxnBody prepareReconfig(const tree::ReconfigRequest& request, const tree::Identities& identities,
                               const tree::Tree& speculative, const zab::Peer& peer, const ReplicaConfig& config);
 
 }  // namespace qs::node

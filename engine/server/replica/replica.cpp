@@ -8,7 +8,7 @@ namespace qs::node {
 Replica::Replica(const ReplicaConfig& config, const zab::DurableState& durable, VirtualTime now)
     : m_config(config),
       m_now(now),
-      m_budget(config.turn),
+      m_budget(config.sliceBudget),
       m_replication(config.zab, durable),
       m_sessions(config, now),
       m_admin(now) {}
@@ -35,8 +35,10 @@ void Replica::step(const Input& input, VirtualTime now, Effects& out) {
             [&](const zab::Input& m) { onPeerInput(m, ctx); },
             [&](const ClientOpened& m) { m_connections.open(m, ctx); },
             [&](const ClientReceived& m) { m_connections.receive(m.connection, m.bytes, ctx); },
-            [&](const ClientClosed& m) { m_connections.remove(m.connection, say<Phrase::ClientClosed>(), ctx); },
-            [&](const ClientTurn& m) { m.connection ? m_connections.resume(m.connection, ctx) : runDeferredWork(ctx); },
+            [&](const ClientClosed& m) { m_connections.remove(m.connection, makeText<Phrase::ClientClosed>(), ctx); },
+            [&](const ClientSlice& m) {
+                m.connection ? m_connections.resume(m.connection, ctx) : runDeferredWork(ctx);
+            },
             [&](const ExpireSession& m) { m_sessions.expire(m.session, ctx); },
         },
         input);
@@ -51,9 +53,9 @@ void Replica::onPeerInput(const zab::Input& input, StepContext& ctx) {
     std::holds_alternative<zab::Received>(input) ? m_replication.receive(input, ctx) : m_replication.feed(input, ctx);
 }
 
-bool Replica::hasChores() const {
-    return m_leader.hasDeferredWork() || !m_watches.table().isSwept() || preparesCommit() || m_reads.hasLongReads() ||
-           m_writes.canAdmit(m_budget);
+bool Replica::hasDeferredWork() const {
+    return m_leader.hasDeferredWork() || !m_watches.table().isSwept() || isPreparingCommit() ||
+           m_reads.hasLongReads() || m_writes.canAdmit(m_budget);
 }
 
 void Replica::runDeferredWork(StepContext& ctx) {
@@ -71,7 +73,7 @@ bool Replica::awaitsLeader(ConnectionId connection) const {
     return c && !c->queue.empty() && c->queue.front().awaitsLeader();
 }
 
-bool Replica::awaitsChores(ConnectionId connection) const {
+bool Replica::awaitsDeferredWork(ConnectionId connection) const {
     const ClientConnection* c = m_connections.find(connection);
     return c && c->isParked;
 }

@@ -43,31 +43,31 @@ public:
     std::size_t unreadBytes(ConnectionId connection) const;
     /// Whether the next reply on the connection waits for the leader.
     bool awaitsLeader(ConnectionId connection) const;
-    /// The connections that yielded in the last step and need a ClientTurn.
-    const std::vector<ConnectionId>& turnsOver() const { return m_connections.yielded(); }
-    /// Whether the connection waits for deferred work, which completes its long read or admits its write. A ClientTurn
-    /// for the connection has no effect until turnsOver() lists it again.
-    bool awaitsChores(ConnectionId connection) const;
-    /// Whether deferred work waits for a ClientTurn without a connection. Deferred work includes long reads, delayed
+    /// The connections that yielded in the last step and need a ClientSlice.
+    const std::vector<ConnectionId>& yieldedConnections() const { return m_connections.yielded(); }
+    /// Whether the connection waits for deferred work, which completes its long read or admits its write. A ClientSlice
+    /// for the connection has no effect until yieldedConnections() lists it again.
+    bool awaitsDeferredWork(ConnectionId connection) const;
+    /// Whether deferred work waits for a ClientSlice without a connection. Deferred work includes long reads, delayed
     /// writes, long transactions, watch events, expired sessions, the container scan and freeing dead watches.
-    bool hasChores() const;
+    bool hasDeferredWork() const;
     /// Whether the transaction has more changes than fit into one time slice.
     bool isLong(const tree::Txn& txn) const { return m_replication.isLong(txn, m_budget); }
     /// Whether deferred work should finish before the next commit. The driver holds back inputs that could commit until
     /// then, because a commit would do all of that work in one step or add to the buffered watch events.
-    bool preparesCommit() const {
+    bool isPreparingCommit() const {
         return m_watches.hasPendingEvents() || m_replication.mustApplyAhead(m_budget) || m_reads.blocksCommits();
     }
     /// Whether the writes of all clients wait for deferred work.
-    bool delaysWrites() const { return m_leader.hasLongWrite() || preparesCommit(); }
+    bool delaysWrites() const { return m_leader.hasLongWrite() || isPreparingCommit(); }
     /// Returns the session's connection to this server, or a null id if there is none.
     ConnectionId connectionOf(SessionId session) const { return m_sessions.connectionOf(session); }
     /// Returns the session timeout of the connection, or SessionlessTimeout if it has no session.
     VirtualTime idleTimeout(ConnectionId connection) const;
     /// Returns the response to the four-letter word of an EnvironmentRequest. For mntr, returns only the process
     /// metrics.
-    std::string describe(std::string_view word, const Surroundings& around) const {
-        return AdminCommands::describe(word, around, m_config, peer().core());
+    std::string describe(std::string_view word, const ProcessEnvironment& environment) const {
+        return AdminCommands::describe(word, environment, m_config, peer().core());
     }
 
 private:

@@ -20,7 +20,7 @@ inline constexpr VirtualTime SessionlessTimeout = VirtualTime::ofMs(10000);
 struct ReplicaConfig {
     zab::Config zab;
     std::int64_t clockOriginMs = 0;  ///< wall clock at virtual time 0, in ms since 1970
-    tree::Rules rules;
+    tree::ValidationOptions rules;
     bool leaderServes = true;  ///< false: the leader of an ensemble accepts no clients
     /// Enables read-only mode. A replica that has found no leader for 2 s, or for a tick if that is longer, serves
     /// reads to clients that accept a read-only server.
@@ -31,16 +31,16 @@ struct ReplicaConfig {
     std::optional<std::int32_t> maxSessionTimeoutMs;  ///< longest session timeout granted; nullopt: 20 ticks
     std::size_t maxFrame = codec::MaxFrame;           ///< largest request in bytes; jute.maxbuffer
     /// The whitelist of four-letter words, or nullopt to allow all.
-    std::optional<std::set<std::string, std::less<>>> words;
-    trace::Level traced = trace::Level::Full;  ///< detail of the trace about clients; Off: only events of the peer
-    int minVoters = 1;                         ///< fewest voters that a reconfiguration may leave
-    bool standalone = false;                   ///< a server without an ensemble; four-letter words report it as such
-    std::string superDigest;                   ///< digest identity "super:hash" of the superuser; empty: none
-    std::string sessionSecret;                 ///< see codec::sessionPassword()
+    std::optional<std::set<std::string, std::less<>>> fourLetterWords;
+    trace::Level traceLevel = trace::Level::Full;  ///< detail of the trace about clients; Off: only events of the peer
+    int minVoters = 1;                             ///< fewest voters that a reconfiguration may leave
+    bool standalone = false;    ///< a server without an ensemble; four-letter words report it as such
+    std::string superDigest;    ///< digest identity "super:hash" of the superuser; empty: none
+    std::string sessionSecret;  ///< see codec::sessionPassword()
     PasswordHash passwordHash = PasswordHash::Sha1;  ///< hash of all digest identities
-    bool takesHashes = false;                        ///< see tree::HashedScheme
+    bool acceptsHashedAuth = false;                  ///< see tree::HashedScheme
     /// The size of a time slice in work units (see WorkBudget). The simulator does not need time slices.
-    std::size_t turn = std::numeric_limits<std::size_t>::max();
+    std::size_t sliceBudget = std::numeric_limits<std::size_t>::max();
 
     /// Returns the session timeout granted to a client that requests `wantedMs`.
     std::int32_t sessionTimeoutMs(std::int32_t wantedMs) const {

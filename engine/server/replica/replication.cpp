@@ -54,11 +54,11 @@ void Replication::receive(const zab::Input& input, StepContext& ctx) {
     const auto& received = std::get<zab::Received>(input);
     const auto* packet = std::get_if<zab::QuorumPacket>(&received.message);
     const auto* inform = std::get_if<zab::Inform>(packet);
-    if (std::get_if<zab::Proposal>(packet)) ++ctx.statistics.proposalsHeard;
-    if (inform || std::get_if<zab::Commit>(packet)) ++ctx.statistics.commitsHeard;
+    if (std::get_if<zab::Proposal>(packet)) ++ctx.statistics.proposalsReceived;
+    if (inform || std::get_if<zab::Commit>(packet)) ++ctx.statistics.commitsReceived;
     if (packet && m_informed) commitInformed(ctx);
     if (!inform || !m_peer.serving() || !isLong(*inform->txn, ctx.budget)) return feed(input, ctx);
-    m_informed = {received.from, received.connection, zab::Commit{inform->txn->zxid, inform->designated}};
+    m_informed = {received.from, received.connection, zab::Commit{inform->txn->zxid, inform->designatedLeader}};
     feed(zab::Received{received.from, received.connection, zab::Proposal{inform->txn}}, ctx);
 }
 
@@ -94,7 +94,7 @@ void Replication::handleEffects(zab::Effects& effects, StepContext& ctx) {
     }
     const auto pass = [&ctx](auto& e) { ctx.out.push_back(std::move(e)); };
     const overload handle{
-        [&](OneOf<zab::Send, zab::SetTimer, zab::CancelTimer, zab::Dial, zab::CloseConnection, zab::StartAgain,
+        [&](OneOf<zab::Send, zab::SetTimer, zab::CancelTimer, zab::Dial, zab::CloseConnection, zab::RestartReplica,
                   zab::EnsembleChanged> auto& e) { pass(e); },
         [&](zab::Persist& e) {
             const auto* append = std::get_if<zab::AppendTxn>(&e.op);
@@ -102,9 +102,9 @@ void Replication::handleEffects(zab::Effects& effects, StepContext& ctx) {
             pass(e);
         },
         [&](zab::Emit& e) {
-            if (ctx.watches.hasPendingEvents() && std::holds_alternative<trace::Applied>(e.what.event))
+            if (ctx.watches.hasPendingEvents() && std::holds_alternative<trace::Applied>(e.event.event))
                 flushWatchEvents(ctx);
-            ctx.admin.observe(e.what, ctx.now, ctx.statistics);
+            ctx.admin.observe(e.event, ctx.now, ctx.statistics);
             pass(e);
         },
         [&](zab::Delivered& e) { onDelivered(e, ctx); },
@@ -158,7 +158,7 @@ void Replication::onServiceUp(bool leading, StepContext& ctx) {
 void Replication::onServiceDown(StepContext& ctx) {
     ctx.out.push_back(zab::CancelTimer{trace::TimerKind::ContainerTick});
     ctx.out.push_back(zab::CancelTimer{trace::TimerKind::SessionTick});
-    ctx.connections.closeAll(say<Phrase::ServerStoppedServing>(), ctx);
+    ctx.connections.closeAll(makeText<Phrase::ServerStoppedServing>(), ctx);
     ctx.sessions.stop();
     ctx.writes.stop();
     ctx.leader.stop();
@@ -181,14 +181,14 @@ void Replication::checkRole(StepContext& ctx) {
 void Replication::enterReadOnly(StepContext& ctx) {
     if (!m_looking || m_readOnly) return;
     m_readOnly = true;
-    m_view = TreeView{m_peer.core().treeOfLog(), m_peer.core().history().lastZxid()};
+    m_view = TreeView{m_peer.core().treeWithLogApplied(), m_peer.core().history().lastZxid()};
     ctx.emitEvent(trace::ReadOnlyChanged{true, m_view->zxid});
     ctx.sessions.startTracking(ctx);
 }
 
 /// Also ends all connections, watches and local sessions, because clients may have read data that was never committed.
 void Replication::leaveReadOnly(StepContext& ctx) {
-    ctx.connections.closeAll(say<Phrase::NoLongerReadOnly>(), ctx);
+    ctx.connections.closeAll(makeText<Phrase::NoLongerReadOnly>(), ctx);
     ctx.sessions.stopTracking(ctx);
     ctx.emitEvent(trace::ReadOnlyChanged{false, m_view->zxid});
     m_readOnly = false;

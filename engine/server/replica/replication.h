@@ -45,7 +45,7 @@ public:
 
     /// Whether the transaction has more changes than fit into one time slice.
     bool isLong(const tree::Txn& txn, const WorkBudget& budget) const {
-        return m_peer.core().tree().takesMore(txn, budget.changesPerSlice());
+        return m_peer.core().tree().exceedsBudget(txn, budget.changesPerSlice());
     }
     bool hasUnappliedLongTxn() const { return m_lastLongTxn > m_peer.core().appliedZxid(); }
     /// Whether the next transaction to commit is long and applyAhead() has not finished it.

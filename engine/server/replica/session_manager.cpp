@@ -38,9 +38,9 @@ void SessionManager::onConnectRequest(ClientConnection& c, const std::string& pa
     const auto request = codec::decodeConnectRequest(payload);
     if (!request) return ctx.connections.close(c.id, request.error().message(), ctx);
     if (!ctx.replication.acceptsClients(ctx.config) && !ctx.replication.readOnly())
-        return ctx.connections.close(c.id, say<Phrase::NotServingYet>(), ctx);
+        return ctx.connections.close(c.id, makeText<Phrase::NotServingYet>(), ctx);
     if (request->lastZxidSeen > ctx.replication.servedZxid() && !QS_MUTANT(StaleServerAccepts))
-        return ctx.connections.close(c.id, say<Phrase::ClientHasSeenMore>(request->lastZxidSeen), ctx);
+        return ctx.connections.close(c.id, makeText<Phrase::ClientIsAhead>(request->lastZxidSeen), ctx);
     c.hasReadOnlyByte = request->hasReadOnlyByte;
     c.timeoutMs = ctx.config.sessionTimeoutMs(request->timeoutMs);
     c.lastZxidSeen = request->lastZxidSeen;
@@ -61,7 +61,7 @@ void SessionManager::resume(ClientConnection& c, const codec::ConnectRequest& re
         return finishHandshake(c, false, true, ctx);
     // The previous connection may itself still be waiting for revalidation.
     if (const ConnectionId previous = connectionOf(c.session))
-        ctx.connections.close(previous, say<Phrase::SessionCameBack>(), ctx);
+        ctx.connections.close(previous, makeText<Phrase::SessionReconnected>(), ctx);
     m_connections[c.session] = id;
     c.stage = Stage::Revalidating;
     const zab::Revalidate packet{c.session, c.timeoutMs, std::nullopt};
@@ -80,14 +80,14 @@ void SessionManager::resume(ClientConnection& c, const codec::ConnectRequest& re
 /// whether it is alive.
 void SessionManager::openLocal(ClientConnection& c, const codec::ConnectRequest& request, StepContext& ctx) {
     if (!request.hasReadOnlyByte || !request.readOnly)
-        return ctx.connections.close(c.id, say<Phrase::ClientWantsNoReadOnly>(), ctx);
+        return ctx.connections.close(c.id, makeText<Phrase::ClientRejectsReadOnly>(), ctx);
     const bool resumed = static_cast<bool>(request.session);
     if (resumed) {
         const bool known = m_tracker.touch(request.session, c.timeoutMs, ctx.now);
         if (!known || request.password != codec::sessionPassword(request.session, ctx.config.sessionSecret))
-            return ctx.connections.close(c.id, say<Phrase::NoLeaderToValidateSession>(), ctx);
+            return ctx.connections.close(c.id, makeText<Phrase::NoLeaderToValidateSession>(), ctx);
         if (const ConnectionId previous = connectionOf(request.session))
-            ctx.connections.close(previous, say<Phrase::SessionCameBack>(), ctx);
+            ctx.connections.close(previous, makeText<Phrase::SessionReconnected>(), ctx);
     }
     c.session = resumed ? request.session : nextId();
     if (!resumed) m_tracker.add(c.session, c.timeoutMs, ctx.config.zab.self, ctx.now);
@@ -101,7 +101,7 @@ void SessionManager::finishHandshake(ClientConnection& c, bool valid, bool resum
         detach(c);
         c.session = {};
         ClientConnections::send(c, codec::encodeConnectResponse(response), ctx);
-        return ctx.connections.close(c.id, say<Phrase::SessionExpired>(), ctx);
+        return ctx.connections.close(c.id, makeText<Phrase::SessionExpired>(), ctx);
     }
     c.stage = Stage::Established;
     m_connections[c.session] = c.id;
@@ -130,7 +130,7 @@ void SessionManager::onClosed(SessionId session, ConnectionId connection, StepCo
     m_touched.erase(session);
     // A reconnecting client learns of the expiry from the response to its REVALIDATE.
     const ClientConnection* c = ctx.connections.find(connection);
-    if (c && c->stage != Stage::Revalidating) ctx.connections.close(connection, say<Phrase::SessionEnded>(), ctx);
+    if (c && c->stage != Stage::Revalidating) ctx.connections.close(connection, makeText<Phrase::SessionEnded>(), ctx);
 }
 
 // --- Ownership -----------------------------------------------------------------------------------------------------
@@ -219,13 +219,13 @@ void SessionManager::scheduleTick(StepContext& ctx) {
 }
 
 void SessionManager::onTick(StepContext& ctx) {
-    if (!ctx.replication.readOnly() && !ctx.replication.peer().proposes()) return;
+    if (!ctx.replication.readOnly() && !ctx.replication.peer().canPropose()) return;
     const std::vector<SessionId> expired = m_tracker.expire(ctx.now);
     scheduleTick(ctx);
     if (!ctx.replication.readOnly()) return ctx.leader.closeSessions(expired, ctx);
     for (const SessionId session : expired) {
         m_tracker.remove(session);
-        ctx.connections.close(connectionOf(session), say<Phrase::LocalSessionExpired>(), ctx);
+        ctx.connections.close(connectionOf(session), makeText<Phrase::LocalSessionExpired>(), ctx);
     }
 }
 

@@ -37,14 +37,14 @@ void SessionTracker::setClosing(SessionId session) {
 }
 
 /// Prolongs all sessions by the delay, and by one to two ticks, in which learners report the sessions they have heard.
-void SessionTracker::prolong(VirtualTime late) {
+void SessionTracker::extendAll(VirtualTime late) {
     for (auto& [session, entry] : m_sessions)
         entry.expiresAt.us += (late.us / m_tick.us + 2) * m_tick.us;
 }
 
 std::vector<SessionId> SessionTracker::expire(VirtualTime now) {
     std::vector<SessionId> out;
-    if (2 * (now - m_due).us > m_tick.us) prolong(now - m_due);
+    if (2 * (now - m_due).us > m_tick.us) extendAll(now - m_due);
     for (auto& [session, entry] : m_sessions) {
         if (entry.closing || entry.expiresAt > now) continue;
         entry.closing = true;

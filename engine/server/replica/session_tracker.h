@@ -55,7 +55,7 @@ private:
         bool closing = false;
     };
 
-    void prolong(VirtualTime late);
+    void extendAll(VirtualTime late);
 
     VirtualTime m_tick;
     VirtualTime m_due;  ///< time at which expire() is due

@@ -77,13 +77,13 @@ struct Statistics {
     std::uint64_t staleSessionsExpired = 0;
     std::uint64_t authenticationsFailed = 0;
     std::uint64_t digestMismatches = 0;  ///< transactions after which the tree's digest differed from the leader's
-    std::uint64_t lookings = 0;
-    std::uint64_t proposals = 0;       ///< leader: transactions proposed
-    std::uint64_t commits = 0;         ///< leader: transactions committed
-    std::uint64_t snaps = 0;           ///< leader: SNAP packets to learners
-    std::uint64_t diffs = 0;           ///< leader: DIFF and TRUNC packets to learners
-    std::uint64_t proposalsHeard = 0;  ///< learner: PROPOSAL packets
-    std::uint64_t commitsHeard = 0;    ///< learner: COMMIT and INFORM packets
+    std::uint64_t lookingCount = 0;
+    std::uint64_t proposals = 0;          ///< leader: transactions proposed
+    std::uint64_t commits = 0;            ///< leader: transactions committed
+    std::uint64_t snaps = 0;              ///< leader: SNAP packets to learners
+    std::uint64_t diffs = 0;              ///< leader: DIFF and TRUNC packets to learners
+    std::uint64_t proposalsReceived = 0;  ///< learner: PROPOSAL packets
+    std::uint64_t commitsReceived = 0;    ///< learner: COMMIT and INFORM packets
     std::uint64_t responseBytes = 0;
     std::uint64_t watchBytes = 0;
     Summary elections;    ///< time from the beginning of each search for a leader to its end, in ms

@@ -15,15 +15,15 @@ using machine::ClientClosed;
 using machine::ClientOpened;
 using machine::ClientReceived;
 /// Grants a time slice to a connection that has yielded. The driver first serves other connections and waits until it
-/// can buffer more replies. Without a connection, the slice is for deferred work (see Replica::hasChores()).
-struct ClientTurn {
+/// can buffer more replies. Without a connection, the slice is for deferred work (see Replica::hasDeferredWork()).
+struct ClientSlice {
     ConnectionId connection;
 };
 /// Makes the leader expire the session as if it had timed out. Other replicas ignore this input.
 struct ExpireSession {
     SessionId session;
 };
-using Input = std::variant<zab::Input, ClientOpened, ClientReceived, ClientClosed, ClientTurn, ExpireSession>;
+using Input = std::variant<zab::Input, ClientOpened, ClientReceived, ClientClosed, ClientSlice, ExpireSession>;
 
 using machine::ClientClose;
 using machine::ClientSend;
@@ -35,7 +35,7 @@ struct EnvironmentRequest {
 };
 using Effect =
     std::variant<zab::Send, zab::Persist, zab::SetTimer, zab::CancelTimer, zab::Dial, zab::CloseConnection, zab::Emit,
-                 zab::StartAgain, zab::EnsembleChanged, ClientSend, ClientClose, EnvironmentRequest>;
+                 zab::RestartReplica, zab::EnsembleChanged, ClientSend, ClientClose, EnvironmentRequest>;
 using Effects = std::vector<Effect>;
 
 /// Lets one overload of a visitor handle several alternatives without being a catch-all.
@@ -77,7 +77,7 @@ struct StepContext {
 
     std::int64_t wallMs() const { return config.clockOriginMs + now.ms(); }
     void emitEvent(trace::Event event, std::optional<Text> text = {}) const {
-        if (config.traced != trace::Level::Off) out.push_back(zab::Emit{{event, nullptr, std::move(text)}});
+        if (config.traceLevel != trace::Level::Off) out.push_back(zab::Emit{{event, nullptr, std::move(text)}});
     }
 };
 

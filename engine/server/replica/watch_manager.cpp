@@ -14,7 +14,7 @@ namespace {
 
 /// Traces and counts an event that the caller sends.
 void recordEvent(ClientConnection& c, const codec::WatcherEvent& event, std::size_t frameSize, StepContext& ctx) {
-    if (ctx.config.traced != trace::Level::Off)  // avoids copying the path
+    if (ctx.config.traceLevel != trace::Level::Off)  // avoids copying the path
         ctx.emitEvent(trace::WatchFired{c.id, c.session, event.type, {}}, event.path);
     ctx.statistics.countSent(c.statistics);
     ctx.statistics.responseSizes.add(frameSize - codec::LengthSize);
@@ -108,7 +108,7 @@ void WatchManager::sendPendingEvents(SendMode mode, StepContext& ctx) {
         const auto batch = pending.batches.find(id);
         return batch != pending.batches.end() && batch->second.fired > pending.fired;
     };
-    const tree::Audience others{{}, isAhead};
+    const tree::ConnectionFilter others{{}, isAhead};
     for (; pending.fired < pending.changes.size() && hasTime(); ++pending.fired)
         fire(pending.changes[pending.fired], others, ctx);
     while (!pending.batches.empty() && hasTime()) {
@@ -149,16 +149,16 @@ void WatchManager::sendBatch(ConnectionId id, StepContext& ctx) {
         ctx.budget.charge(SystemCallCost + size);
         sendEvents(id, std::move(frames), ctx);
     }
-    if (batch.overflowed) ctx.connections.close(id, say<Phrase::TooManyEvents>(), ctx);
+    if (batch.overflowed) ctx.connections.close(id, makeText<Phrase::TooManyEvents>(), ctx);
 }
 
-void WatchManager::fire(const tree::Change& change, const tree::Audience& audience, StepContext& ctx) {
+void WatchManager::fire(const tree::Change& change, const tree::ConnectionFilter& audience, StepContext& ctx) {
     constexpr std::size_t LookupCost = 32;  // per change, in addition to its path, events and freed watches
     constexpr std::size_t VisitCost = 16;   // see WatchTable::visits()
     const std::size_t bytesBefore = m_table.bytes();
     const std::size_t visitsBefore = m_table.visits();
     std::map<tree::WatchEventType, std::int64_t> watchers;
-    for (const tree::Firing& firing : m_table.fire(change, audience)) {
+    for (const tree::TriggeredEvent& firing : m_table.fire(change, audience)) {
         watchers[firing.type] += std::ssize(firing.connections);
         deliver(firing, ctx);
     }
@@ -170,10 +170,10 @@ void WatchManager::fire(const tree::Change& change, const tree::Audience& audien
 
 /// Sends or batches one event. A client without READ permission on the znode does not receive the event, but its
 /// one-time watch is still removed (CVE-2024-23944).
-void WatchManager::deliver(const tree::Firing& firing, StepContext& ctx) {
+void WatchManager::deliver(const tree::TriggeredEvent& firing, StepContext& ctx) {
     const codec::WatcherEvent event{firing.type, firing.path};
     const std::string frame = codec::encodeWatcherEvent(event);
-    const bool isOpen = firing.readable == tree::openAcl();
+    const bool isOpen = firing.acl == tree::openAcl();
     ctx.budget.charge(firing.connections.size() * frame.size());
     if (m_pending->batched) m_pending->frames.push_back(frame);
     for (const ConnectionId id : firing.connections) {
@@ -183,7 +183,7 @@ void WatchManager::deliver(const tree::Firing& firing, StepContext& ctx) {
             continue;
         }
         ClientConnection& c = ctx.connections.at(id);
-        if (!isOpen && !ctx.access.permits(c, firing.readable, tree::Perm::Read, ctx) && !QS_MUTANT(EventsIgnoreAcl))
+        if (!isOpen && !ctx.access.permits(c, firing.acl, tree::Perm::Read, ctx) && !QS_MUTANT(EventsIgnoreAcl))
             continue;
         recordEvent(c, event, frame.size(), ctx);
         if (m_pending->batched) {

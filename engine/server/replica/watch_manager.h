@@ -62,8 +62,8 @@ private:
     };
 
     void restoreOne(ClientConnection& c, tree::WatchKind kind, const std::string& path, Zxid seen, StepContext& ctx);
-    void fire(const tree::Change& change, const tree::Audience& audience, StepContext& ctx);
-    void deliver(const tree::Firing& firing, StepContext& ctx);
+    void fire(const tree::Change& change, const tree::ConnectionFilter& audience, StepContext& ctx);
+    void deliver(const tree::TriggeredEvent& firing, StepContext& ctx);
     void sendBatch(ConnectionId id, StepContext& ctx);
     bool reserve(ConnectionId id, std::size_t pathSize);
 

@@ -51,9 +51,9 @@ std::optional<zab::ForwardedOp> forwardedOp(const codec::ClientFrame& frame) {
                 return write(r);
             },
             // Only the leader issues this request. ZooKeeper 3.8 rejects it from a client in the same way.
-            [&](const tree::DeleteContainerRequest&) { return write(tree::RefusedRequest{ErrorCode::BadArguments}); },
+            [&](const tree::DeleteContainerRequest&) { return write(tree::RejectedRequest{ErrorCode::BadArguments}); },
             [&](const codec::MalformedRequest&) {
-                return codec::isWriteOpcode(frame.opcode) ? write(tree::RefusedRequest{ErrorCode::MarshallingError})
+                return codec::isWriteOpcode(frame.opcode) ? write(tree::RejectedRequest{ErrorCode::MarshallingError})
                                                           : Out();
             },
             [](const codec::SyncRequest&) { return Out(zab::SyncRequest{}); },
@@ -66,10 +66,10 @@ std::optional<zab::ForwardedOp> forwardedOp(const codec::ClientFrame& frame) {
         frame.request);
 }
 
-std::size_t forwardingCost(const zab::ForwardedOp& op, const tree::Identities& who) {
+std::size_t forwardingCost(const zab::ForwardedOp& op, const tree::Identities& identities) {
     const auto* write = std::get_if<tree::WriteRequest>(&op);
-    std::size_t bytes = write ? tree::hiddenCost(*write, who) : 0;
-    for (const tree::Identity& each : who)
+    std::size_t bytes = write ? tree::estimateExtraCost(*write, identities) : 0;
+    for (const tree::Identity& each : identities)
         bytes += each.id.size();
     return bytes;
 }
@@ -132,7 +132,7 @@ void WritePath::forwardLast(ClientConnection& c, zab::ForwardedOp&& op, std::siz
     c.hasWritten = c.hasWritten || last.isWrite();
     last.isLargeWrite = last.isWrite() && ctx.budget.isLargeFrame(frameSize);
     last.isHeld = !c.held.empty() || ctx.budget.exceedsReadSlice(c.readWork);
-    zab::Request request{c.session, last.frame.xid, std::move(op), c.who};
+    zab::Request request{c.session, last.frame.xid, std::move(op), c.identities};
     if (last.isHeld) return c.held.push_back(std::move(request));
     countInFlight(c, last);
     forward(c.id, std::move(request), ctx);
@@ -183,7 +183,7 @@ void WritePath::rejectLast(ClientConnection& c, StepContext& ctx) {
     ctx.connections.pump(id, ctx);
     if (!closes) return;
     ctx.sessions.removeLocal(session);
-    ctx.connections.close(id, say<Phrase::SessionEnded>(), ctx);
+    ctx.connections.close(id, makeText<Phrase::SessionEnded>(), ctx);
 }
 
 // --- Results -------------------------------------------------------------------------------------------------------
@@ -223,7 +223,7 @@ void WritePath::onSyncReply(StepContext& ctx) {
     if (!c) return;
     if (sync.probe != 0) {
         if (std::ranges::any_of(c->queue, [&](const PendingRequest& r) { return r.probe == sync.probe && !r.done; }))
-            ctx.connections.close(c->id, say<Phrase::SessionMoved>(), ctx);
+            ctx.connections.close(c->id, makeText<Phrase::SessionMoved>(), ctx);
     } else if (!sync.xid) {
         c->awaitsBarrier = false;
     } else {

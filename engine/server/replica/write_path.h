@@ -23,7 +23,7 @@ namespace qs::node {
 /// Returns the operation to forward to the leader, or nullopt if the server handles the request locally.
 std::optional<zab::ForwardedOp> forwardedOp(const codec::ClientFrame& frame);
 /// Returns the bytes that the operation costs in addition to its frame, including the identities sent with it.
-std::size_t forwardingCost(const zab::ForwardedOp& op, const tree::Identities& who);
+std::size_t forwardingCost(const zab::ForwardedOp& op, const tree::Identities& identities);
 
 class WritePath {
 public:

@@ -41,12 +41,12 @@ using FileOp = std::variant<Create, Append, Truncate, Fsync, Rename, Remove, Syn
 inline bool isSync(const FileOp& op) {
     return std::holds_alternative<Fsync>(op) || std::holds_alternative<SyncDirectory>(op);
 }
-inline bool creates(const FileOp& op) {
+inline bool createsFile(const FileOp& op) {
     return std::holds_alternative<Create>(op);
 }
 /// Whether the operation needs free space, so that it fails on a full disk.
-inline bool grows(const FileOp& op) {
-    return creates(op) || std::holds_alternative<Append>(op);
+inline bool needsSpace(const FileOp& op) {
+    return createsFile(op) || std::holds_alternative<Append>(op);
 }
 
 struct Step {

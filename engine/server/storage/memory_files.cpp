@@ -41,7 +41,7 @@ void MemoryFiles::change(const Entry& entry) {
     m_changes.push_back(entry);
 }
 
-void MemoryFiles::carryOut(const FileOp& op) {
+void MemoryFiles::execute(const FileOp& op) {
     std::visit(overload{
                    [this](const Create& o) {
                        m_inodes[++m_lastInode];
@@ -97,7 +97,7 @@ void MemoryFiles::overwrite(const std::string& name, std::string bytes) {
     inode.synced.push_back(std::make_shared<const std::string>(std::move(bytes)));
 }
 
-void MemoryFiles::vanish(const std::string& name) {
+void MemoryFiles::loseFile(const std::string& name) {
     const auto it = m_written.find(name);
     QS_CHECK(it != m_written.end());
     const std::uint32_t number = it->second;

@@ -17,14 +17,14 @@ namespace qs::storage {
 class MemoryFiles {
 public:
     /// Requires: the files that the operation names exist (the target of Create and Rename need not).
-    void carryOut(const FileOp& op);
+    void execute(const FileOp& op);
     /// All files as a process sees them. A crash of the process alone does not change them.
     Files read() const;
     /// Fault: replaces the bytes of a file, durably and without a file operation. Requires: the file exists.
     void overwrite(const std::string& name, std::string bytes);
     /// Fault: removes a file, durably and without a file operation. No loss of power brings back this file, nor an
     /// earlier file of the same name. Requires: the file exists.
-    void vanish(const std::string& name);
+    void loseFile(const std::string& name);
     /// Fault: loses power. The files that remain are durable.
     void losePower(Rng& rng);
 

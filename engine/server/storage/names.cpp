@@ -5,11 +5,11 @@
 
 namespace qs::storage {
 
-std::string nameOf(std::string_view prefix, Zxid zxid) {
+std::string makeFileName(std::string_view prefix, Zxid zxid) {
     return fmt::format("{}{:x}", prefix, zxid.value);
 }
 
-std::optional<Zxid> zxidOf(std::string_view name, std::string_view prefix) {
+std::optional<Zxid> zxidFromName(std::string_view name, std::string_view prefix) {
     if (!name.starts_with(prefix)) return std::nullopt;
     const auto value = parseInteger<std::uint64_t>(name.substr(prefix.size()), 16);
     return value ? std::optional(Zxid{*value}) : std::nullopt;

@@ -19,13 +19,13 @@ inline constexpr std::string_view TemporarySuffix = ".tmp";
 inline constexpr std::string_view AcceptedEpochName = "acceptedEpoch";
 inline constexpr std::string_view CurrentEpochName = "currentEpoch";
 /// Ours: the last epoch that a standalone server has begun. The epochs of a member stay in the files above.
-inline constexpr std::string_view AloneEpochName = "aloneEpoch";
+inline constexpr std::string_view StandaloneEpochName = "aloneEpoch";
 /// Ours: three decimal numbers with a blank between them: EnsembleId::value, proposedIn, and 1 for agreed, else 0.
 inline constexpr std::string_view EnsembleIdName = "ensembleId";
 
 /// File name of prefix and zxid in hexadecimal digits: "log." + "100000001".
-std::string nameOf(std::string_view prefix, Zxid zxid);
+std::string makeFileName(std::string_view prefix, Zxid zxid);
 /// The zxid after the prefix; nullopt when the name has another form.
-std::optional<Zxid> zxidOf(std::string_view name, std::string_view prefix);
+std::optional<Zxid> zxidFromName(std::string_view name, std::string_view prefix);
 
 }  // namespace qs::storage

@@ -16,7 +16,7 @@ void RecordIndex::add(Zxid zxid, std::uint64_t end) {
     m_end = end;
 }
 
-void RecordIndex::cut(Zxid zxid) {
+void RecordIndex::truncateAfter(Zxid zxid) {
     std::size_t keep = m_sizes.size();
     for (; keep > 0 && last() > zxid; --keep) {
         m_end -= m_sizes[keep - 1];

@@ -28,7 +28,7 @@ public:
     /// Adds the next record, which ends at offset `end`. Requires: end > end().
     void add(Zxid zxid, std::uint64_t end);
     /// Removes all records above `zxid`.
-    void cut(Zxid zxid);
+    void truncateAfter(Zxid zxid);
 
     void appendState(StateEncoding& out) const;
 

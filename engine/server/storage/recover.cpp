@@ -7,13 +7,13 @@
 
 #include "engine/base/format.h"
 #include "engine/base/mutant.h"
-#include "engine/server/storage/holes.h"
+#include "engine/server/storage/gap_checker.h"
 #include "engine/server/storage/names.h"
 #include "engine/zookeeper/codec/file_window.h"
 #include "engine/zookeeper/codec/gzip.h"
 #include "engine/zookeeper/codec/snapshot.h"
 #include "engine/zookeeper/codec/txn_log.h"
-#include "engine/zookeeper/tree/stand_in.h"
+#include "engine/zookeeper/tree/placeholder_txn.h"
 
 namespace qs::storage {
 
@@ -21,9 +21,9 @@ namespace {
 
 constexpr Zxid NoLimit{~std::uint64_t{0}};
 
-class FilesFolder : public Folder {
+class InMemoryReader : public DirectoryReader {
 public:
-    explicit FilesFolder(const Files& files) : m_files(files) {}
+    explicit InMemoryReader(const Files& files) : m_files(files) {}
     Result<std::vector<std::string>> names() const override {
         std::vector<std::string> out;
         for (const auto& [name, bytes] : m_files)
@@ -40,16 +40,21 @@ private:
 };
 
 /// The zxid in the name of a compressed snapshot; nullopt: `name` is another file.
-std::optional<Zxid> zxidOfPacked(std::string_view name) {
+std::optional<Zxid> zxidOfCompressed(std::string_view name) {
     for (const std::string_view ending : {".gz", ".snappy"})
-        if (name.ends_with(ending)) return zxidOf(name.substr(0, name.size() - ending.size()), SnapshotPrefix);
+        if (name.ends_with(ending)) return zxidFromName(name.substr(0, name.size() - ending.size()), SnapshotPrefix);
     return std::nullopt;
 }
 
 class Recovery {
 public:
-    Recovery(const Folder& folder, Keep keep, const tree::Tree& fresh, LogsAlone alone, bool extendedTypes)
-        : m_folder(folder), m_keep(keep.transactions), m_fresh(fresh), m_alone(alone), m_extendedTypes(extendedTypes) {
+    Recovery(const DirectoryReader& folder, HistoryLimit keep, const tree::Tree& fresh, LogsWithoutSnapshot policy,
+             bool extendedTypes)
+        : m_folder(folder),
+          m_keep(keep.transactions),
+          m_fresh(fresh),
+          m_policy(policy),
+          m_extendedTypes(extendedTypes) {
         const auto names = folder.names();
         if (names) {
             m_names.insert(names->begin(), names->end());
@@ -59,12 +64,12 @@ public:
     }
 
     Result<Recovered> run() {
-        sortFiles();
+        classifyFiles();
         loadSnapshot();
         loadLogs();
         const auto accepted = epoch(AcceptedEpochName);
         const auto current = epoch(CurrentEpochName);
-        m_aloneEpoch = epoch(AloneEpochName);
+        m_standaloneEpoch = epoch(StandaloneEpochName);
         const zab::EnsembleId id = ensembleId();
         zab::DurableState state;
         if (good()) state = makeState(accepted, current);
@@ -74,12 +79,12 @@ public:
         return Recovered{std::move(state),
                          Store(std::move(m_segments), std::move(m_snapshots)),
                          std::move(m_repairs),
-                         m_taken,
+                         m_txnCount,
                          m_logsRead,
                          m_wasTorn,
                          std::move(m_damage),
                          m_install || m_limit != NoLimit,
-                         m_aloneEpoch.value_or(Epoch{})};
+                         m_standaloneEpoch.value_or(Epoch{})};
     }
 
 private:
@@ -88,12 +93,12 @@ private:
         if (good()) m_error = Error{e.location.empty() ? file : file + ", " + e.location.english, e.text};
     }
 
-    void refuse(const std::optional<Error>& e) {
+    void setError(const std::optional<Error>& e) {
         if (good()) m_error = e;
     }
 
     /// Reads a file from its beginning, piece by piece. A read error becomes the error of the recovery.
-    codec::NextBytes read(const std::string& name) {
+    codec::ByteSource read(const std::string& name) {
         return [this, name, offset = std::uint64_t{0}](std::span<char> into) mutable {
             auto count = m_folder.read(name, offset, into);
             if (count) {
@@ -107,36 +112,36 @@ private:
 
     /// Sorts the files by their names: files to read, files that an unfinished replacement or truncation removes
     /// (m_dead), and leftovers.
-    void sortFiles() {
-        std::string decided;
+    void classifyFiles() {
+        std::string marker;
         for (const std::string& name : m_names) {
-            const auto install = zxidOf(name, InstallSnapshotPrefix);
-            const auto limit = zxidOf(name, TruncatePrefix);
+            const auto install = zxidFromName(name, InstallSnapshotPrefix);
+            const auto limit = zxidFromName(name, TruncatePrefix);
             if (!install && !limit) continue;
             // A file install.snapshot.Z or truncate.Z marks an unfinished operation. A store finishes one such
             // operation before it begins the next, so two such files cannot come from a crash.
-            if (!decided.empty())
-                fail(name, {{}, fmt::format("conflicts with {}: only one such operation can be in progress", decided)});
-            decided = name;
+            if (!marker.empty())
+                fail(name, {{}, fmt::format("conflicts with {}: only one such operation can be in progress", marker)});
+            marker = name;
             if (install) m_install = install;
             if (limit) m_limit = *limit;
         }
         std::vector<Zxid> logs;
         for (const std::string& name : m_names) {
-            if (const auto zxid = zxidOf(name, SnapshotPrefix)) {
+            if (const auto zxid = zxidFromName(name, SnapshotPrefix)) {
                 (!m_install && *zxid <= m_limit ? m_snapshots.push_back(*zxid) : m_dead.push_back(name));
-            } else if (const auto first = zxidOf(name, LogPrefix)) {
+            } else if (const auto first = zxidFromName(name, LogPrefix)) {
                 (isAlive(*first) ? logs.push_back(*first) : m_dead.push_back(name));
-            } else if (const auto packed = zxidOfPacked(name); packed && !m_install) {
-                m_packed.emplace(*packed, name);
+            } else if (const auto compressed = zxidOfCompressed(name); compressed && !m_install) {
+                m_compressed.emplace(*compressed, name);
             } else if (name.ends_with(TemporarySuffix) ||
-                       (zxidOf(name, InstallLogPrefix) && zxidOf(name, InstallLogPrefix) != m_install)) {
+                       (zxidFromName(name, InstallLogPrefix) && zxidFromName(name, InstallLogPrefix) != m_install)) {
                 m_leftovers.push_back(name);
             }
         }
         if (m_install) {
             m_snapshots = {*m_install};
-            if (installLogWaits()) logs = {*m_install};
+            if (hasPendingInstallLog()) logs = {*m_install};
         }
         std::ranges::sort(m_snapshots);
         std::ranges::sort(logs);
@@ -146,71 +151,74 @@ private:
     bool isAlive(Zxid log) const {
         if (!m_install) return log <= m_limit;
         // log.Z is the only live log once install.log.Z has been renamed to it.
-        return log == *m_install && log.value != 0 && !installLogWaits();
+        return log == *m_install && log.value != 0 && !hasPendingInstallLog();
     }
-    bool installLogWaits() const { return m_names.contains(nameOf(InstallLogPrefix, *m_install)); }
+    bool hasPendingInstallLog() const { return m_names.contains(makeFileName(InstallLogPrefix, *m_install)); }
 
     /// Notes that the snapshot at `zxid` cannot be read, so that the logs must hold all that it held.
-    void missSnapshot(Zxid zxid, Error why) {
+    void onBadSnapshot(Zxid zxid, Error reason) {
         if (m_damage) return;
-        m_damage = std::move(why);
-        m_holes.refuseBefore(zxid);
+        m_damage = std::move(reason);
+        m_gaps.requireCompleteUpTo(zxid);
         m_mustReach = zxid;
     }
 
-    void beginWith(tree::Tree tree, Zxid zxid) {
+    void setBase(tree::Tree tree, Zxid zxid) {
         m_base.tree = std::move(tree);
-        if (zxid.value != 0) m_base.last = tree::standInFor(zxid);
+        if (zxid.value != 0) m_base.last = tree::placeholderTxn(zxid);
     }
 
     /// Begins with the newest compressed snapshot. Returns false if it cannot be read.
-    bool loadPacked() {
-        const auto& [zxid, name] = *m_packed.rbegin();
+    bool loadCompressed() {
+        const auto& [zxid, name] = *m_compressed.rbegin();
         if (!name.ends_with(".gz") || m_limit != NoLimit) {
-            missSnapshot(zxid, {name, "unsupported snapshot compression"});
+            onBadSnapshot(zxid, {name, "unsupported snapshot compression"});
             return false;
         }
         codec::FileWindow file(read(name));
-        file.toTheEnd();
-        auto content = codec::unpacked(file.bytes());
-        auto tree = content ? codec::readSnapshot(codec::bytesOf(*content), zxid, m_extendedTypes) : content.error();
+        file.readAll();
+        auto content = codec::gunzip(file.bytes());
+        auto tree =
+            content ? codec::readSnapshot(codec::memorySource(*content), zxid, m_extendedTypes) : content.error();
         if (!tree) {
-            missSnapshot(zxid, {name, tree.error().message()});
+            onBadSnapshot(zxid, {name, tree.error().message()});
             return false;
         }
-        beginWith(std::move(tree).value(), zxid);
+        setBase(std::move(tree).value(), zxid);
         m_snapshots.push_back(zxid);
-        m_unpacked = std::move(content).value();
+        m_decompressed = std::move(content).value();
         return true;
     }
 
     void loadSnapshot() {
-        const bool packed = !m_packed.empty() && (m_snapshots.empty() || m_packed.rbegin()->first > m_snapshots.back());
-        if (packed && loadPacked()) return;
+        const bool compressed =
+            !m_compressed.empty() && (m_snapshots.empty() || m_compressed.rbegin()->first > m_snapshots.back());
+        if (compressed && loadCompressed()) return;
         if (m_snapshots.empty() && !m_damage) {
-            if (m_segments.empty() || m_alone == LogsAlone::Read) {
+            if (m_segments.empty() || m_policy == LogsWithoutSnapshot::Accept) {
                 m_snapshots.push_back({});
                 m_isNew = true;
                 m_base.tree = m_fresh;
-                m_holes.refuseBefore(Zxid{1});
+                m_gaps.requireCompleteUpTo(Zxid{1});
             } else {
-                fail(nameOf(LogPrefix, m_segments.front().first), {{}, "found a transaction log but no snapshot"});
+                fail(makeFileName(LogPrefix, m_segments.front().first),
+                     {{}, "found a transaction log but no snapshot"});
             }
             return;
         }
         while (!m_snapshots.empty() && good()) {
             const Zxid zxid = m_snapshots.back();
-            const std::string name = nameOf(m_install ? InstallSnapshotPrefix : SnapshotPrefix, zxid);
+            const std::string name = makeFileName(m_install ? InstallSnapshotPrefix : SnapshotPrefix, zxid);
             auto tree = codec::readSnapshot(read(name), zxid, m_extendedTypes);
             if (tree) {
-                beginWith(std::move(tree).value(), zxid);
+                setBase(std::move(tree).value(), zxid);
                 return;
             }
-            missSnapshot(zxid, {name + ", " + tree.error().location.english, tree.error().text});
+            onBadSnapshot(zxid, {name + ", " + tree.error().location.english, tree.error().text});
             m_leftovers.push_back(name);
             m_snapshots.pop_back();
         }
-        refuse(m_damage);
+        setError(m_damage);
     }
 
     /// Reads the log file that can hold the snapshot's last transaction, and every newer log file.
@@ -223,13 +231,13 @@ private:
         for (std::size_t i = begin; i < m_segments.size() && good(); ++i)
             loadLog(m_segments[i], i + 1 == m_segments.size());
         if (good()) dropEmptyLogs(begin);
-        refuseHoles();
+        checkGaps();
         if (m_damage && (!good() || m_lastZxid < m_mustReach)) m_error = m_damage;
     }
 
     void loadLog(Segment& segment, bool lastFile) {
-        const bool installing = m_install && installLogWaits();
-        const std::string name = nameOf(installing ? InstallLogPrefix : LogPrefix, segment.first);
+        const bool installing = m_install && hasPendingInstallLog();
+        const std::string name = makeFileName(installing ? InstallLogPrefix : LogPrefix, segment.first);
         // During a truncation the last live file may not end in a torn record, because a file that the truncation
         // removes may have followed it.
         ++m_logsRead;
@@ -240,7 +248,7 @@ private:
                 m_cut = {name, begin};
                 return;
             }
-            take(name, begin, record->txn, log.before());
+            addTxn(name, begin, record->txn, log.previousZxid());
             segment.records.add(record->txn->zxid, record->end);
             begin = record->end;
         }
@@ -250,54 +258,54 @@ private:
         }
         // Even a log without a whole record names the transaction before it, unless the write of its header was cut
         // short, too. The header then ends in a zero, and the zxid read from it in 0xff.
-        const bool names = log.before() && (log.before()->value & 0xffU) != 0xffU;
+        const bool names = log.previousZxid() && (log.previousZxid()->value & 0xffU) != 0xffU;
         if (segment.records.empty() && names)
-            refuse(m_holes.look(m_lastZxid, {name, segment.first, true, log.before()}));
+            setError(m_gaps.check(m_lastZxid, {name, segment.first, true, log.previousZxid()}));
         m_wasTorn = log.torn().has_value();
         if (!m_wasTorn) return;
         m_torn.push_back({name, log.validBytes()});
-        m_holes.endsTorn({name + ", " + log.torn()->location.english, log.torn()->text});
+        m_gaps.recordTornTail({name + ", " + log.torn()->location.english, log.torn()->text});
     }
 
     /// `before`: the transaction that the log names as the one before its first.
-    void take(const std::string& name, std::size_t offset, const tree::TxnPtr& txn, std::optional<Zxid> before) {
+    void addTxn(const std::string& name, std::size_t offset, const tree::TxnPtr& txn, std::optional<Zxid> before) {
         const Zxid zxid = txn->zxid;
         if (zxid == m_snapshotZxid) {
             m_base.last = txn;
-            m_holes.compare(*txn, m_base.tree.digest());
+            m_gaps.compareDigest(*txn, m_base.tree.digest());
         }
         if (zxid <= m_snapshotZxid) return;
         const std::string position = "byte " + std::to_string(offset);
         if (zxid <= m_lastZxid)
             fail(name, {position, fmt::format("transaction {} is out of order after {}", zxid, m_lastZxid)});
         const bool first = offset == codec::LogHeaderBytes;
-        refuse(m_holes.look(m_lastZxid, {name + ", " + position, zxid, first, first ? before : std::nullopt}));
+        setError(m_gaps.check(m_lastZxid, {name + ", " + position, zxid, first, first ? before : std::nullopt}));
         m_lastZxid = zxid;
         m_log.push_back(txn);
-        ++m_taken;
-        if (m_log.size() / 2 >= m_keep) moveBase(m_log.size() - m_keep);
+        ++m_txnCount;
+        if (m_log.size() / 2 >= m_keep) advanceBase(m_log.size() - m_keep);
     }
 
-    void moveBase(std::size_t count) {
+    void advanceBase(std::size_t count) {
         for (std::size_t i = 0; i < count; ++i) {
             m_base.tree.apply(*m_log[i]);
-            m_holes.compare(*m_log[i], m_base.tree.digest());
+            m_gaps.compareDigest(*m_log[i], m_base.tree.digest());
         }
         m_base.last = m_log[count - 1];
         m_log.dropFront(count);
     }
 
     /// Applies the transactions to a copy of the tree if only their digests can tell whether some are missing.
-    void refuseHoles() {
+    void checkGaps() {
         if (!good()) return;
-        if (m_holes.open()) {
+        if (m_gaps.hasUnclearedGaps()) {
             tree::Tree tree = m_base.tree;
             for (std::size_t i = 0; i < m_log.size(); ++i) {
                 tree.apply(*m_log[i]);
-                m_holes.compare(*m_log[i], tree.digest());
+                m_gaps.compareDigest(*m_log[i], tree.digest());
             }
         }
-        refuse(m_holes.refusal());
+        setError(m_gaps.firstError());
     }
 
     /// Removes those log files, from index `begin` on, that hold no whole record, or only records that a truncation
@@ -305,7 +313,7 @@ private:
     void dropEmptyLogs(std::size_t begin) {
         for (std::size_t i = m_segments.size(); i-- > begin;) {
             if (!m_segments[i].records.empty()) continue;
-            const std::string name = nameOf(LogPrefix, m_segments[i].first);
+            const std::string name = makeFileName(LogPrefix, m_segments[i].first);
             m_leftovers.push_back(name);
             std::erase_if(m_torn, [&name](const Truncate& torn) { return torn.name == name; });
             if (m_cut.name == name) m_cut = {};
@@ -315,11 +323,11 @@ private:
 
     /// Reads a file that consists of decimal numbers with a blank between them, and maybe a line end. Returns false if
     /// there is no such file. `wanted`: the error if the file holds something else.
-    bool numbers(std::string_view name, const char* wanted, auto&... each) {
+    bool readNumbers(std::string_view name, const char* errorText, auto&... each) {
         const std::string file(name);
         if (!m_names.contains(file)) return false;
         codec::FileWindow content(read(file));
-        content.toTheEnd();
+        content.readAll();
         if (!good()) return false;
         std::string_view text = content.bytes();
         if (text.ends_with('\n')) text.remove_suffix(1);
@@ -327,23 +335,23 @@ private:
         const char* const end = at + text.size();
         const auto take = [&](auto& number) {
             if (at != text.data() && (at == end || *at++ != ' ')) return false;
-            const auto [behind, problem] = std::from_chars(at, end, number);
-            at = behind;
+            const auto [rest, problem] = std::from_chars(at, end, number);
+            at = rest;
             return problem == std::errc();
         };
-        if (!(take(each) && ...) || at != end) fail(file, {"byte " + std::to_string(at - text.data()), wanted});
+        if (!(take(each) && ...) || at != end) fail(file, {"byte " + std::to_string(at - text.data()), errorText});
         return true;
     }
 
     std::optional<Epoch> epoch(std::string_view name) {
         Epoch out;
-        return numbers(name, "expected a decimal epoch number", out.value) ? std::optional(out) : std::nullopt;
+        return readNumbers(name, "expected a decimal epoch number", out.value) ? std::optional(out) : std::nullopt;
     }
 
     zab::EnsembleId ensembleId() {
         zab::EnsembleId out;
         unsigned agreed = 0;
-        numbers(EnsembleIdName, "invalid ensemble ID", out.value, out.proposedIn.value, agreed);
+        readNumbers(EnsembleIdName, "invalid ensemble ID", out.value, out.proposedIn.value, agreed);
         out.agreed = agreed != 0;
         return out;
     }
@@ -353,7 +361,7 @@ private:
         const Epoch logged = m_lastZxid.epoch();
         state.acceptedEpoch = accepted.value_or(std::max(logged, current.value_or(Epoch{})));
         // A standalone server leaves acceptedEpoch as it was, and logs transactions of later epochs.
-        if (m_aloneEpoch) state.acceptedEpoch = std::max(state.acceptedEpoch, logged);
+        if (m_standaloneEpoch) state.acceptedEpoch = std::max(state.acceptedEpoch, logged);
         state.currentEpoch = current.value_or(accepted ? Epoch{} : logged);
         if (state.acceptedEpoch < state.currentEpoch)
             fail(std::string(AcceptedEpochName),
@@ -364,7 +372,7 @@ private:
         if (state.acceptedEpoch < logged)
             fail(std::string(AcceptedEpochName),
                  {{}, "the epoch is less than that of the last transaction, " + toString(m_lastZxid)});
-        state.readAgainFrom = m_snapshotZxid;
+        state.reloadableFrom = m_snapshotZxid;
         state.history = zab::History(std::make_shared<const zab::Snapshot>(std::move(m_base)), std::move(m_log));
         return state;
     }
@@ -372,28 +380,29 @@ private:
     void repair() {
         for (const std::string& name : m_leftovers)
             m_repairs.push_back({Remove{name}});
-        if (!m_unpacked.empty())
-            replaceFile(nameOf(SnapshotPrefix, m_snapshots.back()), std::move(m_unpacked), 0, m_repairs);
-        if (m_isNew) replaceFile(nameOf(SnapshotPrefix, {}), codec::encodeSnapshot(m_fresh), 0, m_repairs);
+        if (!m_decompressed.empty())
+            replaceFile(makeFileName(SnapshotPrefix, m_snapshots.back()), std::move(m_decompressed), 0, m_repairs);
+        if (m_isNew) replaceFile(makeFileName(SnapshotPrefix, {}), codec::encodeSnapshot(m_fresh), 0, m_repairs);
         for (const Truncate& torn : m_torn) {
             m_repairs.push_back({torn});
-            if (torn.name != nameOf(LogPrefix, m_segments.back().first)) m_repairs.push_back({Fsync{torn.name}});
+            if (torn.name != makeFileName(LogPrefix, m_segments.back().first)) m_repairs.push_back({Fsync{torn.name}});
         }
         // The log may hold records that are only in the page cache and were never reported durable. The peer counts
         // them as durable from here on, so they are synced first.
-        if (!m_install && !m_segments.empty()) m_repairs.push_back({Fsync{nameOf(LogPrefix, m_segments.back().first)}});
+        if (!m_install && !m_segments.empty())
+            m_repairs.push_back({Fsync{makeFileName(LogPrefix, m_segments.back().first)}});
         m_repairs.push_back({SyncDirectory{}});
         if (m_install) {
-            finishInstall(*m_install, m_dead, installLogWaits(), m_repairs);
+            finishInstall(*m_install, m_dead, hasPendingInstallLog(), m_repairs);
         } else if (m_limit != NoLimit) {
             finishTruncation(m_limit, m_dead, m_cut, m_repairs);
         }
     }
 
-    const Folder& m_folder;
+    const DirectoryReader& m_folder;
     const std::size_t m_keep;
     const tree::Tree& m_fresh;
-    const LogsAlone m_alone;
+    const LogsWithoutSnapshot m_policy;
     const bool m_extendedTypes;
     std::set<std::string> m_names;
     std::optional<Error> m_error;
@@ -403,20 +412,20 @@ private:
     Zxid m_limit = NoLimit;
     bool m_isNew = false;
     std::vector<Zxid> m_snapshots;
-    std::map<Zxid, std::string> m_packed;  ///< names of compressed snapshots (snapshot.compression.method)
-    std::string m_unpacked;  ///< content of the newest one, to be written as a file of its own; empty: none
+    std::map<Zxid, std::string> m_compressed;  ///< names of compressed snapshots (snapshot.compression.method)
+    std::string m_decompressed;  ///< content of the newest one, to be written as a file of its own; empty: none
     std::vector<Segment> m_segments;
     std::vector<std::string> m_dead;       ///< logs and snapshots that a replacement or truncation removes
     std::vector<std::string> m_leftovers;  ///< files of interrupted writes, and a log without records; to be removed
     std::vector<Truncate> m_torn;          ///< cuts off the incomplete writes at the ends of logs
     Truncate m_cut;
-    std::optional<Epoch> m_aloneEpoch;
+    std::optional<Epoch> m_standaloneEpoch;
     zab::Snapshot m_base;
     PersistentVector<tree::TxnPtr> m_log;
     Zxid m_snapshotZxid;
     Zxid m_lastZxid;
-    Holes m_holes;
-    std::size_t m_taken = 0;
+    GapChecker m_gaps;
+    std::size_t m_txnCount = 0;
     std::uint32_t m_logsRead = 0;
     bool m_wasTorn = false;
     Steps m_repairs;
@@ -424,13 +433,13 @@ private:
 
 }  // namespace
 
-Result<Recovered> recover(const Folder& folder, Keep keep, const tree::Tree& fresh, LogsAlone alone,
-                          bool extendedTypes) {
-    return Recovery(folder, keep, fresh, alone, extendedTypes).run();
+Result<Recovered> recover(const DirectoryReader& folder, HistoryLimit keep, const tree::Tree& fresh,
+                          LogsWithoutSnapshot policy, bool extendedTypes) {
+    return Recovery(folder, keep, fresh, policy, extendedTypes).run();
 }
 
 Result<Recovered> recover(const Files& files, const tree::Tree& fresh) {
-    return recover(FilesFolder(files), Keep{}, fresh);
+    return recover(InMemoryReader(files), HistoryLimit{}, fresh);
 }
 
 }  // namespace qs::storage

@@ -49,10 +49,10 @@ void finishInstall(Zxid zxid, const std::vector<std::string>& dead, bool withLog
         steps.push_back({Remove{name}});
     steps.push_back({SyncDirectory{}});
     if (withLog) {
-        steps.push_back({Rename{nameOf(InstallLogPrefix, zxid), nameOf(LogPrefix, zxid)}});
+        steps.push_back({Rename{makeFileName(InstallLogPrefix, zxid), makeFileName(LogPrefix, zxid)}});
         steps.push_back({SyncDirectory{}});
     }
-    steps.push_back({Rename{nameOf(InstallSnapshotPrefix, zxid), nameOf(SnapshotPrefix, zxid)}});
+    steps.push_back({Rename{makeFileName(InstallSnapshotPrefix, zxid), makeFileName(SnapshotPrefix, zxid)}});
     steps.push_back({SyncDirectory{}});
 }
 
@@ -64,7 +64,7 @@ void finishTruncation(Zxid zxid, const std::vector<std::string>& dead, const Tru
         steps.push_back({Fsync{cut.name}});
     }
     steps.push_back({SyncDirectory{}});
-    steps.push_back({Remove{nameOf(TruncatePrefix, zxid)}});
+    steps.push_back({Remove{makeFileName(TruncatePrefix, zxid)}});
     steps.push_back({SyncDirectory{}});
 }
 
@@ -88,10 +88,10 @@ Steps Store::write(std::span<const zab::Persist> persists) {
                 [&](const zab::TruncateLog& op) { truncate(op.zxid, id, steps); },
                 [&](const zab::SaveSnapshot& op) { replace(*op.snapshot, id, steps); },
                 [&](const zab::SaveAcceptedEpoch& op) {
-                    saveEpoch(m_alone ? AloneEpochName : AcceptedEpochName, op.epoch, id, steps);
+                    saveEpoch(m_standalone ? StandaloneEpochName : AcceptedEpochName, op.epoch, id, steps);
                 },
                 [&](const zab::SaveCurrentEpoch& op) {
-                    if (m_alone) return steps.push_back({SyncDirectory{}, id});
+                    if (m_standalone) return steps.push_back({SyncDirectory{}, id});
                     saveEpoch(CurrentEpochName, op.epoch, id, steps);
                 },
                 [&](const zab::SaveEnsembleId& op) {
@@ -101,7 +101,7 @@ Steps Store::write(std::span<const zab::Persist> persists) {
             persists[i].op);
         const bool more = i + 1 < persists.size() && std::holds_alternative<zab::AppendTxn>(persists[i + 1].op);
         if (batch.empty() || more) continue;
-        const std::string name = nameOf(LogPrefix, m_segments.back().first);
+        const std::string name = makeFileName(LogPrefix, m_segments.back().first);
         steps.push_back({Append{name, std::move(batch)}});
         steps.push_back({Fsync{name}, id});
         batch.clear();
@@ -109,9 +109,9 @@ Steps Store::write(std::span<const zab::Persist> persists) {
     return steps;
 }
 
-void Store::serveAlone(bool quiet) {
-    m_alone = true;
-    if (quiet) m_held.emplace();
+void Store::setStandalone(bool deferSessions) {
+    m_standalone = true;
+    if (deferSessions) m_held.emplace();
 }
 
 bool Store::keepsInMemory(const tree::Txn& txn) const {
@@ -123,7 +123,7 @@ bool Store::keepsInMemory(const tree::Txn& txn) const {
 
 void Store::append(const tree::Txn& txn, std::string& batch, Steps& steps) {
     if (!m_open) {
-        const std::string name = nameOf(LogPrefix, txn.zxid);
+        const std::string name = makeFileName(LogPrefix, txn.zxid);
         steps.push_back({Create{name}});
         steps.push_back({Append{name, codec::logHeader(std::max(lastZxid(), m_snapshots.back()))}});
         steps.push_back({SyncDirectory{}});
@@ -142,18 +142,18 @@ void Store::truncate(Zxid zxid, std::uint64_t id, Steps& steps) {
         steps.push_back({SyncDirectory{}, id});  // nothing to cut, but the peer waits for the id
         return;
     }
-    steps.push_back({Create{nameOf(TruncatePrefix, zxid)}});
+    steps.push_back({Create{makeFileName(TruncatePrefix, zxid)}});
     steps.push_back({SyncDirectory{}, id});
     std::vector<std::string> dead;
     for (; m_snapshots.back() > zxid; m_snapshots.pop_back())
-        dead.push_back(nameOf(SnapshotPrefix, m_snapshots.back()));
+        dead.push_back(makeFileName(SnapshotPrefix, m_snapshots.back()));
     for (; !m_segments.empty() && m_segments.back().first > zxid; m_segments.pop_back())
-        dead.push_back(nameOf(LogPrefix, m_segments.back().first));
+        dead.push_back(makeFileName(LogPrefix, m_segments.back().first));
     Truncate cut;
     if (lastZxid() > zxid) {
         RecordIndex& records = m_segments.back().records;
-        records.cut(zxid);
-        cut = {nameOf(LogPrefix, m_segments.back().first), records.end()};
+        records.truncateAfter(zxid);
+        cut = {makeFileName(LogPrefix, m_segments.back().first), records.end()};
     }
     finishTruncation(zxid, dead, cut, steps);
     m_open = false;
@@ -163,23 +163,23 @@ void Store::replace(const zab::Snapshot& snapshot, std::uint64_t id, Steps& step
     const Zxid zxid = snapshot.zxid();
     std::vector<std::string> dead;
     for (const Zxid old : m_snapshots)
-        dead.push_back(nameOf(SnapshotPrefix, old));
+        dead.push_back(makeFileName(SnapshotPrefix, old));
     for (const Segment& old : m_segments)
-        dead.push_back(nameOf(LogPrefix, old.first));
+        dead.push_back(makeFileName(LogPrefix, old.first));
     m_snapshots = {zxid};
     m_segments.clear();
     m_open = false;
     if (snapshot.last) {
         const std::string header = codec::logHeader();
         const std::string record = codec::logRecord(*snapshot.last);
-        writeFile(nameOf(InstallLogPrefix, zxid), header + record, steps);
+        writeFile(makeFileName(InstallLogPrefix, zxid), header + record, steps);
         // The name of install.log.Z must be durable before the rename that relies on it.
         steps.push_back({SyncDirectory{}});
         Segment segment{zxid, {}};
         segment.records.add(zxid, header.size() + record.size());
         m_segments.push_back(std::move(segment));
     }
-    replaceFile(nameOf(InstallSnapshotPrefix, zxid), codec::encodeSnapshot(snapshot.tree), id, steps);
+    replaceFile(makeFileName(InstallSnapshotPrefix, zxid), codec::encodeSnapshot(snapshot.tree), id, steps);
     finishInstall(zxid, dead, snapshot.last != nullptr, steps);
 }
 
@@ -194,7 +194,7 @@ Steps Store::roll(const zab::Snapshot& snapshot) {
 }
 
 std::string temporarySnapshot(Zxid zxid) {
-    return nameOf(SnapshotPrefix, zxid) + std::string(TemporarySuffix);
+    return makeFileName(SnapshotPrefix, zxid) + std::string(TemporarySuffix);
 }
 
 Steps Store::rollTo(Zxid zxid) {
@@ -204,7 +204,7 @@ Steps Store::rollTo(Zxid zxid) {
         return steps;
     }
     QS_CHECK(zxid <= lastZxid());
-    steps.push_back({Rename{temporarySnapshot(zxid), nameOf(SnapshotPrefix, zxid)}});
+    steps.push_back({Rename{temporarySnapshot(zxid), makeFileName(SnapshotPrefix, zxid)}});
     steps.push_back({SyncDirectory{}});
     m_snapshots.push_back(zxid);
     m_open = false;
@@ -213,27 +213,27 @@ Steps Store::rollTo(Zxid zxid) {
 }
 
 void Store::purge(Steps& steps) {
-    forgetRecords();
-    if (m_keep == 0) return;
+    freeOldIndexes();
+    if (m_retainCount == 0) return;
     const std::size_t before = steps.size();
-    while (m_snapshots.size() > m_keep) {
-        steps.push_back({Remove{nameOf(SnapshotPrefix, m_snapshots.front())}});
+    while (m_snapshots.size() > m_retainCount) {
+        steps.push_back({Remove{makeFileName(SnapshotPrefix, m_snapshots.front())}});
         m_snapshots.erase(m_snapshots.begin());
     }
     // The log that holds the last transaction of the oldest snapshot stays: that transaction identifies the snapshot's
     // history.
     while (m_segments.size() > 1 && m_segments[1].first <= m_snapshots.front()) {
-        steps.push_back({Remove{nameOf(LogPrefix, m_segments.front().first)}});
+        steps.push_back({Remove{makeFileName(LogPrefix, m_segments.front().first)}});
         m_segments.erase(m_segments.begin());
     }
     if (steps.size() > before) steps.push_back({SyncDirectory{}});
 }
 
-/// Frees the record index of each log file that lies wholly below the newest SnapshotsInUse snapshots, because no
+/// Frees the record index of each log file that lies wholly below the newest MinRetainedSnapshots snapshots, because no
 /// truncation goes below the oldest of these.
-void Store::forgetRecords() {
-    if (m_snapshots.size() < SnapshotsInUse) return;
-    const Zxid oldest = m_snapshots[m_snapshots.size() - SnapshotsInUse];
+void Store::freeOldIndexes() {
+    if (m_snapshots.size() < MinRetainedSnapshots) return;
+    const Zxid oldest = m_snapshots[m_snapshots.size() - MinRetainedSnapshots];
     for (std::size_t i = 0; i + 1 < m_segments.size() && m_segments[i + 1].first <= oldest; ++i)
         m_segments[i].records = {};
 }

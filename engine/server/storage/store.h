@@ -32,8 +32,8 @@ namespace qs::storage {
 /// One log file.
 struct Segment {
     Zxid first;  ///< zxid in the file's name, that of its first record
-    /// Index of the records. Empty for a file that lies wholly below the newest Store::SnapshotsInUse snapshots, or
-    /// below the snapshot that recovery began with.
+    /// Index of the records. Empty for a file that lies wholly below the newest Store::MinRetainedSnapshots snapshots,
+    /// or below the snapshot that recovery began with.
     RecordIndex records;
 };
 
@@ -41,7 +41,7 @@ struct Segment {
 class Store {
 public:
     /// Number of snapshots that must stay on disk: the newest, and two that replace it if a truncation removes it.
-    static constexpr std::size_t SnapshotsInUse = 3;
+    static constexpr std::size_t MinRetainedSnapshots = 3;
 
     /// Used by recover(). Both lists name the files on disk, in ascending order.
     Store(std::vector<Segment> segments, std::vector<Zxid> snapshots)
@@ -52,15 +52,15 @@ public:
     Steps write(std::span<const zab::Persist> persists);
     /// Whether the next transaction goes to the end of an existing file.
     bool isOpen() const { return m_open; }
-    /// Number of snapshots that roll() keeps, with the logs they need: at least SnapshotsInUse, or 0 for all. The
-    /// default is SnapshotsInUse.
-    void keepSnapshots(std::size_t count) { m_keep = count; }
+    /// Number of snapshots that roll() keeps, with the logs they need: at least MinRetainedSnapshots, or 0 for all. The
+    /// default is MinRetainedSnapshots.
+    void setSnapshotRetainCount(std::size_t count) { m_retainCount = count; }
 
     /// For a standalone server. Its epochs go to a file of their own, so that the promises of a member stay as they
     /// are. `quiet`: nobody has written to this disk alone yet. Sessions that only begin and end are then kept in
     /// memory until a transaction changes a znode, so that a look at the data leaves no trace in the log. A crash ends
     /// them.
-    void serveAlone(bool quiet);
+    void setStandalone(bool deferSessions);
 
     /// Saves a snapshot of the replica's own tree, continues the log in a new file, and removes old snapshots and the
     /// logs that only these needed. Returns no steps if the newest snapshot on disk is at least as late, or
@@ -80,14 +80,14 @@ private:
     void truncate(Zxid zxid, std::uint64_t id, Steps& steps);
     void replace(const zab::Snapshot& snapshot, std::uint64_t id, Steps& steps);
     void purge(Steps& steps);
-    void forgetRecords();
+    void freeOldIndexes();
     Zxid lastZxid() const { return m_segments.empty() ? Zxid{} : m_segments.back().records.last(); }
 
     std::vector<Segment> m_segments;
     std::vector<Zxid> m_snapshots;
-    std::size_t m_keep = SnapshotsInUse;
-    bool m_open = false;   ///< the next append goes to the last segment, not to a new one
-    bool m_alone = false;  ///< serveAlone() was called
+    std::size_t m_retainCount = MinRetainedSnapshots;
+    bool m_open = false;        ///< the next append goes to the last segment, not to a new one
+    bool m_standalone = false;  ///< setStandalone() was called
     /// Transactions that are not written yet; nullopt: each is written at once.
     std::optional<std::vector<tree::TxnPtr>> m_held;
 };

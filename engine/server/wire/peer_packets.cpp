@@ -7,7 +7,7 @@
 #include "engine/server/replica/write_path.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 #include "engine/zookeeper/codec/txn_record.h"
-#include "engine/zookeeper/tree/stand_in.h"
+#include "engine/zookeeper/tree/placeholder_txn.h"
 
 namespace qs::wire {
 
@@ -20,7 +20,7 @@ namespace {
 
 constexpr std::int32_t ProtocolVersion = 0x10000;
 constexpr std::int32_t CreateSessionType = -10;
-constexpr std::int64_t Nobody = std::numeric_limits<std::int64_t>::min();
+constexpr std::int64_t NoCandidate = std::numeric_limits<std::int64_t>::min();
 constexpr std::uint64_t NoZxid = ~std::uint64_t{0};
 
 tree::Data dataOf(const Writer& w) {
@@ -31,7 +31,7 @@ tree::Data dataOf(const Writer& w) {
 tree::Data dataOf(const zab::EnsembleId& id) {
     Writer w;
     if (id.value == 0) return nullptr;
-    writeId(w, id);
+    writeEnsembleId(w, id);
     return dataOf(w);
 }
 
@@ -50,7 +50,7 @@ void writeRequest(Writer& w, const zab::Request& request) {
                            w.i32(CreateSessionType);
                            w.i32(r.timeoutMs);
                        },
-                       [&](const tree::RefusedRequest& r) {
+                       [&](const tree::RejectedRequest& r) {
                            if (r.code == tree::ErrorCode::BadArguments)
                                return asClient(tree::DeleteContainerRequest{"/"});
                            w.i32(WithoutBody);
@@ -62,16 +62,16 @@ void writeRequest(Writer& w, const zab::Request& request) {
     std::visit(overload{[&](const zab::SyncRequest&) { asClient(codec::SyncRequest{"/"}); }, write}, request.op);
 }
 
-RawPacket rawOf(const zab::QuorumPacket& packet, const Speaker& speaker) {
+RawPacket rawOf(const zab::QuorumPacket& packet, const SenderInfo& sender) {
     Writer w;
     const overload toRaw{
         [&](const zab::LearnerInfo& m) {
-            w.i64(speaker.self.value);
+            w.i64(sender.self.value);
             w.i32(ProtocolVersion);
             w.i64(static_cast<std::int64_t>(m.configVersion));
             // Ours alone: Apache's leaders ignore what follows the version.
             if (m.currentEpoch) w.i32(static_cast<std::int32_t>(m.currentEpoch->value));
-            if (m.currentEpoch && m.id) writeId(w, *m.id);
+            if (m.currentEpoch && m.id) writeEnsembleId(w, *m.id);
             const PacketType type = m.observer ? PacketType::ObserverInfo : PacketType::FollowerInfo;
             return RawPacket{type, Zxid::of(m.acceptedEpoch, 0), dataOf(w)};
         },
@@ -94,7 +94,7 @@ RawPacket rawOf(const zab::QuorumPacket& packet, const Speaker& speaker) {
         },
         [](const zab::SnapData&) { return RawPacket{}; },
         [&](const zab::NewLeader& m) {
-            const std::string& config = m.ensemble ? m.ensemble->text : speaker.config;
+            const std::string& config = m.ensemble ? m.ensemble->text : sender.config;
             return RawPacket{PacketType::NewLeader, Zxid::of(m.epoch, 0), tree::Data(config)};
         },
         [](const zab::Ack& m) {
@@ -109,20 +109,21 @@ RawPacket rawOf(const zab::QuorumPacket& packet, const Speaker& speaker) {
             return RawPacket{PacketType::Proposal, m.txn->zxid, tree::Data(codec::encodeTxn(*m.txn))};
         },
         [&](const zab::Commit& m) {
-            if (!m.designated) return RawPacket{PacketType::Commit, m.zxid};
-            w.i64(m.designated.value);
+            if (!m.designatedLeader) return RawPacket{PacketType::Commit, m.zxid};
+            w.i64(m.designatedLeader.value);
             return RawPacket{PacketType::CommitAndActivate, m.zxid, dataOf(w)};
         },
         [&](const zab::Inform& m) {
-            if (m.designated) w.i64(m.designated.value);
+            if (m.designatedLeader) w.i64(m.designatedLeader.value);
             w.raw(codec::encodeTxn(*m.txn));
-            return RawPacket{m.designated ? PacketType::InformAndActivate : PacketType::Inform, m.txn->zxid, dataOf(w)};
+            return RawPacket{m.designatedLeader ? PacketType::InformAndActivate : PacketType::Inform, m.txn->zxid,
+                             dataOf(w)};
         },
         [&](const zab::Request& m) {
             w.i64(m.session.value);
             w.i32(m.cxid);
             writeRequest(w, m);
-            return RawPacket{PacketType::ForwardedRequest, Zxid{NoZxid}, dataOf(w), m.who};
+            return RawPacket{PacketType::ForwardedRequest, Zxid{NoZxid}, dataOf(w), m.identities};
         },
         [&](const zab::Ping& m) {
             for (const zab::SessionTouch& t : m.touches) {
@@ -169,13 +170,13 @@ trace::Role roleOf(codec::ServerState state) {
 
 }  // namespace
 
-void writeId(Writer& w, const zab::EnsembleId& id) {
+void writeEnsembleId(Writer& w, const zab::EnsembleId& id) {
     w.i64(static_cast<std::int64_t>(id.value));
     w.i32(static_cast<std::int32_t>(id.proposedIn.value));
     w.boolean(id.agreed);
 }
 
-zab::EnsembleId readId(Reader& r) {
+zab::EnsembleId readEnsembleId(Reader& r) {
     zab::EnsembleId out;
     out.value = static_cast<std::uint64_t>(r.i64());
     out.proposedIn = Epoch{static_cast<std::uint32_t>(r.i32())};
@@ -183,27 +184,27 @@ zab::EnsembleId readId(Reader& r) {
     return out;
 }
 
-std::string encodeQuorumPacket(const zab::QuorumPacket& packet, bool fromLeader, const Speaker& speaker) {
+std::string encodeQuorumPacket(const zab::QuorumPacket& packet, bool fromLeader, const SenderInfo& sender) {
     if (std::holds_alternative<zab::SnapData>(packet)) return {};  // its bytes were sent with the SNAP
     if (const auto* snap = std::get_if<zab::Snap>(&packet))
-        return encodeAnnouncement(*snap) + codec::encodeSnapshotStream(snap->snapshot->tree);
-    RawPacket raw = rawOf(packet, speaker);
+        return encodeSnapHeader(*snap) + codec::encodeSnapshotStream(snap->snapshot->tree);
+    RawPacket raw = rawOf(packet, sender);
     if (raw.type == PacketType::Ping && fromLeader) raw.data = nullptr;  // a learner's PING always has a buffer
     return codec::encodePacket(raw);
 }
 
-std::string encodeAnnouncement(const zab::Snap& snap) {
+std::string encodeSnapHeader(const zab::Snap& snap) {
     return codec::encodePacket(rawOf(snap, {}));
 }
 
-std::string encodeVote(const zab::Notification& n, const Speaker& speaker) {
+std::string encodeVote(const zab::Notification& n, const SenderInfo& sender) {
     codec::ElectionNotification out;
     out.state = stateOf(n.state);
-    out.leader = n.vote.leader ? n.vote.leader.value : Nobody;
-    out.zxid = n.vote.leader ? static_cast<std::int64_t>(n.vote.zxid.value) : Nobody;
-    out.peerEpoch = n.vote.leader ? std::int64_t{n.vote.peerEpoch.value} : Nobody;
+    out.leader = n.vote.leader ? n.vote.leader.value : NoCandidate;
+    out.zxid = n.vote.leader ? static_cast<std::int64_t>(n.vote.zxid.value) : NoCandidate;
+    out.peerEpoch = n.vote.leader ? std::int64_t{n.vote.peerEpoch.value} : NoCandidate;
     out.round = n.round;
-    out.config = n.ensemble ? n.ensemble->text : speaker.config;
+    out.config = n.ensemble ? n.ensemble->text : sender.config;
     out.ensembleId = n.agreedId;
     return codec::encodeNotification(out);
 }
@@ -213,9 +214,9 @@ std::optional<zab::Notification> decodeVote(const codec::ElectionNotification& n
     out.state = roleOf(n.state);
     if (n.round < 0 || n.round > std::numeric_limits<std::uint32_t>::max()) return std::nullopt;
     out.round = static_cast<std::uint32_t>(n.round);
-    out.ensemble = zab::readEnsemble(n.config);
+    out.ensemble = zab::parseEnsemble(n.config);
     out.agreedId = n.ensembleId;
-    if (n.leader == Nobody) return out;
+    if (n.leader == NoCandidate) return out;
     const auto leader = nodeOf(n.leader);
     const bool isEpoch = n.peerEpoch >= 0 && n.peerEpoch <= std::numeric_limits<std::uint32_t>::max();
     if (!leader || !isEpoch) return std::nullopt;
@@ -225,12 +226,12 @@ std::optional<zab::Notification> decodeVote(const codec::ElectionNotification& n
 
 // --- Incoming ------------------------------------------------------------------------------------------------------
 
-std::nullopt_t QuorumPackets::fail(std::string text) {
-    if (m_problem.empty()) m_problem = std::move(text);
+std::nullopt_t QuorumPacketDecoder::fail(std::string text) {
+    if (m_errorMessage.empty()) m_errorMessage = std::move(text);
     return std::nullopt;
 }
 
-std::optional<zab::QuorumPacket> QuorumPackets::next() {
+std::optional<zab::QuorumPacket> QuorumPacketDecoder::next() {
     if (!m_ready.empty()) {
         auto out = std::move(m_ready.front());
         m_ready.pop_front();
@@ -243,7 +244,7 @@ std::optional<zab::QuorumPacket> QuorumPackets::next() {
             const Zxid zxid = *std::exchange(m_snapshot, std::nullopt);
             auto snapshot = std::make_shared<zab::Snapshot>();
             snapshot->tree = std::move(*tree);
-            if (zxid != Zxid{}) snapshot->last = tree::standInFor(zxid);  // the stream lacks this transaction
+            if (zxid != Zxid{}) snapshot->last = tree::placeholderTxn(zxid);  // the stream lacks this transaction
             m_ready.emplace_back(zab::SnapData{zxid, 1});
             out = zab::Snap{std::move(snapshot), 1, m_snapshotId};
         }
@@ -256,13 +257,13 @@ std::optional<zab::QuorumPacket> QuorumPackets::next() {
             m_reader.expectSnapshot(raw->zxid);
             return next();
         }
-        out = take(*raw);
+        out = decode(*raw);
     }
-    if (const auto& broken = m_reader.problem()) fail(broken->message());
+    if (const auto& broken = m_reader.error()) fail(broken->message());
     return out;
 }
 
-std::optional<zab::QuorumPacket> QuorumPackets::take(const RawPacket& raw) {
+std::optional<zab::QuorumPacket> QuorumPacketDecoder::decode(const RawPacket& raw) {
     switch (raw.type) {
         case PacketType::FollowerInfo:
         case PacketType::ObserverInfo:
@@ -279,7 +280,7 @@ std::optional<zab::QuorumPacket> QuorumPackets::take(const RawPacket& raw) {
             return zab::Trunc{raw.zxid, *id};
         }
         case PacketType::NewLeader:
-            return zab::NewLeader{raw.zxid.epoch(), raw.data ? zab::readEnsemble(*raw.data) : nullptr};
+            return zab::NewLeader{raw.zxid.epoch(), raw.data ? zab::parseEnsemble(*raw.data) : nullptr};
         case PacketType::Ack:
             return zab::Ack{raw.zxid};
         case PacketType::UpToDate:
@@ -307,15 +308,15 @@ std::optional<zab::QuorumPacket> QuorumPackets::take(const RawPacket& raw) {
 }
 
 /// The id in the data of a DIFF, TRUNC or SNAP; value 0 without data. nullopt: the data is something else.
-std::optional<zab::EnsembleId> QuorumPackets::idOf(const RawPacket& raw) {
+std::optional<zab::EnsembleId> QuorumPacketDecoder::idOf(const RawPacket& raw) {
     if (!raw.data) return zab::EnsembleId{};
     Reader r(*raw.data);
-    const zab::EnsembleId out = readId(r);
+    const zab::EnsembleId out = readEnsembleId(r);
     if (!r.ok()) return fail(r.error("ensemble ID").message());
     return out;
 }
 
-std::optional<zab::QuorumPacket> QuorumPackets::learnerInfo(const RawPacket& raw) {
+std::optional<zab::QuorumPacket> QuorumPacketDecoder::learnerInfo(const RawPacket& raw) {
     if (m_fromLeader) return fail("unexpected FOLLOWERINFO from a leader");
     if (!raw.data) return fail("the learner sent no server ID");
     Reader r(*raw.data);
@@ -328,12 +329,12 @@ std::optional<zab::QuorumPacket> QuorumPackets::learnerInfo(const RawPacket& raw
     zab::LearnerInfo out{raw.zxid.epoch(), raw.type == PacketType::ObserverInfo,
                          static_cast<std::uint64_t>(configVersion)};
     if (r.remaining() > 0) out.currentEpoch = Epoch{static_cast<std::uint32_t>(r.i32())};
-    if (r.remaining() > 0) out.id = readId(r);
+    if (r.remaining() > 0) out.id = readEnsembleId(r);
     if (!r.ok()) return fail(r.error("learner info").message());
     return out;
 }
 
-std::optional<zab::QuorumPacket> QuorumPackets::ackEpoch(const RawPacket& raw) {
+std::optional<zab::QuorumPacket> QuorumPacketDecoder::ackEpoch(const RawPacket& raw) {
     if (!raw.data) return fail("ACKEPOCH without an epoch");
     Reader r(*raw.data);
     const std::int32_t epoch = r.i32();
@@ -343,7 +344,7 @@ std::optional<zab::QuorumPacket> QuorumPackets::ackEpoch(const RawPacket& raw) {
     return out;
 }
 
-std::optional<zab::QuorumPacket> QuorumPackets::commitAndActivate(const RawPacket& raw) {
+std::optional<zab::QuorumPacket> QuorumPacketDecoder::commitAndActivate(const RawPacket& raw) {
     if (!raw.data) return fail("COMMITANDACTIVATE without a leader");
     Reader r(*raw.data);
     const auto leader = nodeOf(r.i64());
@@ -351,7 +352,7 @@ std::optional<zab::QuorumPacket> QuorumPackets::commitAndActivate(const RawPacke
     return zab::Commit{raw.zxid, *leader};
 }
 
-std::optional<zab::QuorumPacket> QuorumPackets::txn(const RawPacket& raw) {
+std::optional<zab::QuorumPacket> QuorumPacketDecoder::txn(const RawPacket& raw) {
     if (!raw.data) return fail("PROPOSAL without a transaction");
     NodeId designated;
     std::string_view record = *raw.data;
@@ -370,13 +371,13 @@ std::optional<zab::QuorumPacket> QuorumPackets::txn(const RawPacket& raw) {
     return zab::Inform{std::move(shared), designated};
 }
 
-std::optional<zab::QuorumPacket> QuorumPackets::request(const RawPacket& raw) {
+std::optional<zab::QuorumPacket> QuorumPacketDecoder::request(const RawPacket& raw) {
     if (!raw.data) return fail("REQUEST without data");
     Reader r(*raw.data);
     zab::Request out;
     out.session = SessionId{r.i64()};
     out.cxid = r.i32();
-    out.who = raw.origin;
+    out.identities = raw.authInfo;
     Reader ahead = r;
     const std::int32_t type = ahead.i32();
     if (!ahead.ok()) return fail(ahead.error("REQUEST").message());
@@ -398,7 +399,7 @@ std::optional<zab::QuorumPacket> QuorumPackets::request(const RawPacket& raw) {
     return out;
 }
 
-std::optional<zab::QuorumPacket> QuorumPackets::ping(const RawPacket& raw) {
+std::optional<zab::QuorumPacket> QuorumPacketDecoder::ping(const RawPacket& raw) {
     zab::Ping out{raw.zxid, {}};
     if (raw.data) {
         Reader r(*raw.data);
@@ -411,7 +412,7 @@ std::optional<zab::QuorumPacket> QuorumPackets::ping(const RawPacket& raw) {
     return out;
 }
 
-std::optional<zab::QuorumPacket> QuorumPackets::revalidate(const RawPacket& raw) {
+std::optional<zab::QuorumPacket> QuorumPacketDecoder::revalidate(const RawPacket& raw) {
     if (!raw.data) return fail("REVALIDATE without a session");
     Reader r(*raw.data);
     zab::Revalidate out;

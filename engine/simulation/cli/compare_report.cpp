@@ -6,7 +6,7 @@
 
 #include "engine/base/format.h"
 #include "engine/base/printable.h"
-#include "engine/simulation/compare/breach.h"
+#include "engine/simulation/compare/anomaly.h"
 #include "engine/simulation/compare/linearizable.h"
 
 namespace qs::campaign {
@@ -14,13 +14,13 @@ namespace qs::campaign {
 namespace {
 
 /// All figures of one system.
-struct Figures {
-    explicit Figures(const compare::System& system, const compare::Plan& plan)
+struct SystemMetrics {
+    explicit SystemMetrics(const compare::System& system, const compare::Plan& plan)
         : available(compare::availabilityOf(system.history(), plan.load.deadline, {}, system.simulator().now())),
-          consistency(compare::consistencyOf(system.history(), system.lineage())),
-          oldReads(compare::oldReadsIn(system.history())),
+          consistency(compare::classifyConsistency(system.history(), system.lineage())),
+          staleReads(compare::countStaleReads(system.history())),
           atRisk(system.atRisk()),
-          lost(compare::lostIn(system.history(), system.lineage(), system.cuts())),
+          lost(compare::countLostWrites(system.history(), system.lineage(), system.partitions())),
           writes(compare::latencyOf(system.history(), true)),
           reads(compare::latencyOf(system.history(), false)) {
         for (const trace::CheckerStatus& check : system.checks())
@@ -28,15 +28,15 @@ struct Figures {
     }
     compare::Availability available;
     compare::Consistency consistency;
-    compare::OldReads oldReads;
+    compare::StaleReads staleReads;
     std::size_t atRisk;
-    compare::Lost lost;
+    compare::LostWriteCounts lost;
     compare::Latency writes;
     compare::Latency reads;
     std::uint64_t violations = 0;
 };
 
-nlohmann::json jsonOf(const compare::Share& share) {
+nlohmann::json jsonOf(const compare::SuccessRate& share) {
     return {{"due", share.due}, {"answered", share.succeeded}};
 }
 
@@ -50,37 +50,38 @@ nlohmann::json jsonOf(const compare::Operation& op) {
             {"register", compare::pathOf(op.key)},
             {"value", op.value},
             {"askedUs", op.invokedAt.us},
-            {"endedUs", op.outcome == compare::Outcome::Ok ? nlohmann::json(op.ended.us) : nlohmann::json()}};
+            {"endedUs", op.outcome == compare::Outcome::Ok ? nlohmann::json(op.completedAt.us) : nlohmann::json()}};
 }
 
-nlohmann::json jsonOf(const compare::Served& served) {
-    return {{"server", toString(served.node)},
-            {"roundTripUs", served.distance.us},
-            {"writes", jsonOf(served.writes)},
-            {"staleReads", {{"count", served.oldReads.count}, {"oldestUs", served.oldReads.oldest.us}}}};
+nlohmann::json jsonOf(const compare::DistanceMetrics& metrics) {
+    return {{"server", toString(metrics.node)},
+            {"roundTripUs", metrics.distance.us},
+            {"writes", jsonOf(metrics.writes)},
+            {"staleReads", {{"count", metrics.staleReads.count}, {"oldestUs", metrics.staleReads.maxStaleness.us}}}};
 }
 
 nlohmann::json jsonOf(const compare::System& system, const compare::Plan& plan) {
-    const Figures f(system, plan);
+    const SystemMetrics f(system, plan);
     nlohmann::json servers = nlohmann::json::object();
     for (const auto& [node, share] : f.available.byServer)
         servers[toString(node)] = jsonOf(share);
-    nlohmann::json breach = nlohmann::json::array();
-    for (const compare::Operation& op : compare::breachOf(system.history()))
-        breach.push_back(jsonOf(op));
+    nlohmann::json anomaly = nlohmann::json::array();
+    for (const compare::Operation& op : compare::findLinearizabilityAnomaly(system.history()))
+        anomaly.push_back(jsonOf(op));
     nlohmann::json distances = nlohmann::json::array();
-    for (const compare::Served& served : compare::servedBy(system))
-        distances.push_back(jsonOf(served));
-    nlohmann::json refusals = nlohmann::json::array();
-    for (const auto& refusal : system.refusals())
-        refusals.push_back({{"atUs", refusal.at.us}, {"command", refusal.command}, {"reason", refusal.reason.english}});
+    for (const compare::DistanceMetrics& metrics : compare::metricsByDistance(system))
+        distances.push_back(jsonOf(metrics));
+    nlohmann::json rejections = nlohmann::json::array();
+    for (const auto& refusal : system.rejections())
+        rejections.push_back(
+            {{"atUs", refusal.at.us}, {"command", refusal.command}, {"reason", refusal.reason.english}});
     return {{"system", compare::format(system.plan())},
-            {"available", jsonOf(f.available.together)},
-            {"excludedRequests", f.available.together.excluded},
+            {"available", jsonOf(f.available.overall)},
+            {"excludedRequests", f.available.overall.excluded},
             {"servers", servers},
             {"consistency", std::string(toString(f.consistency))},
-            {"notLinearizable", breach},
-            {"staleReads", {{"count", f.oldReads.count}, {"oldestUs", f.oldReads.oldest.us}}},
+            {"notLinearizable", anomaly},
+            {"staleReads", {{"count", f.staleReads.count}, {"oldestUs", f.staleReads.maxStaleness.us}}},
             {"atRisk", f.atRisk},
             {"lost",
              {{"toOtherSide", f.lost.toOtherSide},
@@ -91,14 +92,14 @@ nlohmann::json jsonOf(const compare::System& system, const compare::Plan& plan) 
             {"reads", jsonOf(f.reads)},
             {"distances", distances},
             {"violations", f.violations},
-            {"refusedCommands", refusals}};
+            {"refusedCommands", rejections}};
 }
 
 std::string millis(VirtualTime t) {
     return fmt::format("{} ms", (t.us + 500) / 1000);
 }
 
-std::string availabilityText(const compare::Share& share) {
+std::string availabilityText(const compare::SuccessRate& share) {
     std::string out = share.due == 0
                           ? "no requests were due"
                           : fmt::format("{}% ({} of {} requests)", share.percent(), share.succeeded, share.due);
@@ -106,12 +107,12 @@ std::string availabilityText(const compare::Share& share) {
     return out;
 }
 
-std::string lostText(const compare::Lost& lost) {
+std::string lostText(const compare::LostWriteCounts& lost) {
     const std::string causes =
         fmt::format(" ({} overwritten across a partition, {} overwritten by an earlier write, {} not overwritten)",
                     lost.toOtherSide, lost.toEarlier, lost.toNothing);
-    return fmt::format("{}{}; overwritten by concurrent writes: {}", lost.withoutCrossed(),
-                       lost.withoutCrossed() > 0 ? causes : "", lost.toOwnSide);
+    return fmt::format("{}{}; overwritten by concurrent writes: {}", lost.countExcludingConcurrent(),
+                       lost.countExcludingConcurrent() > 0 ? causes : "", lost.toOwnSide);
 }
 
 std::string latencyText(const compare::Latency& latency) {
@@ -122,9 +123,10 @@ std::string latencyText(const compare::Latency& latency) {
 std::string distanceText(const compare::System& system) {
     if (system.distances().size() < 2) return {};
     std::string out = "  by quorum round-trip time:\n";
-    for (const compare::Served& served : compare::servedBy(system))
-        out += fmt::format("    node {}, {}: write latency {}, max staleness {}\n", served.node,
-                           millis(served.distance), millis(served.writes.median), millis(served.oldReads.oldest));
+    for (const compare::DistanceMetrics& metrics : compare::metricsByDistance(system))
+        out +=
+            fmt::format("    node {}, {}: write latency {}, max staleness {}\n", metrics.node, millis(metrics.distance),
+                        millis(metrics.writes.median), millis(metrics.staleReads.maxStaleness));
     return out;
 }
 
@@ -133,16 +135,16 @@ std::string distanceText(const compare::System& system) {
 std::string describe(const compare::Comparison& comparison) {
     std::string out;
     for (const compare::System& system : comparison.systems()) {
-        const Figures f(system, comparison.plan());
+        const SystemMetrics f(system, comparison.plan());
         out +=
             fmt::format("{}\n  availability: {}\n  consistency: {}\n  stale reads: {}", compare::format(system.plan()),
-                        availabilityText(f.available.together), f.consistency, f.oldReads.count);
-        if (f.oldReads.count > 0) out += ", max staleness " + millis(f.oldReads.oldest);
+                        availabilityText(f.available.overall), f.consistency, f.staleReads.count);
+        if (f.staleReads.count > 0) out += ", max staleness " + millis(f.staleReads.maxStaleness);
         out +=
             fmt::format("\n  writes at risk during the partition: {}\n  lost writes: {}\n", f.atRisk, lostText(f.lost));
         out += fmt::format("  write latency: {}\n  read latency: {}\n", latencyText(f.writes), latencyText(f.reads));
         out += distanceText(system);
-        for (const auto& refusal : system.refusals())
+        for (const auto& refusal : system.rejections())
             out += fmt::format("  rejected at {}: {} ({})\n", refusal.at, refusal.command, refusal.reason.english);
         if (const auto& first = system.firstViolation())
             out += fmt::format("  VIOLATED: {} invariant violations; the first is {}: {}\n", f.violations,
@@ -159,11 +161,11 @@ std::string toJson(const compare::Comparison& comparison) {
         {"name", comparison.plan().name.text}, {"endUs", comparison.now().us}, {"systems", std::move(systems)}});
 }
 
-std::string historyLines(const compare::System& system) {
+std::string historyJsonLines(const compare::System& system) {
     /// Has one operation at a time. One whose operation has no known outcome never has another.
     struct Process {
         std::string client;
-        VirtualTime isFree;
+        VirtualTime freeAt;
     };
     std::vector<Process> processes{{"first", {}}};
     std::vector<std::pair<VirtualTime, nlohmann::json>> lines;
@@ -184,21 +186,21 @@ std::string historyLines(const compare::System& system) {
             first.isWrite = true;
             first.key = op.key;
             for (const char* type : {"invoke", "ok"})
-                add({}, 0, type, first, compare::FirstValue);
+                add({}, 0, type, first, compare::InitialValue);
         }
         const std::string client = (op.isWrite ? "writer" : "reader") + toString(op.node);
         const auto free = std::ranges::find_if(
-            processes, [&](const Process& p) { return p.client == client && p.isFree < op.invokedAt; });
+            processes, [&](const Process& p) { return p.client == client && p.freeAt < op.invokedAt; });
         const auto process = static_cast<std::size_t>(free - processes.begin());
         if (free == processes.end()) processes.push_back({client, {}});
-        const bool isKnown = op.outcome != compare::Outcome::Open && op.outcome != compare::Outcome::Unknown;
-        processes[process].isFree = isKnown ? op.ended : VirtualTime::never();
+        const bool isKnown = op.outcome != compare::Outcome::Pending && op.outcome != compare::Outcome::Unknown;
+        processes[process].freeAt = isKnown ? op.completedAt : VirtualTime::never();
         const std::string written = op.isWrite ? op.value : "";
         add(op.invokedAt, process, "invoke", op, written);
-        if (op.outcome == compare::Outcome::Open) continue;
+        if (op.outcome == compare::Outcome::Pending) continue;
         const bool isOk = op.outcome == compare::Outcome::Ok;
-        add(op.ended, process, isOk ? "ok" : isKnown ? "fail" : "info", op, isOk ? op.value : written);
-        if (!op.beside.empty()) lines.back().second["siblings"] = op.beside;
+        add(op.completedAt, process, isOk ? "ok" : isKnown ? "fail" : "info", op, isOk ? op.value : written);
+        if (!op.siblings.empty()) lines.back().second["siblings"] = op.siblings;
     }
     std::ranges::stable_sort(lines, {}, [](const auto& line) { return line.first; });
     std::string out;

@@ -12,6 +12,6 @@ std::string toJson(const compare::Comparison& comparison);
 /// One JSON object a line for each start and each end of an operation, in the order of their times, as Jepsen's
 /// checkers and Porcupine take them: {"process","type","f","key","value","time"}, with nanoseconds. `type` is invoke,
 /// ok, fail (it is not done) or info (it may be done).
-std::string historyLines(const compare::System& system);
+std::string historyJsonLines(const compare::System& system);
 
 }  // namespace qs::campaign

@@ -14,12 +14,12 @@
 #include "engine/server/replay/replay.h"
 #include "engine/simulation/cli/compare_report.h"
 #include "engine/simulation/cli/input_file.h"
-#include "engine/simulation/cli/recorded.h"
 #include "engine/simulation/cli/report.h"
+#include "engine/simulation/cli/trace_file.h"
 #include "engine/simulation/cli/trace_json.h"
-#include "engine/simulation/fuzz/swarm.h"
-#include "engine/simulation/model_check/explore.h"
-#include "engine/simulation/operator_fuzz/operators.h"
+#include "engine/simulation/fuzz/fuzz_campaign.h"
+#include "engine/simulation/model_check/model_checker.h"
+#include "engine/simulation/operator_fuzz/operator_fuzz.h"
 #include "engine/simulation/scenario/line_reader.h"
 #include "engine/simulation/scenario/runner.h"
 #include "engine/trace/stream/stream_writer.h"
@@ -34,14 +34,14 @@ constexpr int Violation = 3;
 constexpr std::size_t MaxPipeBytes = std::size_t{1} << 31;  ///< trace or log that comes from a pipe
 constexpr std::uint64_t MaxTraceRecords = 10'000'000;       ///< `run` keeps the trace in memory until the end.
 /// Number of failures shrunk per swarm; the others most likely have the same cause.
-constexpr std::size_t ShrunkFailures = 3;
+constexpr std::size_t MaxFailuresToShrink = 3;
 #ifdef QS_MUTANTS
 constexpr const char* Program = "quorumscope-sim-mutants";
 #else
 constexpr const char* Program = "quorumscope-sim";
 #endif
 
-int refuse(const std::string& text) {
+int reportError(const std::string& text) {
     std::cerr << Program << ": " << printable(text) << "\n";
     return BadInput;
 }
@@ -50,7 +50,7 @@ int refuse(const std::string& text) {
 bool writeFile(const std::string& path, const std::string& bytes) {
     if (path.empty()) return true;
     const std::optional<Error> error = io::saveFile(path, bytes);
-    if (error) refuse(error->message());
+    if (error) reportError(error->message());
     return !error;
 }
 
@@ -82,10 +82,10 @@ bool writeTrace(const RunOptions& options, scenario::Runner& runner) {
 
 /// Plays one branch, writes the trace files that the options name, appends to `transcript` and prints the result.
 /// Returns the exit code.
-int runOne(const RunOptions& options, const scenario::Scenario& s, std::string& transcript) {
-    using Keeps = scenario::Runner::Keeps;
+int runBranch(const RunOptions& options, const scenario::Scenario& s, std::string& transcript) {
+    using TranscriptMode = scenario::Runner::TranscriptMode;
     const bool keepsTrace = !options.trace.empty() || !options.traceJson.empty();
-    scenario::Runner runner(s, options.transcript.empty() ? Keeps::Sayings : Keeps::Transcript);
+    scenario::Runner runner(s, options.transcript.empty() ? TranscriptMode::Narration : TranscriptMode::Full);
     if (keepsTrace) runner.limitTrace(MaxTraceRecords, "for --trace and --trace-json");
     while (!runner.finished()) {
         runner.step();
@@ -103,7 +103,7 @@ int runOne(const RunOptions& options, const scenario::Scenario& s, std::string& 
 
 /// CLI11 would read a negative number, and one that is too large, as some huge one. Returns the problem with the text;
 /// empty: there is none.
-std::string refuseNoSeed(const std::string& text) {
+std::string validateSeed(const std::string& text) {
     return scenario::parseNumber(text) ? "" : "expected a seed from 0 to 18446744073709551615, found " + text;
 }
 
@@ -124,25 +124,25 @@ int run(const RunOptions& options) {
     for (const std::string& output : {options.trace, options.traceJson, options.transcript}) {
         std::error_code missing;
         if (std::filesystem::equivalent(options.file, output, missing))
-            return refuse(output + ": the output would overwrite the scenario");
+            return reportError(output + ": the output would overwrite the scenario");
     }
     auto parsed = readScenario(options.file, options.settings);
-    if (!parsed) return refuse(parsed.error().message());
+    if (!parsed) return reportError(parsed.error().message());
     scenario::Scenario s = std::move(parsed).value();
     if (options.seed) s.config.seed = *options.seed;
-    std::vector<scenario::Scenario> futures = scenario::futures(s);
+    std::vector<scenario::Scenario> branches = scenario::expandBranches(s);
     if (!options.branch.empty()) {
         const auto chosen = std::ranges::find(s.branches, options.branch, &BilingualText::text);
-        if (chosen == s.branches.end()) return refuse(options.file + ": no such branch: " + options.branch);
-        futures = {futures[static_cast<std::size_t>(chosen - s.branches.begin())]};
+        if (chosen == s.branches.end()) return reportError(options.file + ": no such branch: " + options.branch);
+        branches = {branches[static_cast<std::size_t>(chosen - s.branches.begin())]};
     }
-    if (futures.size() > 1 && (!options.trace.empty() || !options.traceJson.empty()))
-        return refuse(options.file + ": a trace can record only one branch; select one with --branch");
+    if (branches.size() > 1 && (!options.trace.empty() || !options.traceJson.empty()))
+        return reportError(options.file + ": a trace can record only one branch; select one with --branch");
     int worst = 0;
     std::string transcript;
-    for (const scenario::Scenario& future : futures) {
-        if (futures.size() > 1) transcript += "=== " + printable(future.name.text) + "\n";
-        const int exitCode = runOne(options, future, transcript);
+    for (const scenario::Scenario& branchScenario : branches) {
+        if (branches.size() > 1) transcript += "=== " + printable(branchScenario.name.text) + "\n";
+        const int exitCode = runBranch(options, branchScenario, transcript);
         if (exitCode == BadInput) return BadInput;
         worst = std::max(worst, exitCode);
     }
@@ -151,42 +151,42 @@ int run(const RunOptions& options) {
 
 // --- trace, check --------------------------------------------------------------------------------------------------
 
-struct RecordedOptions {
+struct TraceFileOptions {
     std::string file;
     bool json = false;
 };
 
-int printTrace(const RecordedOptions& options) {
+int printTrace(const TraceFileOptions& options) {
     const auto stream = campaign::InputFile::open(options.file, "trace", MaxPipeBytes);
-    if (!stream) return refuse(stream.error().message());
+    if (!stream) return reportError(stream.error().message());
     const auto error = campaign::printTrace(stream->bytes(), options.json, std::cout);
     std::cout.flush();
-    return error ? refuse(options.file + ": " + error->message()) : 0;
+    return error ? reportError(options.file + ": " + error->message()) : 0;
 }
 
-int checkTrace(const RecordedOptions& options) {
+int checkTrace(const TraceFileOptions& options) {
     const auto stream = campaign::InputFile::open(options.file, "trace", MaxPipeBytes);
-    if (!stream) return refuse(stream.error().message());
-    const auto judged = campaign::checkTrace(stream->bytes());
-    if (!judged) return refuse(options.file + ": " + judged.error().message());
-    for (const auto& check : judged->checks)
-        std::cout << scenario::lampLine(check) << "\n";
-    for (const auto& violation : judged->violations)
+    if (!stream) return reportError(stream.error().message());
+    const auto checked = campaign::checkTrace(stream->bytes());
+    if (!checked) return reportError(options.file + ": " + checked.error().message());
+    for (const auto& check : checked->checks)
+        std::cout << scenario::formatCheckStatus(check) << "\n";
+    for (const auto& violation : checked->violations)
         std::cout << "record " << violation.record << " " << violation.checkerId << ": " << violation.text.english
                   << "\n";
-    if (judged->partial) std::cout << "not checked: recording started after the ensemble did\n";
-    std::cout << (judged->violations.empty() ? "ok: " : "violated: ") << judged->records << " records, "
-              << toString(judged->end) << " of virtual time\n";
-    return judged->violations.empty() ? 0 : Violation;
+    if (checked->partial) std::cout << "not checked: recording started after the ensemble did\n";
+    std::cout << (checked->violations.empty() ? "ok: " : "violated: ") << checked->records << " records, "
+              << toString(checked->end) << " of virtual time\n";
+    return checked->violations.empty() ? 0 : Violation;
 }
 
 // --- replay --------------------------------------------------------------------------------------------------------
 
 int replayInputs(const std::string& file) {
     const auto log = campaign::InputFile::open(file, "recorded input", MaxPipeBytes);
-    if (!log) return refuse(log.error().message());
+    if (!log) return reportError(log.error().message());
     const auto outcome = replay::replay(log->bytes());
-    if (!outcome) return refuse(file + ": " + outcome.error().message());
+    if (!outcome) return reportError(file + ": " + outcome.error().message());
     if (outcome->difference) std::cout << *outcome->difference << "\n";
     std::cout << (outcome->difference ? "diverged: " : "ok: ") << "server " << toString(outcome->self) << ", "
               << outcome->steps << " inputs replayed with identical effects, up to " << toString(outcome->end) << "\n";
@@ -195,8 +195,8 @@ int replayInputs(const std::string& file) {
 
 // --- swarm ---------------------------------------------------------------------------------------------------------
 
-struct SwarmArguments {
-    campaign::SwarmOptions options;
+struct FuzzArguments {
+    campaign::FuzzOptions options;
     std::string seeds = "1..20";
     std::string protocol = "zab";
     std::string out;
@@ -208,29 +208,29 @@ bool parseSeeds(const std::string& range, std::uint64_t& first, std::uint64_t& l
     const auto dots = range.find("..");
     const auto from = dots == std::string::npos ? std::nullopt : scenario::parseNumber(range.substr(0, dots));
     const auto to = from ? scenario::parseNumber(range.substr(dots + 2), *from) : std::nullopt;
-    if (!to) refuse("--seeds: expected A..B with A <= B, found " + range);
+    if (!to) reportError("--seeds: expected A..B with A <= B, found " + range);
     first = from.value_or(0);
     last = to.value_or(0);
     return to.has_value();
 }
 
 /// Id of the check that must detect the mutant; empty: none is active. One violation of it is enough.
-std::string killerOf(const std::string& mutant) {
+std::string killingInvariant(const std::string& mutant) {
     for (const Mutant& m : mutants())
         if (m.name == mutant) return std::string(m.killedBy);
     return {};
 }
 
-bool makeFolder(const std::string& folder) {
+bool createDirectory(const std::string& folder) {
     std::error_code error;
     std::filesystem::create_directories(folder, error);
-    if (error) refuse(folder + ": " + error.message());
+    if (error) reportError(folder + ": " + error.message());
     return !error;
 }
 
-bool writeFailures(const std::string& folder, const campaign::SwarmResult& result) {
+bool writeFailures(const std::string& folder, const campaign::FuzzResult& result) {
     if (folder.empty() || result.failures.empty()) return true;
-    if (!makeFolder(folder)) return false;
+    if (!createDirectory(folder)) return false;
     for (const auto& failure : result.failures) {
         if (failure.scenario.empty()) continue;  // a finding about the campaign itself has no scenario
         if (!writeFile(folder + "/" + campaign::fileNameOf(failure), failure.scenario)) return false;
@@ -238,16 +238,16 @@ bool writeFailures(const std::string& folder, const campaign::SwarmResult& resul
     return true;
 }
 
-int swarm(SwarmArguments args, const std::string& mutant) {
+int fuzz(FuzzArguments args, const std::string& mutant) {
     if (!parseSeeds(args.seeds, args.options.first, args.options.last)) return BadInput;
-    args.options.stopAt = killerOf(mutant);
+    args.options.stopAt = killingInvariant(mutant);
     args.options.protocol = parseProtocol(args.protocol).value();
     if (args.options.recipes && args.options.protocol != Protocol::Zab)
-        return refuse("--recipes requires --protocol zab");
+        return reportError("--recipes requires --protocol zab");
     const std::clock_t begin = std::clock();
-    campaign::SwarmResult result = campaign::runSwarm(args.options);
+    campaign::FuzzResult result = campaign::runFuzzCampaign(args.options);
     const double cpu = static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;
-    if (!args.out.empty()) result.shrinkFailures(ShrunkFailures);
+    if (!args.out.empty()) result.shrinkFailures(MaxFailuresToShrink);
     std::string replay = std::string(Program) + " fuzz --replicas " + std::to_string(args.options.replicas);
     if (args.options.protocol != Protocol::Zab) replay += " --protocol " + args.protocol;
     if (args.options.recipes) replay += " --recipes";
@@ -261,17 +261,17 @@ int swarm(SwarmArguments args, const std::string& mutant) {
 
 // --- operators -----------------------------------------------------------------------------------------------------
 
-struct OperatorsArguments {
-    campaign::OperatorsOptions options;
+struct FuzzOpsArguments {
+    campaign::OperatorFuzzOptions options;
     std::string seeds = "1..100";
     bool json = false;
 };
 
-int operators(OperatorsArguments args, const std::string& mutant) {
+int fuzzOps(FuzzOpsArguments args, const std::string& mutant) {
     if (!parseSeeds(args.seeds, args.options.first, args.options.last)) return BadInput;
-    args.options.stopAt = killerOf(mutant);
+    args.options.stopAt = killingInvariant(mutant);
     const std::clock_t begin = std::clock();
-    const campaign::OperatorsResult result = campaign::runOperators(args.options);
+    const campaign::OperatorFuzzResult result = campaign::runOperatorFuzz(args.options);
     const double cpu = static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;
     const std::string replay = std::string(Program) + " fuzz-ops" + (mutant.empty() ? "" : " --mutant " + mutant);
     std::cout << (args.json ? campaign::toJson(result, replay, cpu) + "\n" : campaign::describe(result, replay));
@@ -280,22 +280,22 @@ int operators(OperatorsArguments args, const std::string& mutant) {
 
 // --- explore -------------------------------------------------------------------------------------------------------
 
-struct ExploreArguments {
-    explorer::ExploreOptions options;
+struct ModelCheckArguments {
+    explorer::ModelCheckOptions options;
     std::string file;
     std::vector<std::string> settings;
     std::string out;
     bool json = false;
 };
 
-int explore(const ExploreArguments& args) {
+int modelCheck(const ModelCheckArguments& args) {
     const auto parsed = readScenario(args.file, args.settings);
-    if (!parsed) return refuse(parsed.error().message());
-    const auto explored = explorer::explore(*parsed, args.options);
-    if (!explored) return refuse(explored.error().message());
+    if (!parsed) return reportError(parsed.error().message());
+    const auto explored = explorer::modelCheck(*parsed, args.options);
+    if (!explored) return reportError(explored.error().message());
     std::string file;
     if (explored->counterexample && !args.out.empty()) {
-        if (!makeFolder(args.out)) return BadInput;
+        if (!createDirectory(args.out)) return BadInput;
         file = args.out + "/model-check-" + explored->search.violation->check + ".scenario";
         if (!writeFile(file, scenario::format(*explored->counterexample))) return BadInput;
     }
@@ -313,33 +313,33 @@ struct CompareArguments {
 
 int compareSystems(const CompareArguments& args) {
     const auto text = campaign::InputFile::open(args.file, "comparison", scenario::MaxScenarioBytes);
-    if (!text) return refuse(text.error().message());
+    if (!text) return reportError(text.error().message());
     const auto plan = compare::parsePlan(text->bytes(), args.file);
-    if (!plan) return refuse(plan.error().message());
+    if (!plan) return reportError(plan.error().message());
     compare::Comparison comparison(*plan);
     do {
         comparison.runSlice(plan->end);
         for (compare::System& system : comparison.systems())
             system.takeBatch();  // Nothing reads the trace, and it would grow with the run.
-        if (const auto exceeded = comparison.exceededLimit()) return refuse(args.file + ": " + *exceeded);
+        if (const auto exceeded = comparison.exceededLimit()) return reportError(args.file + ": " + *exceeded);
     } while (comparison.now() < plan->end);
     std::cout << (args.json ? campaign::toJson(comparison) + "\n" : campaign::describe(comparison));
     int number = 0;
     for (const compare::System& system : comparison.systems()) {
         const std::string file = args.history + "-" + std::to_string(++number);
-        if (!args.history.empty() && !writeFile(file, campaign::historyLines(system))) return BadInput;
+        if (!args.history.empty() && !writeFile(file, campaign::historyJsonLines(system))) return BadInput;
     }
-    const auto isBroken = [](const compare::System& system) {
+    const auto hasViolations = [](const compare::System& system) {
         return std::ranges::any_of(system.checks(), [](const auto& check) { return check.violations > 0; });
     };
-    return std::ranges::any_of(comparison.systems(), isBroken) ? Violation : 0;
+    return std::ranges::any_of(comparison.systems(), hasViolations) ? Violation : 0;
 }
 
 // --- list ----------------------------------------------------------------------------------------------------------
 
 /// Folder of the shipped scenarios. Looks in the current directory, then in the data of the installed program, then in
 /// the source tree that contains the program.
-std::string scenarioFolder() {
+std::string findScenarioDirectory() {
     namespace fs = std::filesystem;
     const fs::path wanted = "resources/scenarios";
     std::error_code error;
@@ -354,16 +354,16 @@ std::string scenarioFolder() {
 
 int listScenarios(const std::string& chosen) {
     std::error_code error;
-    const std::string folder = chosen.empty() ? scenarioFolder() : chosen;
+    const std::string folder = chosen.empty() ? findScenarioDirectory() : chosen;
     std::vector<std::string> files;
     for (const auto& entry : std::filesystem::directory_iterator(folder, error)) {
         if (entry.path().extension() == ".scenario") files.push_back(entry.path().string());
     }
-    if (error) return refuse(folder + ": " + error.message() + "; specify the directory with --scenarios");
+    if (error) return reportError(folder + ": " + error.message() + "; specify the directory with --scenarios");
     std::sort(files.begin(), files.end());
     for (const auto& file : files) {
         const auto parsed = readScenario(file);
-        if (!parsed) return refuse(parsed.error().message());
+        if (!parsed) return reportError(parsed.error().message());
         std::cout << printable(file + "  " + parsed->name.text) << "\n";
     }
     return 0;
@@ -372,21 +372,21 @@ int listScenarios(const std::string& chosen) {
 int list(const std::string& what, const std::string& folder) {
     if (what == "scenarios") return listScenarios(folder);
     if (what == "checks") {
-        auto checks = check::checksOf(Protocol::Zab);
+        auto checks = check::initialStatuses(Protocol::Zab);
         for (const Protocol protocol : {Protocol::Paxos, Protocol::Eventual}) {
-            const auto more = check::checksOf(protocol);
+            const auto more = check::initialStatuses(protocol);
             checks.insert(checks.end(), more.begin(), more.end());
         }
         const campaign::MetaChecks meta;
         checks.insert(checks.end(), meta.statuses().begin(), meta.statuses().end());
         for (const auto& c : checks)
             std::cout << c.id << "  " << c.name << ": " << c.description << "\n";
-        for (const auto& promise : campaign::Promises)
-            std::cout << promise.id << "  " << promise.description << "\n";
+        for (const auto& invariant : campaign::OperatorInvariants)
+            std::cout << invariant.id << "  " << invariant.description << "\n";
         return 0;
     }
     for (const auto& m : mutants()) {
-        std::cout << m.name << "  " << m.killedBy << "  " << (m.museum.empty() ? "-" : m.museum) << "  "
+        std::cout << m.name << "  " << m.killedBy << "  " << (m.references.empty() ? "-" : m.references) << "  "
                   << m.description;
         if (!m.equivalent.empty()) std::cout << " (equivalent " << m.equivalent << ")";
         std::cout << "\n";
@@ -405,14 +405,14 @@ int dispatch(int argc, char** argv) {
     RunOptions runOptions;
     auto* runCommand = app.add_subcommand("run", "Run a scenario file");
     runCommand->add_option("FILE", runOptions.file, "The .scenario file to run")->required();
-    runCommand->add_option("--seed", runOptions.seed, "Override the scenario's seed")->check(refuseNoSeed, "", "");
+    runCommand->add_option("--seed", runOptions.seed, "Override the scenario's seed")->check(validateSeed, "", "");
     runCommand->add_option("--set", runOptions.settings, "Override a scenario parameter (NAME=VALUE)");
     runCommand->add_option("--branch", runOptions.branch, "Run only this branch of the scenario");
     runCommand->add_option("--trace", runOptions.trace, "Write the binary trace to this file");
     runCommand->add_option("--trace-json", runOptions.traceJson, "Write the trace to this file as JSON Lines");
     runCommand->add_option("--transcript", runOptions.transcript, "Write a human-readable transcript to this file");
 
-    RecordedOptions recorded;
+    TraceFileOptions recorded;
     auto* traceCommand = app.add_subcommand("trace", "Print a trace file, one record per line");
     auto* checkCommand =
         app.add_subcommand("check", "Check a trace file against all invariants; exit 3 on a violation");
@@ -426,45 +426,50 @@ int dispatch(int argc, char** argv) {
         app.add_subcommand("replay", "Replay a server's recorded inputs; exit 3 if its behavior diverges");
     replayCommand->add_option("FILE", inputs, "A file written by quorumscope-replica --record-inputs")->required();
 
-    SwarmArguments swarmArguments;
+    FuzzArguments fuzzArguments;
     std::vector<std::string> protocols{"zab", "paxos", "eventual"};
-    auto* swarmCommand = app.add_subcommand("fuzz", "Inject random faults under client load, one run per seed");
-    swarmCommand->add_option("--seeds", swarmArguments.seeds, "Range of seeds (A..B)")->capture_default_str();
-    swarmCommand->add_option("--replicas", swarmArguments.options.replicas, "Number of voters")
+    auto* fuzzCommand = app.add_subcommand("fuzz", "Inject random faults under client load, one run per seed");
+    fuzzCommand->add_option("--seeds", fuzzArguments.seeds, "Range of seeds (A..B)")->capture_default_str();
+    fuzzCommand->add_option("--replicas", fuzzArguments.options.replicas, "Number of voters")
         ->check(CLI::Range(1, 9))
         ->capture_default_str();
-    swarmCommand->add_option("--protocol", swarmArguments.protocol, "Protocol to test")
+    fuzzCommand->add_option("--protocol", fuzzArguments.protocol, "Protocol to test")
         ->check(CLI::IsMember(protocols))
         ->capture_default_str();
-    swarmCommand->add_flag("--recipes", swarmArguments.options.recipes,
-                           "Run recipe clients and check for stale fencing tokens and duplicate names");
-    swarmCommand->add_option("--out", swarmArguments.out,
-                             "Save failing seeds as scenarios in this directory; the first three are shrunk");
-    swarmCommand->add_flag("--hash", swarmArguments.options.hash, "Print a hash of each seed's trace");
-    swarmCommand->add_flag("--json", swarmArguments.json, "Print JSON instead of text");
+    fuzzCommand->add_flag("--recipes", fuzzArguments.options.recipes,
+                          "Run recipe clients and check for stale fencing tokens and duplicate names");
+    fuzzCommand->add_option("--out", fuzzArguments.out,
+                            "Save failing seeds as scenarios in this directory; the first three are shrunk");
+    fuzzCommand->add_flag("--hash", fuzzArguments.options.hash, "Print a hash of each seed's trace");
+    fuzzCommand->add_flag("--json", fuzzArguments.json, "Print JSON instead of text");
 
-    OperatorsArguments operatorsArguments;
-    auto* operatorsCommand =
+    FuzzOpsArguments fuzzOpsArguments;
+    auto* fuzzOpsCommand =
         app.add_subcommand("fuzz-ops", "Fuzz operator actions, such as swapping disks or running a server standalone");
-    operatorsCommand->add_option("--seeds", operatorsArguments.seeds, "Range of seeds (A..B)")->capture_default_str();
-    operatorsCommand->add_flag("--log", operatorsArguments.options.log, "Print a timestamped event log");
-    operatorsCommand->add_flag("--json", operatorsArguments.json, "Print JSON instead of text");
+    fuzzOpsCommand->add_option("--seeds", fuzzOpsArguments.seeds, "Range of seeds (A..B)")->capture_default_str();
+    fuzzOpsCommand->add_flag("--log", fuzzOpsArguments.options.log, "Print a timestamped event log");
+    fuzzOpsCommand->add_flag("--json", fuzzOpsArguments.json, "Print JSON instead of text");
 
-    ExploreArguments exploreArguments;
-    auto* exploreCommand =
+    ModelCheckArguments modelCheckArguments;
+    auto* modelCheckCommand =
         app.add_subcommand("model-check", "Explore all executions from a scenario's final state, up to a given depth");
-    exploreCommand
-        ->add_option("--scenario", exploreArguments.file, "The scenario that defines the initial state and the bounds")
+    modelCheckCommand
+        ->add_option("--scenario", modelCheckArguments.file,
+                     "The scenario that defines the initial state and the bounds")
         ->required();
-    exploreCommand->add_option("--depth", exploreArguments.options.depth, "Maximum number of events per execution")
+    modelCheckCommand
+        ->add_option("--depth", modelCheckArguments.options.depth, "Maximum number of events per execution")
         ->capture_default_str();
-    exploreCommand->add_option("--states", exploreArguments.options.states, "Stop after this many distinct states")
+    modelCheckCommand
+        ->add_option("--states", modelCheckArguments.options.states, "Stop after this many distinct states")
         ->check(CLI::Range(1, 2'000'000'000))
         ->capture_default_str();
-    exploreCommand->add_option("--set", exploreArguments.settings, "Override a bound in the scenario (NAME=VALUE)");
-    exploreCommand->add_option("--out", exploreArguments.out, "Save the counterexample scenario in this directory");
-    exploreCommand->add_flag("--json", exploreArguments.json, "Print JSON instead of text");
-    exploreCommand->footer(
+    modelCheckCommand->add_option("--set", modelCheckArguments.settings,
+                                  "Override a bound in the scenario (NAME=VALUE)");
+    modelCheckCommand->add_option("--out", modelCheckArguments.out,
+                                  "Save the counterexample scenario in this directory");
+    modelCheckCommand->add_flag("--json", modelCheckArguments.json, "Print JSON instead of text");
+    modelCheckCommand->footer(
         "Bounds are scenario parameters and default to 0: crashes, resets, transactions, timeouts (initLimit, "
         "leaderTick, syncLimit, redial) and resends. The scenario can set up the initial state with deliver KIND A->B, "
         "fire TIMER N, disk N sync, kill N, restart N, reset A<->B, client NAME at N, `expect leader` and `expect "
@@ -483,7 +488,7 @@ int dispatch(int argc, char** argv) {
     std::vector<std::string> kinds{"scenarios", "checks"};
 #ifdef QS_MUTANTS
     kinds.emplace_back("mutants");
-    for (auto* command : {runCommand, replayCommand, swarmCommand, operatorsCommand, exploreCommand})
+    for (auto* command : {runCommand, replayCommand, fuzzCommand, fuzzOpsCommand, modelCheckCommand})
         command->add_option("--mutant", mutant, "Enable this injected bug");
 #endif
     auto* listCommand = app.add_subcommand("list", "List the available scenarios or checks");
@@ -495,16 +500,16 @@ int dispatch(int argc, char** argv) {
     } catch (const CLI::Success& success) {
         return app.exit(success);
     } catch (const CLI::ParseError& error) {
-        return refuse(error.what());
+        return reportError(error.what());
     }
-    if (!activateMutant(mutant)) return refuse("--mutant: no such mutant: " + mutant);
+    if (!activateMutant(mutant)) return reportError("--mutant: no such mutant: " + mutant);
     if (*runCommand) return run(runOptions);
     if (*traceCommand) return printTrace(recorded);
     if (*checkCommand) return checkTrace(recorded);
     if (*replayCommand) return replayInputs(inputs);
-    if (*swarmCommand) return swarm(swarmArguments, mutant);
-    if (*operatorsCommand) return operators(operatorsArguments, mutant);
-    if (*exploreCommand) return explore(exploreArguments);
+    if (*fuzzCommand) return fuzz(fuzzArguments, mutant);
+    if (*fuzzOpsCommand) return fuzzOps(fuzzOpsArguments, mutant);
+    if (*modelCheckCommand) return modelCheck(modelCheckArguments);
     if (*compareCommand) return compareSystems(compareArguments);
     return list(what, folder);
 }
@@ -521,6 +526,6 @@ int main(int argc, char** argv) {
         std::cerr << Program << ": " << printableLines(failed.what()) << "\n";
         return Violation;
     } catch (const std::bad_alloc&) {
-        return refuse("out of memory");
+        return reportError("out of memory");
     }
 }

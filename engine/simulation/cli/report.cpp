@@ -11,11 +11,11 @@ namespace qs::campaign {
 
 namespace {
 
-std::string replayOf(const SeedResult& f, const std::string& replay) {
+std::string replayCommand(const SeedResult& f, const std::string& replay) {
     return fmt::format("{0} --seeds {1}..{1}", replay, f.seed);
 }
 
-std::string replayOf(const OperatorsSeed& f, const std::string& replay) {
+std::string replayCommand(const OperatorSeedResult& f, const std::string& replay) {
     return fmt::format("{0} --seeds {1}..{1} --log", replay, f.seed);
 }
 
@@ -23,28 +23,29 @@ template <class Failure>
 std::string failuresText(const std::vector<Failure>& failures, const std::string& replay) {
     std::string out;
     for (const Failure& f : failures)
-        out += fmt::format("VIOLATION seed {} {}: {}\n  replay: {}\n", f.seed, f.violated, f.text, replayOf(f, replay));
+        out += fmt::format("VIOLATION seed {} {}: {}\n  replay: {}\n", f.seed, f.violated, f.text,
+                           replayCommand(f, replay));
     return out;
 }
 
-double perSecond(const explorer::Exploration& e) {
+double statesPerSecond(const explorer::ModelCheckResult& e) {
     return e.cpuSeconds > 0 ? static_cast<double>(e.search.states) / e.cpuSeconds : 0;
 }
 
-std::uint64_t syncsOf(const Totals& t, trace::SyncMode mode) {
+std::uint64_t syncCount(const Totals& t, trace::SyncMode mode) {
     const auto it = t.syncs.find(mode);
     return it == t.syncs.end() ? 0 : it->second;
 }
 
-std::string fromHundredths(std::int64_t hundredths) {
+std::string formatHundredths(std::int64_t hundredths) {
     return fmt::format("{}.{:02}", hundredths / 100, hundredths % 100);
 }
 
 /// Reason why an ensemble of this protocol with this number of voters cannot reach the goal; empty: it can.
-std::string outOfReach(const Goal& goal, int voters, Protocol protocol) {
+std::string unreachableReason(const Goal& goal, int voters, Protocol protocol) {
     if (goal.protocol != protocol) return "requires a different protocol";
     if (goal.voters != 0 && goal.voters != voters) return fmt::format("requires {} voters", goal.voters);
-    return std::string(goal.outOfReach);
+    return std::string(goal.unreachableReason);
 }
 
 /// All reached goals in one line, then one line for each other goal. Of Paxos only its own goals.
@@ -54,7 +55,7 @@ std::string goalsText(const GoalCounts& counts, int voters, Protocol protocol) {
     for (const Goal& goal : goals()) {
         if (protocol == Protocol::Paxos && goal.protocol != protocol) continue;
         const std::uint64_t count = counts[static_cast<std::size_t>(goal.number - 1)];
-        const std::string why = outOfReach(goal, voters, protocol);
+        const std::string why = unreachableReason(goal, voters, protocol);
         if (count > 0) {
             reached += fmt::format(" {}={}", idOf(goal), count);
         } else if (why.empty()) {
@@ -68,7 +69,7 @@ std::string goalsText(const GoalCounts& counts, int voters, Protocol protocol) {
 
 std::string totalsText(const Totals& t, Protocol protocol) {
     const std::string size =
-        fmt::format("trace records: {}; virtual hours: {}", t.records, fromHundredths(t.simulated.us / 36'000'000));
+        fmt::format("trace records: {}; virtual hours: {}", t.records, formatHundredths(t.simulated.us / 36'000'000));
     if (protocol == Protocol::Paxos)
         return fmt::format(
             "  values submitted: {}; ballots: {}; values chosen: {}; runs in which all learners learned the result: "
@@ -86,12 +87,12 @@ std::string totalsText(const Totals& t, Protocol protocol) {
         "  faults: {} ({} outside the fault model); epoch changes: {}; leader changes: {}; syncs: {} DIFF, {} TRUNC, "
         "{} SNAP\n",
         t.acknowledged, t.operations, t.lost, t.committed, size, t.faults, t.outOfModelFaults, t.epochs,
-        t.leaderChanges, syncsOf(t, trace::SyncMode::Diff), syncsOf(t, trace::SyncMode::Trunc),
-        syncsOf(t, trace::SyncMode::Snap));
+        t.leaderChanges, syncCount(t, trace::SyncMode::Diff), syncCount(t, trace::SyncMode::Trunc),
+        syncCount(t, trace::SyncMode::Snap));
 }
 
 /// The checks on the runs, then those on the campaign itself.
-std::vector<trace::CheckerStatus> allChecks(const SwarmResult& r) {
+std::vector<trace::CheckerStatus> allChecks(const FuzzResult& r) {
     std::vector<trace::CheckerStatus> out = r.totals.checks;
     out.insert(out.end(), r.meta.statuses().begin(), r.meta.statuses().end());
     return out;
@@ -103,7 +104,7 @@ std::string fileNameOf(const SeedResult& failure) {
     return fmt::format("seed-{}.scenario", failure.seed);
 }
 
-std::string describe(const SwarmResult& r, const std::string& replay) {
+std::string describe(const FuzzResult& r, const std::string& replay) {
     const Totals& t = r.totals;
     std::string out =
         fmt::format("{} seeds, {} invalid, {} with a violation\n", r.seeds, r.invalidSeeds.size(), r.failures.size());
@@ -121,7 +122,7 @@ std::string describe(const SwarmResult& r, const std::string& replay) {
     return out + failuresText(r.failures, replay);
 }
 
-std::string toJson(const SwarmResult& r, const std::string& replay, double cpuSeconds, const std::string& folder) {
+std::string toJson(const FuzzResult& r, const std::string& replay, double cpuSeconds, const std::string& folder) {
     const Totals& t = r.totals;
     nlohmann::json checks = nlohmann::json::object();
     for (const auto& c : allChecks(r)) {
@@ -140,7 +141,7 @@ std::string toJson(const SwarmResult& r, const std::string& replay, double cpuSe
             {{"seed", f.seed},
              {"check", f.violated},
              {"text", f.text},
-             {"replay", replayOf(f, replay)},
+             {"replay", replayCommand(f, replay)},
              {"scenario",
               folder.empty() || f.scenario.empty() ? nlohmann::json() : nlohmann::json(folder + "/" + fileNameOf(f))}});
     }
@@ -159,9 +160,9 @@ std::string toJson(const SwarmResult& r, const std::string& replay, double cpuSe
                                 {"faults", t.faults},
                                 {"outsideFaults", t.outOfModelFaults},
                                 {"syncs",
-                                 {{"DIFF", syncsOf(t, trace::SyncMode::Diff)},
-                                  {"TRUNC", syncsOf(t, trace::SyncMode::Trunc)},
-                                  {"SNAP", syncsOf(t, trace::SyncMode::Snap)}}},
+                                 {{"DIFF", syncCount(t, trace::SyncMode::Diff)},
+                                  {"TRUNC", syncCount(t, trace::SyncMode::Trunc)},
+                                  {"SNAP", syncCount(t, trace::SyncMode::Snap)}}},
                                 {"records", t.records},
                                 {"simulatedHours", static_cast<double>(t.simulated.ms()) / 3600000.0},
                                 {"cpuSeconds", cpuSeconds},
@@ -172,56 +173,58 @@ std::string toJson(const SwarmResult& r, const std::string& replay, double cpuSe
     return printableJson(out);
 }
 
-std::string describe(const OperatorsResult& r, const std::string& replay) {
+std::string describe(const OperatorFuzzResult& r, const std::string& replay) {
     std::string out;
     for (const std::string& line : r.log)
         out += line + "\n";
     out += fmt::format("{} seeds, {} with a violation\n  {} transactions committed, {} starts, {} of virtual time\n",
                        r.seeds, r.failures.size(), r.totals.committed, r.totals.starts, r.totals.simulated);
-    for (std::size_t i = 0; i < Promises.size(); ++i) {
+    for (std::size_t i = 0; i < OperatorInvariants.size(); ++i) {
         const std::uint64_t count = r.totals.exercised[i];
-        const bool broken = std::ranges::count(r.failures, std::string(Promises[i].id), &OperatorsSeed::violated) > 0;
+        const bool broken =
+            std::ranges::count(r.failures, std::string(OperatorInvariants[i].id), &OperatorSeedResult::violated) > 0;
         const char* state = broken ? "VIOLATED" : count == 0 ? "not exercised" : "holds";
-        out += fmt::format("  {}, {}: {} (exercised {})\n", Promises[i].id, Promises[i].description, state, count);
+        out += fmt::format("  {}, {}: {} (exercised {})\n", OperatorInvariants[i].id, OperatorInvariants[i].description,
+                           state, count);
     }
     for (std::size_t i = 0; i < OperatorEventDescriptions.size(); ++i) {
-        const std::uint64_t count = r.totals.acts[i];
+        const std::uint64_t count = r.totals.eventCounts[i];
         out += fmt::format("  {}: {}\n", count == 0 ? "not exercised" : fmt::format("{} times", count),
                            OperatorEventDescriptions[i]);
     }
     return out + failuresText(r.failures, replay);
 }
 
-std::string toJson(const OperatorsResult& r, const std::string& replay, double cpuSeconds) {
-    nlohmann::json promises = nlohmann::json::object();
-    for (std::size_t i = 0; i < Promises.size(); ++i)
-        promises[Promises[i].id] = r.totals.exercised[i];
-    nlohmann::json acts = nlohmann::json::object();
+std::string toJson(const OperatorFuzzResult& r, const std::string& replay, double cpuSeconds) {
+    nlohmann::json invariants = nlohmann::json::object();
+    for (std::size_t i = 0; i < OperatorInvariants.size(); ++i)
+        invariants[OperatorInvariants[i].id] = r.totals.exercised[i];
+    nlohmann::json actions = nlohmann::json::object();
     for (std::size_t i = 0; i < OperatorEventDescriptions.size(); ++i)
-        acts[OperatorEventDescriptions[i]] = r.totals.acts[i];
+        actions[OperatorEventDescriptions[i]] = r.totals.eventCounts[i];
     nlohmann::json failures = nlohmann::json::array();
-    for (const OperatorsSeed& f : r.failures)
+    for (const OperatorSeedResult& f : r.failures)
         failures.push_back(
-            {{"seed", f.seed}, {"check", f.violated}, {"text", f.text}, {"replay", replayOf(f, replay)}});
+            {{"seed", f.seed}, {"check", f.violated}, {"text", f.text}, {"replay", replayCommand(f, replay)}});
     const nlohmann::json out = {{"seeds", r.seeds},
                                 {"violations", r.failures.size()},
                                 {"committed", r.totals.committed},
                                 {"starts", r.totals.starts},
                                 {"simulatedHours", static_cast<double>(r.totals.simulated.ms()) / 3600000.0},
                                 {"cpuSeconds", cpuSeconds},
-                                {"exercised", promises},
-                                {"acts", acts},
+                                {"exercised", invariants},
+                                {"acts", actions},
                                 {"log", r.log},
                                 {"failures", failures}};
     return printableJson(out);
 }
 
-std::string describe(const explorer::Exploration& e, const std::string& file) {
+std::string describe(const explorer::ModelCheckResult& e, const std::string& file) {
     const explorer::SearchCounts& s = e.search;
     std::string out = fmt::format("depth {}, {}, {} transitions\n{} s CPU time, {} states per second\n", s.depth,
                                   s.complete ? "complete" : "incomplete", s.transitions,
-                                  fromHundredths(static_cast<std::int64_t>(e.cpuSeconds * 100)),
-                                  static_cast<std::uint64_t>(perSecond(e)));
+                                  formatHundredths(static_cast<std::int64_t>(e.cpuSeconds * 100)),
+                                  static_cast<std::uint64_t>(statesPerSecond(e)));
     const std::string states = fmt::format("{} distinct states\n", s.states);
     if (!s.violation) return out + "no violation\n" + states;
     out += fmt::format("VIOLATION {} after {} events: {}\n", s.violation->check, e.events, s.violation->text);
@@ -234,7 +237,7 @@ std::string describe(const explorer::Exploration& e, const std::string& file) {
     return out + states;
 }
 
-std::string toJson(const explorer::Exploration& e, const std::string& file) {
+std::string toJson(const explorer::ModelCheckResult& e, const std::string& file) {
     const explorer::SearchCounts& s = e.search;
     nlohmann::json violation;
     if (s.violation) {
@@ -246,7 +249,7 @@ std::string toJson(const explorer::Exploration& e, const std::string& file) {
     }
     const nlohmann::json out = {{"states", s.states},         {"transitions", s.transitions},
                                 {"depth", s.depth},           {"complete", s.complete},
-                                {"cpuSeconds", e.cpuSeconds}, {"statesPerSecond", perSecond(e)},
+                                {"cpuSeconds", e.cpuSeconds}, {"statesPerSecond", statesPerSecond(e)},
                                 {"violation", violation}};
     return printableJson(out);
 }

@@ -3,9 +3,9 @@
 
 #include <string>
 
-#include "engine/simulation/fuzz/swarm.h"
-#include "engine/simulation/model_check/explore.h"
-#include "engine/simulation/operator_fuzz/operators.h"
+#include "engine/simulation/fuzz/fuzz_campaign.h"
+#include "engine/simulation/model_check/model_checker.h"
+#include "engine/simulation/operator_fuzz/operator_fuzz.h"
 
 namespace qs::campaign {
 
@@ -13,15 +13,15 @@ namespace qs::campaign {
 std::string fileNameOf(const SeedResult& failure);
 /// The result as several lines of text. `replay` is a command line that runs a single seed once "--seeds S..S" is
 /// appended.
-std::string describe(const SwarmResult& result, const std::string& replay);
+std::string describe(const FuzzResult& result, const std::string& replay);
 /// The result as one JSON object. `folder`: the folder with the scenarios of the failures; empty: none were written.
-std::string toJson(const SwarmResult& result, const std::string& replay, double cpuSeconds, const std::string& folder);
+std::string toJson(const FuzzResult& result, const std::string& replay, double cpuSeconds, const std::string& folder);
 
-std::string describe(const OperatorsResult& result, const std::string& replay);
-std::string toJson(const OperatorsResult& result, const std::string& replay, double cpuSeconds);
+std::string describe(const OperatorFuzzResult& result, const std::string& replay);
+std::string toJson(const OperatorFuzzResult& result, const std::string& replay, double cpuSeconds);
 
 /// `file` is the path of the saved counterexample, or empty if none was saved.
-std::string describe(const explorer::Exploration& e, const std::string& file);
-std::string toJson(const explorer::Exploration& e, const std::string& file);
+std::string describe(const explorer::ModelCheckResult& e, const std::string& file);
+std::string toJson(const explorer::ModelCheckResult& e, const std::string& file);
 
 }  // namespace qs::campaign

@@ -19,7 +19,7 @@ class System {
 public:
     explicit System(const SystemPlan& plan);
 
-    /// Executes the command now. If the system cannot do it at this moment, refusals() says so.
+    /// Executes the command now. If the system cannot do it at this moment, rejections() says so.
     void execute(const TimedCommand& entry);
     /// Handles all events up to and including `until`. Does nothing if that is not after simulator().now().
     void runUntil(VirtualTime until);
@@ -32,33 +32,33 @@ public:
     /// The first violation that a check has found; nullopt: none.
     const std::optional<trace::Violation>& firstViolation() const { return m_firstViolation; }
     /// All cuts that divided the servers, in the order of their times.
-    const std::vector<Cut>& cuts() const { return m_cuts; }
+    const std::vector<Partition>& partitions() const { return m_partitions; }
     /// Time of the last command that was not for a client: of a fault or its end, as a rule. 0: there was none.
     VirtualTime changedAt() const { return m_changedAt; }
     /// How far the servers were from their quorums; the first entry is that of the start.
-    const std::vector<Distances>& distances() const { return m_distances.all(); }
+    const std::vector<QuorumDistances>& distances() const { return m_distances.all(); }
     /// Number of writes that are at risk now, or were so when a cut ended.
     std::size_t atRisk() const;
-    struct Refusal {
+    struct Rejection {
         VirtualTime at;
         std::string command;
         Text reason;
     };
-    const std::vector<Refusal>& refusals() const { return m_refusals; }
+    const std::vector<Rejection>& rejections() const { return m_rejections; }
     /// Trace records since the last call, with the findings of the checks.
     trace::Batch takeBatch();
     /// The run so far as a scenario, which gives the same trace. `until`: an earlier moment at which it ends.
-    scenario::Scenario alone(VirtualTime until = VirtualTime::never()) const;
+    scenario::Scenario toScenario(VirtualTime until = VirtualTime::never()) const;
 
 private:
-    bool give(const command::Command& command, const std::string& text);
+    bool submit(const command::Command& command, const std::string& text);
     bool submitRequest(command::ClientVerb verb, const command::ClientRequest& like);
-    std::string readerNow(NodeId node, const std::string& reader);
-    void giveDue();
+    std::string currentReader(NodeId node, const std::string& reader);
+    void submitReadyWrites();
     void processResponses();
     void collect();
-    void noteStops();
-    void noteSides();
+    void recordStoppedServers();
+    void updatePartitions();
     Writes atRiskWith(const std::vector<NodeSet>& sides) const { return compare::atRisk(m_history, m_lineage, sides); }
 
     SystemPlan m_plan;
@@ -71,24 +71,25 @@ private:
     std::map<std::string, std::uint64_t> m_requestCounts;  ///< number of requests, by client
     std::map<std::string, command::ClientStart> m_clients;
     check::ReadOnlyServers m_readOnly;
-    std::map<NodeId, std::string> m_second;  ///< clients in the place of readers, at servers that are or were read-only
-    std::map<std::pair<std::string, std::uint64_t>, std::size_t> m_open;  ///< operations without an answer
-    /// Commands of the writes whose clients read first, by operation. An operation of m_open that is here waits for
+    std::map<NodeId, std::string>
+        m_readOnlyClients;  ///< clients in the place of readers, at servers that are or were read-only
+    std::map<std::pair<std::string, std::uint64_t>, std::size_t> m_inFlight;  ///< operations without an answer
+    /// Commands of the writes whose clients read first, by operation. An operation of m_inFlight that is here waits for
     /// that.
-    std::map<std::size_t, std::string> m_prepared;
-    std::vector<std::size_t> m_due;  ///< of those, the operations whose reads were answered at this instant
+    std::map<std::size_t, std::string> m_deferredWrites;
+    std::vector<std::size_t> m_readyWrites;  ///< of those, the operations whose reads were answered at this instant
     std::vector<std::pair<VirtualTime, std::string>> m_commands;
-    std::vector<Refusal> m_refusals;
-    std::vector<Cut> m_cuts;
+    std::vector<Rejection> m_rejections;
+    std::vector<Partition> m_partitions;
     VirtualTime m_changedAt;
-    DistanceFold m_distances;
-    Writes m_wereAtRisk;  ///< when a cut ended
+    DistanceTracker m_distances;
+    Writes m_previouslyAtRisk;  ///< when a cut ended
     trace::Batch m_pending;
 };
 
-/// servedBy() of the whole run so far.
-inline std::vector<Served> servedBy(const System& system) {
-    return servedBy(system.history(), system.distances(), system.cuts());
+/// metricsByDistance() of the whole run so far.
+inline std::vector<DistanceMetrics> metricsByDistance(const System& system) {
+    return metricsByDistance(system.history(), system.distances(), system.partitions());
 }
 
 class Comparison {
@@ -104,7 +105,7 @@ public:
     /// Adds a command for all systems to the plan, and gives it if it is due. Requires: order.at >= now().
     void add(const TimedCommand& entry);
     /// Takes back the commands of the plan that are not due yet. Requires: the load has begun.
-    void dropLater();
+    void dropFutureCommands();
     VirtualTime now() const { return m_now; }
     /// The plan, with all commands that were added.
     const Plan& plan() const { return m_plan; }
@@ -114,7 +115,7 @@ public:
 private:
     Plan m_plan;
     std::multimap<VirtualTime, TimedCommand>
-        m_orders;  ///< pending orders; those with equal times keep their insertion order
+        m_scheduled;  ///< pending orders; those with equal times keep their insertion order
     VirtualTime m_now;
     std::vector<System> m_systems;
 };

@@ -4,23 +4,23 @@
 
 namespace qs::compare {
 
-DistanceFold::DistanceFold(const Membership& membership, VirtualTime latency)
+DistanceTracker::DistanceTracker(const Membership& membership, VirtualTime latency)
     : m_membership(membership), m_latency(latency) {
-    note({});
+    recompute({});
 }
 
-void DistanceFold::take(const trace::Batch& batch) {
+void DistanceTracker::observe(const trace::Batch& batch) {
     for (const trace::Record& r : batch.records) {
         const auto* delayed = trace::as<trace::LinkDelayed>(r);
         if (!delayed) continue;
         m_delays[{delayed->from, delayed->to}] = delayed->by;
-        note(r.at);
+        recompute(r.at);
     }
 }
 
 /// The changes of one instant are one.
-void DistanceFold::note(VirtualTime at) {
-    Distances out{at, {}};
+void DistanceTracker::recompute(VirtualTime at) {
+    QuorumDistances out{at, {}};
     for (const NodeId node : m_membership.all().nodes()) {
         std::vector<std::pair<VirtualTime, NodeId>> others;
         for (const NodeId other : m_membership.voters.nodes())
@@ -39,13 +39,13 @@ void DistanceFold::note(VirtualTime at) {
     if (m_all.empty() || m_all.back().toQuorum != out.toQuorum) m_all.push_back(std::move(out));
 }
 
-std::vector<Served> servedBy(const History& history, const std::vector<Distances>& distances,
-                             const std::vector<Cut>& cuts) {
-    const std::vector<VirtualTime> ages = agesOfReads(history);
+std::vector<DistanceMetrics> metricsByDistance(const History& history, const std::vector<QuorumDistances>& distances,
+                                               const std::vector<Partition>& partitions) {
+    const std::vector<VirtualTime> ages = readStaleness(history);
     /// Requests of the clients of one server at one distance.
     struct Group {
         History writes;
-        OldReads oldReads;
+        StaleReads staleReads;
     };
     std::map<std::pair<NodeId, VirtualTime>, Group> groups;
     auto now = distances.begin();
@@ -53,19 +53,19 @@ std::vector<Served> servedBy(const History& history, const std::vector<Distances
         const Operation& op = history[i];
         while (now + 1 != distances.end() && (now + 1)->since <= op.invokedAt)
             ++now;
-        const bool isWhole = now + 1 == distances.end() || op.ended < (now + 1)->since;
-        const bool isCut = std::ranges::any_of(
-            cuts, [&](const Cut& cut) { return cut.since <= op.ended && op.invokedAt <= cut.until; });
-        if (op.outcome != Outcome::Ok || !isWhole || isCut) continue;
+        const bool isWithinPeriod = now + 1 == distances.end() || op.completedAt < (now + 1)->since;
+        const bool overlapsPartition = std::ranges::any_of(
+            partitions, [&](const Partition& cut) { return cut.since <= op.completedAt && op.invokedAt <= cut.until; });
+        if (op.outcome != Outcome::Ok || !isWithinPeriod || overlapsPartition) continue;
         Group& group = groups[{op.node, now->toQuorum.at(op.node)}];
         if (op.isWrite) group.writes.push_back(op);
-        if (ages[i] > VirtualTime{}) ++group.oldReads.count;
-        group.oldReads.oldest = std::max(group.oldReads.oldest, ages[i]);
+        if (ages[i] > VirtualTime{}) ++group.staleReads.count;
+        group.staleReads.maxStaleness = std::max(group.staleReads.maxStaleness, ages[i]);
     }
-    std::vector<Served> out;
+    std::vector<DistanceMetrics> out;
     for (const auto& [key, group] : groups)
         if (!group.writes.empty())
-            out.push_back({key.first, key.second, latencyOf(group.writes, true), group.oldReads});
+            out.push_back({key.first, key.second, latencyOf(group.writes, true), group.staleReads});
     return out;
 }
 

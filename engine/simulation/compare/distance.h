@@ -14,39 +14,39 @@ namespace qs::compare {
 
 /// From some moment on: for each server, the mean time for a message to the farthest server of its nearest quorum and
 /// back.
-struct Distances {
+struct QuorumDistances {
     VirtualTime since;
     std::map<NodeId, VirtualTime> toQuorum;
 };
 
 /// Folds the delays of links from the trace.
-class DistanceFold {
+class DistanceTracker {
 public:
     /// `latency`: mean time of a message on a link without a delay, one way.
-    DistanceFold(const Membership& membership, VirtualTime latency);
+    DistanceTracker(const Membership& membership, VirtualTime latency);
 
-    void take(const trace::Batch& batch);
+    void observe(const trace::Batch& batch);
     /// In the order of their times.
-    const std::vector<Distances>& all() const { return m_all; }
+    const std::vector<QuorumDistances>& all() const { return m_all; }
 
 private:
-    void note(VirtualTime at);
+    void recompute(VirtualTime at);
 
     Membership m_membership;
     VirtualTime m_latency;
     std::map<std::pair<NodeId, NodeId>, VirtualTime> m_delays;
-    std::vector<Distances> m_all;
+    std::vector<QuorumDistances> m_all;
 };
 
 /// How a server served its clients while it was that far from a quorum, and no cut divided the servers.
-struct Served {
+struct DistanceMetrics {
     NodeId node;
     VirtualTime distance;
     Latency writes;
-    OldReads oldReads;
+    StaleReads staleReads;
 };
 /// In the order of servers, then of distances. Leaves out servers and distances without an answered write.
-std::vector<Served> servedBy(const History& history, const std::vector<Distances>& distances,
-                             const std::vector<Cut>& cuts);
+std::vector<DistanceMetrics> metricsByDistance(const History& history, const std::vector<QuorumDistances>& distances,
+                                               const std::vector<Partition>& partitions);
 
 }  // namespace qs::compare

@@ -12,7 +12,7 @@
 namespace qs::compare {
 
 enum class Outcome : std::uint8_t {
-    Open,       ///< there is no answer yet
+    Pending,    ///< there is no answer yet
     Ok,         ///< a read has a value, or found no register, or a write is done
     Failed,     ///< the server answered with an error, and did nothing
     Withdrawn,  ///< the client could not send the request, and gave it up: it is not done
@@ -25,12 +25,12 @@ struct Operation {
     std::uint32_t key = 0;  ///< number of the register
     std::string value;      ///< value that is written, or was read; empty: there is none
     /// Further values that a read has shown beside the first, the newest first: siblings.
-    std::vector<std::string> beside = {};
+    std::vector<std::string> siblings = {};
     VirtualTime invokedAt;
-    VirtualTime ended = VirtualTime::never();  ///< time of the answer, or at which the client gave up
-    Outcome outcome = Outcome::Open;
+    VirtualTime completedAt = VirtualTime::never();  ///< time of the answer, or at which the client gave up
+    Outcome outcome = Outcome::Pending;
     /// Time since which the server is crashed or frozen, if that came before the answer; not before `asked`.
-    VirtualTime stopped = VirtualTime::never();
+    VirtualTime serverStoppedAt = VirtualTime::never();
 };
 using History = std::vector<Operation>;  ///< in the order of `asked`
 

@@ -30,26 +30,26 @@ std::optional<Lineage::Id> Lineage::idOf(const std::string& path, Zxid zxid) con
     return it == m_byZxid.end() ? std::nullopt : std::optional(it->second);
 }
 
-void Lineage::putOnTop(Id upper, std::optional<Id> lower) {
-    if (!lower) return;
-    m_writes[*lower].hasNext = true;
-    m_writes[upper].onTop.push_back(*lower);
+void Lineage::addParent(Id child, std::optional<Id> parent) {
+    if (!parent) return;
+    m_writes[*parent].hasSuccessor = true;
+    m_writes[child].parents.push_back(*parent);
 }
 
 /// Without siblings, each write is on top of one other.
-bool Lineage::isOnTopOf(Id upper, Id lower) const {
-    const Rank end = m_writes[lower].rank;
-    for (Id at = upper; m_writes[at].rank > end && !m_writes[at].onTop.empty(); at = m_writes[at].onTop.front())
-        if (m_writes[at].onTop.front() == lower) return true;
+bool Lineage::descendsFrom(Id child, Id parent) const {
+    const Rank end = m_writes[parent].rank;
+    for (Id at = child; m_writes[at].rank > end && !m_writes[at].parents.empty(); at = m_writes[at].parents.front())
+        if (m_writes[at].parents.front() == parent) return true;
     return false;
 }
 
-std::size_t Lineage::settled() const {
+std::size_t Lineage::mergeCount() const {
     return static_cast<std::size_t>(
-        std::ranges::count_if(m_writes, [](const Write& write) { return write.onTop.size() > 1; }));
+        std::ranges::count_if(m_writes, [](const Write& write) { return write.parents.size() > 1; }));
 }
 
-void Lineage::take(const trace::Batch& batch, const trace::Tables& tables) {
+void Lineage::observe(const trace::Batch& batch, const trace::Tables& tables) {
     for (const trace::Record& r : batch.records) {
         m_disks.observe(r, tables);
         if (const auto* committed = trace::as<trace::Committed>(r)) {
@@ -57,7 +57,7 @@ void Lineage::take(const trace::Batch& batch, const trace::Tables& tables) {
         } else if (const auto* established = trace::as<trace::EpochEstablished>(r)) {
             followHistory(established->txn, m_hasLostDisk, r.at, tables);
         } else if (const auto* kept = trace::as<trace::VersionStored>(r)) {
-            noteStored(*kept, r, tables);
+            recordStored(*kept, r, tables);
         } else if (trace::as<trace::DiskLost>(r)) {
             m_hasLostDisk = true;
             m_openSequences.erase(r.node);
@@ -81,7 +81,7 @@ void Lineage::followHistory(trace::TxnRef end, bool canRollBack, VirtualTime at,
         write.isRolledBack = true;
         write.lostAt = at;
         m_committed.erase(write.path);
-        for (const Id below : std::exchange(write.onTop, {}))
+        for (const Id below : std::exchange(write.parents, {}))
             m_committed[write.path] = below;
     }
     for (; !fresh.empty(); fresh.pop_back()) {
@@ -92,11 +92,11 @@ void Lineage::followHistory(trace::TxnRef end, bool canRollBack, VirtualTime at,
         const Id id = add(txn, {}, tables);
         m_writes[id].isRolledBack = false;
         const auto [last, isFirst] = m_committed.try_emplace(path, id);
-        if (!isFirst) putOnTop(id, std::exchange(last->second, id));
+        if (!isFirst) addParent(id, std::exchange(last->second, id));
     }
 }
 
-void Lineage::noteStored(const trace::VersionStored& kept, const trace::Record& r, const trace::Tables& tables) {
+void Lineage::recordStored(const trace::VersionStored& kept, const trace::Record& r, const trace::Tables& tables) {
     const tree::Txn& txn = *tables.txn(kept.txn);
     const std::string path(tree::pathOf(txn.body));
     const std::optional<Id> replaced = idOf(path, kept.replaced);
@@ -104,12 +104,12 @@ void Lineage::noteStored(const trace::VersionStored& kept, const trace::Record& 
     const bool isNew = !m_byTxn.contains(kept.txn.index);
     const Id id = add(kept.txn, origin, tables);
     // With siblings there is one record for each version that the write replaces.
-    if (origin == r.node && (isNew || m_keepsSiblings)) putOnTop(id, replaced);
+    if (origin == r.node && (isNew || m_keepsSiblings)) addParent(id, replaced);
     if (m_keepsSiblings) return;
     const auto [sequence, isFirst] = m_openSequences[r.node].try_emplace(path, m_sequences.size());
     if (isFirst) m_sequences.emplace_back();
     m_sequences[sequence->second].push_back({id, r.at});
-    if (!replaced || m_writes[*replaced].lostTo || isOnTopOf(id, *replaced)) return;
+    if (!replaced || m_writes[*replaced].lostTo || descendsFrom(id, *replaced)) return;
     m_writes[*replaced].lostTo = id;
     m_writes[*replaced].lostAt = r.at;
 }
@@ -124,20 +124,20 @@ const Lineage::Write* Lineage::newestAt(const NodeSet& nodes, const std::string&
         return &m_writes[committed->second];
     const Write* out = nullptr;
     for (const NodeId node : nodes.nodes()) {
-        const check::StoreGhost::Version* held = m_disks.find(node, path);
+        const check::DurableVersions::Version* held = m_disks.find(node, path);
         const Write* write = held ? &m_writes[m_byTxn.at(held->txn.index)] : nullptr;
         if (write && (!out || write->rank > out->rank)) out = write;
     }
     return out;
 }
 
-std::optional<Lineage::Rank> Lineage::nextOf(const Write& write) const {
+std::optional<Lineage::Rank> Lineage::nextRank(const Write& write) const {
     const std::set<Rank>& ranks = m_ranks.at(write.path);
     const auto next = ranks.upper_bound(write.rank);
     return next == ranks.end() ? std::nullopt : std::optional(*next);
 }
 
-bool KnownVersion::goesBackTo(const Lineage::Write* write, const std::string& value) {
+bool KnownVersion::observeAndCheckRegression(const Lineage::Write* write, const std::string& value) {
     if (!write) {
         const bool isGone = value.empty() && (m_newest || m_isAhead);
         m_isAhead = m_isAhead || !value.empty();
@@ -149,9 +149,9 @@ bool KnownVersion::goesBackTo(const Lineage::Write* write, const std::string& va
     return isOlder;
 }
 
-bool Lineage::stands(const Write& write) const {
+bool Lineage::survives(const Write& write) const {
     if (!write.node) return !write.isRolledBack;
-    return write.hasNext || m_disks.isAnywhere(write.path, write.zxid);
+    return write.hasSuccessor || m_disks.isAnywhere(write.path, write.zxid);
 }
 
 }  // namespace qs::compare

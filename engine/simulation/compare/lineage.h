@@ -9,7 +9,7 @@
 #include <tuple>
 #include <vector>
 
-#include "engine/invariants/store_ghost.h"
+#include "engine/invariants/durable_versions.h"
 #include "engine/trace/record/batch.h"
 
 namespace qs::compare {
@@ -28,8 +28,8 @@ public:
         NodeId node;  ///< server that took the write; none: the system has one order for all
         Rank rank;
         /// The writes that it replaced at that server: any number with siblings, otherwise at most one.
-        std::vector<Id> onTop;
-        bool hasNext = false;       ///< another write was applied on top of it
+        std::vector<Id> parents;
+        bool hasSuccessor = false;  ///< another write was applied on top of it
         std::optional<Id> lostTo;   ///< the first write that replaced it somewhere without being on top of it
         bool isRolledBack = false;  ///< ZAB: it was committed, but the current history no longer contains it
         VirtualTime lostAt;         ///< time of the replacement or rollback
@@ -44,10 +44,10 @@ public:
     /// `keepsSiblings`: see StoreRules. Then no write is lost to a concurrent one.
     explicit Lineage(bool keepsSiblings = false) : m_keepsSiblings(keepsSiblings) {}
 
-    void take(const trace::Batch& batch, const trace::Tables& tables);
+    void observe(const trace::Batch& batch, const trace::Tables& tables);
     bool keepsSiblings() const { return m_keepsSiblings; }
     /// Number of writes that took the place of several siblings.
-    std::size_t settled() const;
+    std::size_t mergeCount() const;
 
     /// The write of that value; null: none is known, as for one that no server has on disk.
     const Write* find(const std::string& path, const std::string& value) const;
@@ -57,17 +57,17 @@ public:
     /// The write of the register that has the highest rank among those on the disks of `nodes`; null: none.
     const Write* newestAt(const NodeSet& nodes, const std::string& path) const;
     /// Rank of the next write of the same register; nullopt: there is none.
-    std::optional<Rank> nextOf(const Write& write) const;
+    std::optional<Rank> nextRank(const Write& write) const;
     /// Whether the write is on the disk of some server, or below one that is.
-    bool stands(const Write& write) const;
+    bool survives(const Write& write) const;
 
 private:
     Id add(trace::TxnRef txn, NodeId node, const trace::Tables& tables);
     void followHistory(trace::TxnRef end, bool canRollBack, VirtualTime at, const trace::Tables& tables);
-    void noteStored(const trace::VersionStored& kept, const trace::Record& r, const trace::Tables& tables);
+    void recordStored(const trace::VersionStored& kept, const trace::Record& r, const trace::Tables& tables);
     std::optional<Id> idOf(const std::string& path, Zxid zxid) const;
-    void putOnTop(Id upper, std::optional<Id> lower);
-    bool isOnTopOf(Id upper, Id lower) const;
+    void addParent(Id child, std::optional<Id> parent);
+    bool descendsFrom(Id child, Id parent) const;
 
     bool m_keepsSiblings;
     std::vector<Write> m_writes;
@@ -77,7 +77,7 @@ private:
     std::map<std::string, std::set<Rank>> m_ranks;                ///< of all writes, by path
 
     // AP store
-    check::StoreGhost m_disks;
+    check::DurableVersions m_disks;
     std::vector<Sequence> m_sequences;
     std::map<NodeId, std::map<std::string, std::size_t>> m_openSequences;  ///< indices for the current disks, by path
 
@@ -93,7 +93,7 @@ class KnownVersion {
 public:
     /// Notes a value that the client read or wrote; empty: there was no register. `write`: the write of that value;
     /// null: the system has not kept it. Returns whether the client had seen a newer version.
-    bool goesBackTo(const Lineage::Write* write, const std::string& value);
+    bool observeAndCheckRegression(const Lineage::Write* write, const std::string& value);
 
 private:
     std::optional<Lineage::Rank> m_newest;

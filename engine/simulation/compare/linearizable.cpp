@@ -26,20 +26,20 @@ struct Cluster {
 
 std::map<std::string, Cluster> clustersOf(const History& history) {
     std::map<std::string, Cluster> out;
-    Cluster& first = out[FirstValue];
+    Cluster& first = out[InitialValue];
     first.writeBegan = Before;
     first.isDone = true;
     first.add(Before, Before);
     for (const Operation& op : history) {
-        const bool mayBeDone =
-            op.outcome == Outcome::Ok || op.outcome == Outcome::Open || op.outcome == Outcome::Unknown;
-        if (!mayBeDone || (!op.isWrite && op.outcome != Outcome::Ok)) continue;
+        const bool mayTakeEffect =
+            op.outcome == Outcome::Ok || op.outcome == Outcome::Pending || op.outcome == Outcome::Unknown;
+        if (!mayTakeEffect || (!op.isWrite && op.outcome != Outcome::Ok)) continue;
         Cluster& cluster = out[op.value];
-        const bool isOver = op.outcome == Outcome::Ok;
-        cluster.add(op.invokedAt, isOver ? op.ended : VirtualTime::never());
+        const bool isComplete = op.outcome == Outcome::Ok;
+        cluster.add(op.invokedAt, isComplete ? op.completedAt : VirtualTime::never());
         if (op.isWrite) {
             cluster.writeBegan = op.invokedAt;
-            cluster.isDone = isOver;
+            cluster.isDone = isComplete;
         } else {
             cluster.isRead = true;
         }
@@ -51,9 +51,9 @@ std::map<std::string, Cluster> clustersOf(const History& history) {
 
 /// The operations of one value must all come before those of another one if any of them ended before one of the other
 /// began. There is an order unless two values must come before each other: a longer cycle contains such a pair.
-std::optional<Contradiction> contradictionIn(const History& ofOneRegister) {
+std::optional<Contradiction> findContradiction(const History& registerHistory) {
     std::vector<Cluster> clusters;
-    const std::map<std::string, Cluster> byValue = clustersOf(ofOneRegister);
+    const std::map<std::string, Cluster> byValue = clustersOf(registerHistory);
     for (const auto& [value, cluster] : byValue) {
         if (!cluster.isDone && !cluster.isRead) continue;  // a write without an answer that nobody saw need not be done
         if (cluster.firstEnd < cluster.writeBegan) return Contradiction{value, value};
@@ -71,12 +71,12 @@ std::optional<Contradiction> contradictionIn(const History& ofOneRegister) {
     return std::nullopt;
 }
 
-std::optional<Contradiction> contradictionInAny(const History& history) {
+std::optional<Contradiction> findContradictionInAnyRegister(const History& history) {
     std::map<std::uint32_t, History> registers;
     for (const Operation& op : history)
         registers[op.key].push_back(op);
     for (const auto& [key, operations] : registers)
-        if (auto found = contradictionIn(operations)) return found;
+        if (auto found = findContradiction(operations)) return found;
     return std::nullopt;
 }
 

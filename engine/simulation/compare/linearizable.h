@@ -11,14 +11,14 @@
 namespace qs::compare {
 
 /// Value of a register before its first write.
-inline constexpr const char* FirstValue = "0";
+inline constexpr const char* InitialValue = "0";
 
 /// Two values that contradict each other: of each of them an operation ended before one of the other began. Both are
 /// the same if a read returned a value before it was written, or one that never was written.
 using Contradiction = std::pair<std::string, std::string>;
 /// Requires: all operations are on one register. nullopt: the history is linearizable.
-std::optional<Contradiction> contradictionIn(const History& ofOneRegister);
+std::optional<Contradiction> findContradiction(const History& registerHistory);
 /// The same for a history of many registers. A history is linearizable if that of each register is.
-std::optional<Contradiction> contradictionInAny(const History& history);
+std::optional<Contradiction> findContradictionInAnyRegister(const History& history);
 
 }  // namespace qs::compare

@@ -24,9 +24,9 @@ class SessionOrder {
 public:
     explicit SessionOrder(const Lineage& lineage) : m_lineage(lineage) {}
 
-    void take(const Operation& op) {
+    void observe(const Operation& op) {
         const Lineage::Write* write = m_lineage.find(pathOf(op.key), op.value);
-        m_goesBack = m_known[op.key].goesBackTo(write, op.value) || m_goesBack;
+        m_hasRegressed = m_known[op.key].observeAndCheckRegression(write, op.value) || m_hasRegressed;
         if (!write) {
             m_isExplained = false;
             return;
@@ -34,17 +34,17 @@ public:
         // A read fits at any place from its write to the next one of the register, and the earliest is best.
         m_isExplained = m_isExplained && (!op.isWrite || write->rank >= m_position);
         m_position = std::max(m_position, write->rank);
-        const std::optional<Lineage::Rank> next = m_lineage.nextOf(*write);
+        const std::optional<Lineage::Rank> next = m_lineage.nextRank(*write);
         if (next && m_position >= *next) m_isExplained = false;
     }
-    bool goesBack() const { return m_goesBack; }
+    bool hasRegressed() const { return m_hasRegressed; }
     bool isExplained() const { return m_isExplained; }
 
 private:
     const Lineage& m_lineage;
     std::map<std::uint32_t, KnownVersion> m_known;  ///< by register
     Lineage::Rank m_position;
-    bool m_goesBack = false;
+    bool m_hasRegressed = false;
     bool m_isExplained = true;
 };
 
@@ -68,8 +68,8 @@ std::map<const Operation*, Lineage::Stored> overwrittenByEarlier(const History& 
         for (auto stored = sequence.rbegin(); stored != sequence.rend(); ++stored) {
             const Operation* op = acknowledged[stored->write];
             if (!op) continue;
-            if (!earliest || op->ended < acknowledged[earliest->write]->ended) earliest = &*stored;
-            if (acknowledged[earliest->write]->ended >= op->invokedAt) continue;
+            if (!earliest || op->completedAt < acknowledged[earliest->write]->completedAt) earliest = &*stored;
+            if (acknowledged[earliest->write]->completedAt >= op->invokedAt) continue;
             Lineage::Stored& first = out.try_emplace(op, *earliest).first->second;
             if (earliest->at < first.at) first = *earliest;
         }
@@ -83,13 +83,13 @@ Availability availabilityOf(const History& history, VirtualTime deadline, Virtua
     Availability out;
     for (const Operation& op : history) {
         if (op.invokedAt < from || now - op.invokedAt < deadline) continue;
-        const bool inTime = op.outcome == Outcome::Ok && op.ended - op.invokedAt <= deadline;
-        if (!inTime && op.stopped - op.invokedAt < deadline) {
-            ++out.together.excluded;
+        const bool inTime = op.outcome == Outcome::Ok && op.completedAt - op.invokedAt <= deadline;
+        if (!inTime && op.serverStoppedAt - op.invokedAt < deadline) {
+            ++out.overall.excluded;
             out.stopped.insert(op.node);
             continue;
         }
-        for (Share* share : {&out.together, &out.byServer[op.node]}) {
+        for (SuccessRate* share : {&out.overall, &out.byServer[op.node]}) {
             ++share->due;
             if (inTime) ++share->succeeded;
         }
@@ -100,31 +100,31 @@ Availability availabilityOf(const History& history, VirtualTime deadline, Virtua
     return out;
 }
 
-Latency latencyOf(const History& history, bool ofWrites, VirtualTime from) {
+Latency latencyOf(const History& history, bool forWrites, VirtualTime from) {
     std::vector<VirtualTime> times;
     for (const Operation& op : history)
-        if (op.outcome == Outcome::Ok && op.isWrite == ofWrites && op.invokedAt >= from)
-            times.push_back(op.ended - op.invokedAt);
+        if (op.outcome == Outcome::Ok && op.isWrite == forWrites && op.invokedAt >= from)
+            times.push_back(op.completedAt - op.invokedAt);
     if (times.empty()) return {};
     std::ranges::sort(times);
     return {times.size(), times[times.size() / 2], times[(times.size() * 99 - 1) / 100]};
 }
 
-std::vector<VirtualTime> agesOfReads(const History& history) {
+std::vector<VirtualTime> readStaleness(const History& history) {
     /// Time at which the write began, and the first answer to a write of the register that began then or later.
     using Ends = std::vector<std::pair<VirtualTime, VirtualTime>>;
     std::map<std::uint32_t, Ends> writes;
     std::map<std::pair<std::uint32_t, std::string>, VirtualTime> known;  // since the first answer that tells of a value
     for (const Operation& op : history) {
         if (op.outcome != Outcome::Ok) continue;
-        if (op.isWrite) writes[op.key].emplace_back(op.invokedAt, op.ended);
-        const auto note = [&](const std::string& value) {
-            const VirtualTime end = value.empty() || value == FirstValue ? BeforeAll : op.ended;
+        if (op.isWrite) writes[op.key].emplace_back(op.invokedAt, op.completedAt);
+        const auto markKnown = [&](const std::string& value) {
+            const VirtualTime end = value.empty() || value == InitialValue ? BeforeAll : op.completedAt;
             VirtualTime& since = known.try_emplace({op.key, value}, end).first->second;
             since = std::min(since, end);
         };
-        note(op.value);
-        std::ranges::for_each(op.beside, note);
+        markKnown(op.value);
+        std::ranges::for_each(op.siblings, markKnown);
     }
     for (auto& [key, ends] : writes)
         for (std::size_t i = ends.size() - 1; i-- > 0;)
@@ -134,7 +134,7 @@ std::vector<VirtualTime> agesOfReads(const History& history) {
         const Operation& op = history[i];
         if (op.isWrite || op.outcome != Outcome::Ok) continue;
         VirtualTime newest = known.at({op.key, op.value});
-        for (const std::string& sibling : op.beside)
+        for (const std::string& sibling : op.siblings)
             newest = std::max(newest, known.at({op.key, sibling}));
         const Ends& ends = writes[op.key];
         const auto later = std::ranges::upper_bound(ends, newest, {}, &Ends::value_type::first);
@@ -143,12 +143,12 @@ std::vector<VirtualTime> agesOfReads(const History& history) {
     return out;
 }
 
-OldReads oldReadsIn(const History& history) {
-    OldReads out;
-    for (const VirtualTime age : agesOfReads(history)) {
+StaleReads countStaleReads(const History& history) {
+    StaleReads out;
+    for (const VirtualTime age : readStaleness(history)) {
         if (age == VirtualTime{}) continue;
         ++out.count;
-        out.oldest = std::max(out.oldest, age);
+        out.maxStaleness = std::max(out.maxStaleness, age);
     }
     return out;
 }
@@ -159,16 +159,16 @@ std::string_view toString(Consistency v) {
     return enumName(v, Names);
 }
 
-Consistency consistencyOf(const History& history, const Lineage& lineage) {
-    if (!contradictionInAny(history)) return Consistency::Linearizable;
+Consistency classifyConsistency(const History& history, const Lineage& lineage) {
+    if (!findContradictionInAnyRegister(history)) return Consistency::Linearizable;
     std::map<std::pair<NodeId, bool>, SessionOrder> sessions;
     for (const Operation& op : history)
-        if (op.outcome == Outcome::Ok) sessions.try_emplace({op.node, op.isWrite}, lineage).first->second.take(op);
+        if (op.outcome == Outcome::Ok) sessions.try_emplace({op.node, op.isWrite}, lineage).first->second.observe(op);
     const auto all = [&](bool (SessionOrder::*holds)() const, bool wanted) {
         return std::ranges::all_of(sessions, [&](const auto& s) { return (s.second.*holds)() == wanted; });
     };
     if (all(&SessionOrder::isExplained, true)) return Consistency::Sequential;
-    if (!all(&SessionOrder::goesBack, false)) return Consistency::None;
+    if (!all(&SessionOrder::hasRegressed, false)) return Consistency::None;
     if (const auto isExplained = isSequentiallyConsistent(history))
         return *isExplained ? Consistency::Sequential : Consistency::PerSession;
     return violatesSequentialConsistency(history) ? Consistency::PerSession : Consistency::Undecided;
@@ -189,22 +189,23 @@ Writes atRisk(const History& history, const Lineage& lineage, const std::vector<
         for (const NodeSet& side : sides) {
             const Lineage::Write* newest = lineage.newestAt(side, pathOf(key));
             if (!newest || newest == winner) continue;
-            if (!newest->hasNext && acknowledged[newest->id]) out.emplace(key, newest->value);
+            if (!newest->hasSuccessor && acknowledged[newest->id]) out.emplace(key, newest->value);
             const Operation* won = acknowledged[winner->id];
             if (!won) continue;
             for (const Operation* op : acknowledged)
-                if (op && op->key == key && side.contains(op->node) && op->invokedAt > won->ended)
+                if (op && op->key == key && side.contains(op->node) && op->invokedAt > won->completedAt)
                     out.emplace(key, op->value);
         }
     }
     return out;
 }
 
-std::vector<LostWrite> lostWrites(const History& history, const Lineage& lineage, const std::vector<Cut>& cuts) {
+std::vector<LostWrite> lostWrites(const History& history, const Lineage& lineage,
+                                  const std::vector<Partition>& partitions) {
     std::vector<LostWrite> out;
     Writes confirmed;
     for (const Operation& op : history)
-        if (op.isWrite && (op.outcome == Outcome::Ok || op.outcome == Outcome::Open))
+        if (op.isWrite && (op.outcome == Outcome::Ok || op.outcome == Outcome::Pending))
             confirmed.emplace(op.key, op.value);  // or may be so in a moment
     const std::map<const Operation*, Lineage::Stored> overwritten = overwrittenByEarlier(history, lineage);
     for (const Operation& op : history) {
@@ -212,7 +213,7 @@ std::vector<LostWrite> lostWrites(const History& history, const Lineage& lineage
         const Lineage::Write* write = lineage.find(pathOf(op.key), op.value);
         const auto earlier = overwritten.find(&op);
         const bool toEarlier = earlier != overwritten.end();
-        if (write && !toEarlier && lineage.stands(*write)) continue;
+        if (write && !toEarlier && lineage.survives(*write)) continue;
         LostWrite& lost = out.emplace_back();
         lost.write = op;
         if (!write) continue;
@@ -220,23 +221,24 @@ std::vector<LostWrite> lostWrites(const History& history, const Lineage& lineage
         lost.at = toEarlier ? earlier->second.at : write->lostAt;
         if (!toEarlier && !write->lostTo) continue;
         const Lineage::Write& winner = lineage.writes()[toEarlier ? earlier->second.write : *write->lostTo];
-        lost.to = winner.value;
-        lost.toOtherSide = std::ranges::any_of(cuts, [&](const Cut& cut) {
-            return cut.since <= lost.at && cut.until >= op.ended &&
-                   sideOf(winner.node, cut.sides) != sideOf(write->node, cut.sides);
+        lost.replacedBy = winner.value;
+        lost.toOtherSide = std::ranges::any_of(partitions, [&](const Partition& partition) {
+            return partition.since <= lost.at && partition.until >= op.completedAt &&
+                   sideOf(winner.node, partition.sides) != sideOf(write->node, partition.sides);
         });
-        lost.toUnconfirmed = !confirmed.contains({op.key, winner.value});
+        lost.toUnacknowledged = !confirmed.contains({op.key, winner.value});
     }
     return out;
 }
 
-Lost lostIn(const History& history, const Lineage& lineage, const std::vector<Cut>& cuts) {
-    Lost out;
-    for (const LostWrite& lost : lostWrites(history, lineage, cuts))
-        ++(lost.toOtherSide   ? out.toOtherSide
-           : lost.toEarlier   ? out.toEarlier
-           : lost.isCrossed() ? out.toOwnSide
-                              : out.toNothing);
+LostWriteCounts countLostWrites(const History& history, const Lineage& lineage,
+                                const std::vector<Partition>& partitions) {
+    LostWriteCounts out;
+    for (const LostWrite& lost : lostWrites(history, lineage, partitions))
+        ++(lost.toOtherSide               ? out.toOtherSide
+           : lost.toEarlier               ? out.toEarlier
+           : lost.isConcurrentOverwrite() ? out.toOwnSide
+                                          : out.toNothing);
     return out;
 }
 

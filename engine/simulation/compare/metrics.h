@@ -13,16 +13,16 @@ namespace qs::compare {
 
 /// The requests that were due, and those of them that were done in time. Not due are those whose server was crashed or
 /// frozen before their deadline.
-struct Share {
+struct SuccessRate {
     std::size_t due = 0;
     std::size_t succeeded = 0;
     std::size_t excluded = 0;  ///< requests that were not due because their server was crashed or frozen
     int percent() const { return due == 0 ? 100 : static_cast<int>(succeeded * 100 / due); }
 };
 struct Availability {
-    Share together;
-    std::map<NodeId, Share> byServer;
-    std::map<NodeId, Share> writes;  ///< the writes alone, by server; servers without any may be missing
+    SuccessRate overall;
+    std::map<NodeId, SuccessRate> byServer;
+    std::map<NodeId, SuccessRate> writes;  ///< the writes alone, by server; servers without any may be missing
     NodeSet stopped;  ///< the servers that have excluded requests; `together` alone counts these requests
 };
 /// Availability over the requests since `from` whose deadline is over. `now`: time up to which the history goes.
@@ -34,19 +34,19 @@ struct Latency {
     VirtualTime median;
     VirtualTime p99;  ///< 99 of 100 took no longer
 };
-Latency latencyOf(const History& history, bool ofWrites, VirtualTime from = {});
+Latency latencyOf(const History& history, bool forWrites, VirtualTime from = {});
 
 /// A read is old if another write of its register began after some client knew the value that it shows, and was itself
 /// answered before the read began. A client knows a value from the answer to its write or to a read: a write that was
 /// never answered may be shown, too. A read that finds no register is older than every write. A read that returns
 /// siblings is old only if all of them are.
-struct OldReads {
+struct StaleReads {
     std::size_t count = 0;
-    VirtualTime oldest;  ///< greatest age of one, from the answer to the first such write
+    VirtualTime maxStaleness;  ///< greatest age of one, from the answer to the first such write
 };
-OldReads oldReadsIn(const History& history);
+StaleReads countStaleReads(const History& history);
 /// The age of each old read, at its place in the history; 0 for every other operation.
-std::vector<VirtualTime> agesOfReads(const History& history);
+std::vector<VirtualTime> readStaleness(const History& history);
 
 /// The strongest promise about the order of operations that the history keeps.
 enum class Consistency : std::uint8_t {
@@ -57,7 +57,7 @@ enum class Consistency : std::uint8_t {
     Linearizable,  ///< the same, and the order agrees with real time
 };
 std::string_view toString(Consistency v);  ///< "none", "per session" ...
-Consistency consistencyOf(const History& history, const Lineage& lineage);
+Consistency classifyConsistency(const History& history, const Lineage& lineage);
 
 /// Number of the register, and value.
 using Writes = std::set<std::pair<std::uint32_t, std::string>>;
@@ -67,7 +67,7 @@ using Writes = std::set<std::pair<std::uint32_t, std::string>>;
 Writes atRisk(const History& history, const Lineage& lineage, const std::vector<NodeSet>& sides);
 
 /// A time during which the servers were divided.
-struct Cut {
+struct Partition {
     std::vector<NodeSet> sides;
     VirtualTime since;
     VirtualTime until = VirtualTime::never();
@@ -77,28 +77,30 @@ struct Cut {
 /// a write that had been acknowledged before this one began.
 struct LostWrite {
     Operation write;
-    std::string to;            ///< value that took its place; empty: none did, as when a disk is lost
+    std::string replacedBy;    ///< value that took its place; empty: none did, as when a disk is lost
     VirtualTime at;            ///< time at which that was first seen on a disk; 0: unknown
     bool toOtherSide = false;  ///< a cut kept the two writes apart until after the answer
     /// The value that took its place was not confirmed to its client: its server kept it without enough others.
-    bool toUnconfirmed = false;
+    bool toUnacknowledged = false;
     bool toEarlier = false;  ///< the value that took its place was acknowledged before this write began
     /// Whether a concurrent write overwrote it without a partition between the two. Such a write is not reported as
     /// lost, because clients cannot tell this from an ordinary overwrite.
-    bool isCrossed() const { return !to.empty() && !toOtherSide && !toEarlier; }
+    bool isConcurrentOverwrite() const { return !replacedBy.empty() && !toOtherSide && !toEarlier; }
 };
 /// In the order in which the writes were asked for.
-std::vector<LostWrite> lostWrites(const History& history, const Lineage& lineage, const std::vector<Cut>& cuts);
+std::vector<LostWrite> lostWrites(const History& history, const Lineage& lineage,
+                                  const std::vector<Partition>& partitions);
 
 /// Numbers of lost writes.
-struct Lost {
+struct LostWriteCounts {
     std::size_t toOtherSide = 0;
     std::size_t toEarlier = 0;  ///< see LostWrite::toEarlier; without those in `toOtherSide`
-    std::size_t toOwnSide = 0;  ///< see LostWrite::isCrossed()
+    std::size_t toOwnSide = 0;  ///< see LostWrite::isConcurrentOverwrite()
     std::size_t toNothing = 0;  ///< no other write took their place, as when a disk is lost
-    std::size_t count() const { return withoutCrossed() + toOwnSide; }
-    std::size_t withoutCrossed() const { return toOtherSide + toEarlier + toNothing; }
+    std::size_t count() const { return countExcludingConcurrent() + toOwnSide; }
+    std::size_t countExcludingConcurrent() const { return toOtherSide + toEarlier + toNothing; }
 };
-Lost lostIn(const History& history, const Lineage& lineage, const std::vector<Cut>& cuts);
+LostWriteCounts countLostWrites(const History& history, const Lineage& lineage,
+                                const std::vector<Partition>& partitions);
 
 }  // namespace qs::compare

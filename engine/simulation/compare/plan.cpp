@@ -23,7 +23,7 @@ public:
             const auto end = text.find('\n');
             const std::string_view line = text.substr(0, end);
             text.remove_prefix(end == std::string_view::npos ? text.size() : end + 1);
-            if (!takeLine(line, number)) steps += line;
+            if (!readLine(line, number)) steps += line;
             if (m_error) return *m_error;
             steps += '\n';
         }
@@ -37,28 +37,28 @@ public:
         m_out.name = parsed->name;
         m_out.question = parsed->question;
         for (const scenario::Step& step : parsed->steps)
-            if (!takeStep(step)) return *m_error;
+            if (!readStep(step)) return *m_error;
         return std::move(m_out);
     }
 
 private:
     /// Reads a line that scenarios do not have. Returns false for any other.
-    bool takeLine(std::string_view line, int number) {
+    bool readLine(std::string_view line, int number) {
         const command::Bindings noNames;
         const std::vector<scenario::Parameter> noParameters;
         scenario::LineReader in(line, number, noNames, noParameters);
         if (in.error()) return false;
         const command::Token first = in.peek();
-        if (in.take("load")) {
+        if (in.consume("load")) {
             if (m_hasLoad) in.fail(first, "a comparison can have only one `load` line");
             m_hasLoad = true;
             m_out.load = readWorkload(in);
             if (m_out.load.until <= m_out.load.from) in.fail(first, "until= must be later than from=");
-        } else if (in.take("system")) {
+        } else if (in.consume("system")) {
             readSystem(in);
-        } else if (in.take("ensemble")) {
+        } else if (in.consume("ensemble")) {
             in.fail(first, "a comparison uses `system` lines instead of `ensemble`");
-        } else if (in.take("branch")) {
+        } else if (in.consume("branch")) {
             in.fail(first, "a comparison cannot have branches");
         } else {
             return false;
@@ -69,7 +69,7 @@ private:
 
     void readSystem(scenario::LineReader& in) {
         SystemPlan& out = m_out.systems.emplace_back();
-        const auto read = in.takeOut("read");
+        const auto read = in.extract("read");
         scenario::readEnsemble(in, out.config);
         if (in.error()) return;
         out.syncsReads = read && read->text == "read=sync";
@@ -82,22 +82,22 @@ private:
         }
     }
 
-    bool takeStep(const scenario::Step& step) {
+    bool readStep(const scenario::Step& step) {
         if (const auto* delay = std::get_if<scenario::Delay>(&step.action)) {
             const VirtualTime next = delay->absolute ? delay->time : m_out.end + delay->time;
-            if (next < m_out.end) return refuse(step, "this time is earlier than the previous step");
+            if (next < m_out.end) return fail(step, "this time is earlier than the previous step");
             if (next > sim::bounds::MaxRunDuration)
-                return refuse(step, "a run cannot be longer than " + formatDuration(sim::bounds::MaxRunDuration));
+                return fail(step, "a run cannot be longer than " + formatDuration(sim::bounds::MaxRunDuration));
             m_out.end = next;
         } else if (const auto* command = std::get_if<scenario::Do>(&step.action)) {
             for (int i = 0; i < command->times; ++i)
                 m_out.script.push_back({m_out.end, command->text});
         } else if (!std::holds_alternative<scenario::Say>(step.action)) {
-            return refuse(step,
-                          "a comparison supports only commands, times and `say`, because all systems run on one clock");
+            return fail(step,
+                        "a comparison supports only commands, times and `say`, because all systems run on one clock");
         }
         if (requests() <= MaxRequests) return true;
-        return refuse(
+        return fail(
             step,
             fmt::format(
                 "the comparison exceeds the limit of {} requests and commands; lower the rate or shorten the load",
@@ -110,7 +110,7 @@ private:
         return ms * load.rate * m_out.systems.front().config.membership().all().size() / 1000 +
                std::ssize(m_out.script);
     }
-    bool refuse(const scenario::Step& step, const std::string& why) {
+    bool fail(const scenario::Step& step, const std::string& why) {
         m_error = Error{fmt::format("{}:{}", m_file, step.line), why};
         return false;
     }
@@ -128,7 +128,7 @@ Result<Plan> parsePlan(std::string_view text, const std::string& file) {
 }
 
 std::string format(const SystemPlan& system) {
-    const std::string line = scenario::ensembleLine(system.config).substr(std::string_view("ensemble ").size());
+    const std::string line = scenario::formatEnsembleLine(system.config).substr(std::string_view("ensemble ").size());
     return line + (system.syncsReads ? " read=sync" : "");
 }
 

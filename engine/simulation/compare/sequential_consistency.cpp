@@ -12,46 +12,47 @@ namespace {
 /// The pairs of operations that stand in the same order in each order that explains the reads. The operations of a
 /// client follow each other, so for each operation and each client it is enough to know the first one that must come
 /// later.
-class MustFollow {
+class PrecedenceGraph {
 public:
-    explicit MustFollow(const History& history) {
-        takeWrites(history);
+    explicit PrecedenceGraph(const History& history) {
+        indexWrites(history);
         std::map<std::pair<NodeId, bool>, std::size_t> clients;
         for (const Operation& op : history) {
             if (op.outcome != Outcome::Ok) continue;
             const auto client = clients.try_emplace({op.node, op.isWrite}, m_clients.size()).first->second;
             if (client == m_clients.size()) m_clients.emplace_back();
             const auto source = m_sources.find({op.key, op.value});
-            m_showsNoWrite = m_showsNoWrite || source == m_sources.end();
+            m_hasUnwrittenValue = m_hasUnwrittenValue || source == m_sources.end();
             if (source == m_sources.end() || !source->second.isDone) continue;
             if (op.isWrite) source->second.step = m_steps.size();
             add(client, op.key, op.isWrite, op.value);
         }
         for (Step& step : m_steps) {
             step.source = m_sources.at({step.key, step.value}).step;
-            step.next.assign(m_clients.size(), step.client == First ? 0 : None);
+            step.next.assign(m_clients.size(), step.client == InitialWriter ? 0 : None);
             step.next[step.client] = step.index + 1;
         }
         for (std::size_t i = 0; i < m_steps.size(); ++i)
-            if (!m_steps[i].isWrite) follow(m_steps[i].source, i);
+            if (!m_steps[i].isWrite) addEdge(m_steps[i].source, i);
     }
 
     /// Adds what follows from the reads until nothing is new. Returns whether an operation must come before itself.
-    bool contradicts() {
-        if (m_showsNoWrite) return true;
-        for (bool isNew = true; isNew;) {
-            while (passOn()) {
+    bool hasContradiction() {
+        if (m_hasUnwrittenValue) return true;
+        for (bool changed = true; changed;) {
+            while (propagate()) {
             }
             if (std::ranges::any_of(m_steps, [](const Step& s) { return s.next[s.client] <= s.index; })) return true;
-            isNew = false;
+            changed = false;
             for (std::size_t i = 0; i < m_steps.size(); ++i)
-                if (!m_steps[i].isWrite) isNew = keepApart(i) || isNew;
+                if (!m_steps[i].isWrite) changed = addReadConstraints(i) || changed;
         }
         return false;
     }
 
 private:
-    static constexpr std::size_t First = 0;  ///< client that writes the first value of each register, before all others
+    static constexpr std::size_t InitialWriter =
+        0;  ///< client that writes the first value of each register, before all others
     static constexpr std::size_t None = static_cast<std::size_t>(-1);
 
     struct Step {
@@ -72,11 +73,11 @@ private:
         std::size_t step = 0;
     };
 
-    void takeWrites(const History& history) {
+    void indexWrites(const History& history) {
         m_clients.emplace_back();
         for (const Operation& op : history) {
-            if (m_sources.try_emplace({op.key, FirstValue}, Source{true, m_steps.size()}).second)
-                add(First, op.key, true, FirstValue);
+            if (m_sources.try_emplace({op.key, InitialValue}, Source{true, m_steps.size()}).second)
+                add(InitialWriter, op.key, true, InitialValue);
             if (op.isWrite && op.outcome != Outcome::Failed && op.outcome != Outcome::Withdrawn)
                 m_sources[{op.key, op.value}].isDone = op.outcome == Outcome::Ok;
         }
@@ -92,48 +93,50 @@ private:
         return m_steps[one].next[m_steps[other].client] <= m_steps[other].index;
     }
     /// Returns whether that is new.
-    bool follow(std::size_t one, std::size_t other) {
+    bool addEdge(std::size_t one, std::size_t other) {
         if (isBefore(one, other)) return false;
         m_steps[one].next[m_steps[other].client] = m_steps[other].index;
         return true;
     }
     /// The operations that follow one follow those before it, too.
-    bool passOn() {
-        bool isNew = false;
+    bool propagate() {
+        bool changed = false;
         for (std::size_t i = m_steps.size(); i-- > 0;) {
             std::vector<std::size_t>& own = m_steps[i].next;
             for (std::size_t client = 0; client < own.size(); ++client) {
                 if (own[client] >= m_clients[client].steps.size()) continue;
                 const std::vector<std::size_t>& later = m_steps[m_clients[client].steps[own[client]]].next;
                 for (std::size_t k = 0; k < own.size(); ++k) {
-                    isNew = isNew || later[k] < own[k];
+                    changed = changed || later[k] < own[k];
                     own[k] = std::min(own[k], later[k]);
                 }
             }
         }
-        return isNew;
+        return changed;
     }
     /// No other write of the register comes between a read and the write that it shows.
-    bool keepApart(std::size_t read) {
-        const std::size_t shown = m_steps[read].source;
-        bool isNew = false;
+    bool addReadConstraints(std::size_t read) {
+        const std::size_t sourceWrite = m_steps[read].source;
+        bool changed = false;
         for (const Client& client : m_clients) {
             const auto writes = client.writes.find(m_steps[read].key);
             if (writes == client.writes.end()) continue;
             const std::vector<std::size_t>& all = writes->second;
             const auto end = std::ranges::partition_point(all, [&](std::size_t w) { return isBefore(w, read); });
-            if (end != all.begin() && *(end - 1) != shown && isBefore(*(end - 1), read))
-                isNew = follow(*(end - 1), shown) || isNew;
-            const auto later = std::ranges::partition_point(all, [&](std::size_t w) { return !isBefore(shown, w); });
-            if (later != all.end() && *later != shown && isBefore(shown, *later)) isNew = follow(read, *later) || isNew;
+            if (end != all.begin() && *(end - 1) != sourceWrite && isBefore(*(end - 1), read))
+                changed = addEdge(*(end - 1), sourceWrite) || changed;
+            const auto later =
+                std::ranges::partition_point(all, [&](std::size_t w) { return !isBefore(sourceWrite, w); });
+            if (later != all.end() && *later != sourceWrite && isBefore(sourceWrite, *later))
+                changed = addEdge(read, *later) || changed;
         }
-        return isNew;
+        return changed;
     }
 
     std::vector<Step> m_steps;
     std::vector<Client> m_clients;
     std::map<std::pair<std::uint32_t, std::string>, Source> m_sources;  ///< writes, by register and value
-    bool m_showsNoWrite = false;                                        ///< a read shows a value that nobody wrote
+    bool m_hasUnwrittenValue = false;                                   ///< a read shows a value that nobody wrote
 };
 
 /// Whether operation `next` may follow those whose bits are set in `done`. No write replaces a value that a read still
@@ -143,14 +146,14 @@ bool mayFollow(const History& ops, unsigned done, std::size_t next) {
     const auto isWritten = [&](const Operation& read) {
         for (std::size_t i = 0; i < ops.size(); ++i)
             if (isDone(i) && ops[i].isWrite && ops[i].key == read.key && ops[i].value == read.value) return true;
-        return read.value == FirstValue;
+        return read.value == InitialValue;
     };
     const Operation& op = ops[next];
     for (std::size_t i = 0; i < ops.size(); ++i) {
         if (isDone(i)) continue;
-        const bool isOfClient = ops[i].node == op.node && ops[i].isWrite == op.isWrite;
+        const bool isSameClient = ops[i].node == op.node && ops[i].isWrite == op.isWrite;
         // A write without an answer may be done at any time.
-        if (i < next && isOfClient && ops[i].outcome == Outcome::Ok && op.outcome == Outcome::Ok) return false;
+        if (i < next && isSameClient && ops[i].outcome == Outcome::Ok && op.outcome == Outcome::Ok) return false;
         if (op.isWrite && !ops[i].isWrite && ops[i].key == op.key && isWritten(ops[i])) return false;
     }
     return !isDone(next) && (op.isWrite || isWritten(op));
@@ -163,7 +166,7 @@ std::optional<bool> isSequentiallyConsistent(const History& history) {
     if (history.size() > MaxSearchSize) return std::nullopt;
     History ops = history;
     std::erase_if(ops, [](const Operation& op) {
-        const bool mayBeDone = op.isWrite && (op.outcome == Outcome::Open || op.outcome == Outcome::Unknown);
+        const bool mayBeDone = op.isWrite && (op.outcome == Outcome::Pending || op.outcome == Outcome::Unknown);
         return op.outcome != Outcome::Ok && !mayBeDone;
     });
     std::vector<bool> isReached(std::size_t{1} << ops.size());  // by the set of operations that are done
@@ -175,7 +178,7 @@ std::optional<bool> isSequentiallyConsistent(const History& history) {
 }
 
 bool violatesSequentialConsistency(const History& history) {
-    return MustFollow(history).contradicts();
+    return PrecedenceGraph(history).hasContradiction();
 }
 
 }  // namespace qs::compare

@@ -13,7 +13,7 @@ constexpr VirtualTime ClientsBegin = VirtualTime::ofMs(1000);
 constexpr std::int64_t SecondUs = 1'000'000;
 
 /// Removes `unit` from the end of the word, so that `rate=20/s` reads as `rate=20`.
-command::Token without(std::string_view unit, command::Token word) {
+command::Token stripSuffix(std::string_view unit, command::Token word) {
     if (word.text.ends_with(unit)) word.text.resize(word.text.size() - unit.size());
     return word;
 }
@@ -26,9 +26,9 @@ Workload readWorkload(scenario::LineReader& in) {
     while (!in.atEnd()) {
         const command::Token t = in.next("a setting");
         if (has(t, "rate")) {
-            out.rate = static_cast<int>(in.numberIn(without("/s", t), "rate", 1, 1000));
+            out.rate = static_cast<int>(in.numberIn(stripSuffix("/s", t), "rate", 1, 1000));
         } else if (has(t, "reads")) {
-            out.reads = static_cast<int>(in.numberIn(without("%", t), "reads", 0, 100));
+            out.reads = static_cast<int>(in.numberIn(stripSuffix("%", t), "reads", 0, 100));
         } else if (has(t, "keys")) {
             out.keys = static_cast<int>(in.numberIn(t, "keys", 1, 100));
         } else if (has(t, "deadline")) {
@@ -56,7 +56,7 @@ std::string pathOf(std::uint32_t key) {
     return "/r" + std::to_string(key);
 }
 
-std::vector<TimedCommand> ordersOf(const Workload& load, int servers, std::uint64_t seed, VirtualTime end) {
+std::vector<TimedCommand> generateCommands(const Workload& load, int servers, std::uint64_t seed, VirtualTime end) {
     std::vector<TimedCommand> out;
     out.push_back({ClientsBegin, "client first at all"});
     for (int key = 0; key < load.keys; ++key)
@@ -68,22 +68,21 @@ std::vector<TimedCommand> ordersOf(const Workload& load, int servers, std::uint6
         out.push_back({ClientsBegin, fmt::format("client writer{0} at {0} send-timeout {1}", n, sendTimeout)});
     }
     Rng rng(seed ^ 0x10adULL);
-    const std::int64_t pause = SecondUs / load.rate;
+    const std::int64_t intervalUs = SecondUs / load.rate;
     const VirtualTime last = std::min(load.until, end);
     int writes = 0;
-    for (std::int64_t i = 0; load.from + VirtualTime{i * pause} < last; ++i) {
+    for (std::int64_t i = 0; load.from + VirtualTime{i * intervalUs} < last; ++i) {
         const bool isWrite = (i + 1) * load.reads / 100 == i * load.reads / 100;
         for (int n = 1; n <= servers; ++n) {
-            Operation asks;
-            asks.node = NodeId{static_cast<std::uint16_t>(n)};
-            asks.isWrite = isWrite;
-            asks.key = static_cast<std::uint32_t>(rng.below(static_cast<std::uint64_t>(load.keys)));
-            asks.invokedAt = load.from + VirtualTime{i * pause + (n - 1) * pause / servers};
-            if (isWrite) asks.value = std::to_string(++writes);
-            const std::string text = isWrite
-                                         ? fmt::format("client writer{}: set {} {}", n, pathOf(asks.key), asks.value)
-                                         : fmt::format("client reader{}: get {}", n, pathOf(asks.key));
-            if (asks.invokedAt < last) out.push_back({asks.invokedAt, text, asks});
+            Operation op;
+            op.node = NodeId{static_cast<std::uint16_t>(n)};
+            op.isWrite = isWrite;
+            op.key = static_cast<std::uint32_t>(rng.below(static_cast<std::uint64_t>(load.keys)));
+            op.invokedAt = load.from + VirtualTime{i * intervalUs + (n - 1) * intervalUs / servers};
+            if (isWrite) op.value = std::to_string(++writes);
+            const std::string text = isWrite ? fmt::format("client writer{}: set {} {}", n, pathOf(op.key), op.value)
+                                             : fmt::format("client reader{}: get {}", n, pathOf(op.key));
+            if (op.invokedAt < last) out.push_back({op.invokedAt, text, op});
         }
     }
     return out;

@@ -29,13 +29,13 @@ std::string format(const Workload& load);
 struct TimedCommand {
     VirtualTime at;
     std::string command;
-    std::optional<Operation> begins = {};
+    std::optional<Operation> operation = {};
 };
 
 /// Path of the znode that is the register.
 std::string pathOf(std::uint32_t key);
 /// All commands of the workload up to `end`, in the order of their times: clients, registers and requests. They depend
 /// on the arguments alone. The writes have the values 1, 2, 3 ...
-std::vector<TimedCommand> ordersOf(const Workload& load, int servers, std::uint64_t seed, VirtualTime end);
+std::vector<TimedCommand> generateCommands(const Workload& load, int servers, std::uint64_t seed, VirtualTime end);
 
 }  // namespace qs::compare

@@ -13,67 +13,67 @@ Response Executor::execute() {
         if constexpr (requires { this->run(c); })
             return this->run(c);
         else
-            return reject(say<Phrase::LocalCannot>());
+            return reject(makeText<Phrase::LocalUnsupported>());
     };
     return std::visit(runIfShared, m_command);
 }
 
 void Executor::accept() {
     m_target.setCause(0);
-    m_cause = m_target.record(command::recordText(m_command), m_source);
+    m_cause = m_target.record(command::formatRedacted(m_command), m_source);
     m_target.setCause(m_cause);
 }
 
 // --- Nodes and disks -----------------------------------------------------------------------------------------------
 
-Response Executor::forEach(const command::Selection& selection, const Predicate& fits, Phrase misfit, Phrase done,
-                           const std::function<void(NodeId)>& action) {
-    const command::Standing standing = m_target.standing();
-    const auto chosen = command::choose(standing, selection, fits, misfit);
+Response Executor::forEach(const command::Selection& selection, const Predicate& isEligible, Phrase ineligible,
+                           Phrase done, const std::function<void(NodeId)>& action) {
+    const command::NodeRoles selectionContext = m_target.standing();
+    const auto chosen = command::selectEligible(selectionContext, selection, isEligible, ineligible);
     if (!chosen) return chosen.error();
     accept();
     std::string names;
     for (const NodeId n : *chosen) {
         m_target.setCause(m_cause);  // The previous action may have changed the cause.
         action(n);
-        names += (names.empty() ? "" : ",") + standing.paxos.nameOf(n);
+        names += (names.empty() ? "" : ",") + selectionContext.paxos.nameOf(n);
     }
     return Text(done, {names});
 }
 
 /// Like forEach(), for an action on the files of dead nodes. A node with a `diskProblem` is skipped if it is part of a
 /// group, and otherwise causes the `rejection`. If the action fails on one node, it still runs on the others.
-Response Executor::forEachDead(const command::Selection& selection, const NodeProblem& diskProblem, Phrase rejection,
-                               Phrase groupMisfit, Phrase done, const NodeProblem& action) {
+Response Executor::forEachDead(const command::Selection& selection, const NodeErrorFunction& diskProblem,
+                               Phrase rejection, Phrase groupIneligible, Phrase done, const NodeErrorFunction& action) {
     const auto nodes = select(selection);
     if (!nodes) return nodes.error();
     for (const NodeId n : *nodes) {
         const Text problem = selection.isGroup() ? Text() : diskProblem(n);
         if (!problem.empty()) return reject(Text(rejection, {nameOf(n), problem}));
     }
-    const auto fits = [&](NodeId n) { return !m_target.node(n).alive && diskProblem(n).empty(); };
-    const Phrase misfit = selection.isGroup() && m_target.inspectsDisks() ? groupMisfit : Phrase::IsAlive;
+    const auto isEligible = [&](NodeId n) { return !m_target.node(n).alive && diskProblem(n).empty(); };
+    const Phrase ineligible = selection.isGroup() && m_target.inspectsDisks() ? groupIneligible : Phrase::IsRunning;
     Text errors;
-    const Response response = forEach(selection, fits, misfit, done, [&](NodeId n) {
+    const Response response = forEach(selection, isEligible, ineligible, done, [&](NodeId n) {
         const Text error = action(n);
-        if (!error.empty()) errors = errors.empty() ? error : say<Phrase::BothProblems>(errors, error);
+        if (!error.empty()) errors = errors.empty() ? error : makeText<Phrase::JoinedErrors>(errors, error);
     });
     return errors.empty() ? response : reject(errors);
 }
 
 Response Executor::run(const command::Kill& c) {
-    return forEach(c.nodes, alive(), Phrase::IsAlreadyDead, Phrase::Killed, [&](NodeId n) { m_target.kill(n); });
+    return forEach(c.nodes, alive(), Phrase::IsAlreadyDown, Phrase::Killed, [&](NodeId n) { m_target.kill(n); });
 }
 
 Response Executor::run(const command::Restart& c) {
     const auto problem = [&](NodeId n) { return m_target.startProblem(n); };
-    return forEachDead(c.nodes, problem, Phrase::CannotStart, Phrase::IsAliveOrCannotStart, Phrase::Restarted,
+    return forEachDead(c.nodes, problem, Phrase::CannotStart, Phrase::IsRunningOrCannotStart, Phrase::Restarted,
                        [&](NodeId n) { return m_target.start(n); });
 }
 
 Response Executor::run(const command::Freeze& c) {
     const auto running = [&](NodeId n) { return m_target.node(n).alive && !m_target.node(n).frozen; };
-    return forEach(c.nodes, running, Phrase::IsDeadOrFrozen, Phrase::Froze, [&](NodeId n) { m_target.freeze(n); });
+    return forEach(c.nodes, running, Phrase::IsDownOrFrozen, Phrase::Froze, [&](NodeId n) { m_target.freeze(n); });
 }
 
 Response Executor::run(const command::Thaw& c) {
@@ -82,17 +82,18 @@ Response Executor::run(const command::Thaw& c) {
 }
 
 Response Executor::run(const command::DiskFault& c) {
-    using What = command::DiskFault::What;
+    using What = command::DiskFault::Kind;
     using trace::DiskState;
     const auto change = [&](DiskState state, Phrase done) {
         const trace::DiskChanged changed{state, state == DiskState::Slow ? c.number : 1};
-        const auto fits = [&](NodeId n) {
+        const auto isEligible = [&](NodeId n) {
             return state != DiskState::Ok || m_target.node(n).diskFaulty || isFuzzing();
         };
-        return forEach(c.nodes, fits, Phrase::HasSoundDisk, done, [&](NodeId n) { m_target.changeDisk(n, changed); });
+        return forEach(c.nodes, isEligible, Phrase::HasNoDiskFaults, done,
+                       [&](NodeId n) { m_target.changeDisk(n, changed); });
     };
     const auto problem = [&](NodeId n) { return m_target.damageProblem(n, c); };
-    switch (c.what) {
+    switch (c.kind) {
         case What::Full:
             return change(DiskState::Full, Phrase::DiskNowFull);
         case What::NoFiles:
@@ -102,7 +103,7 @@ Response Executor::run(const command::DiskFault& c) {
         case What::Failing:
             return change(DiskState::Failing, Phrase::DiskNowFailing);
         case What::Lying:
-            return change(DiskState::Lying, Phrase::DiskNowLying);
+            return change(DiskState::Lying, Phrase::DiskNowIgnoresSync);
         case What::Slow:
             return change(DiskState::Slow, Phrase::DiskNowSlow);
         case What::Hold:
@@ -115,15 +116,15 @@ Response Executor::run(const command::DiskFault& c) {
         case What::Vanish:
         case What::Tail:
         case What::Wipe:
-            return forEachDead(c.nodes, problem, Phrase::NodeIs, Phrase::IsAliveOrHasNothing, Phrase::DiskDamaged,
-                               [&](NodeId n) { return m_target.damageDisk(n, c); });
+            return forEachDead(c.nodes, problem, Phrase::NodeNotEligible, Phrase::IsRunningOrHasNoData,
+                               Phrase::DiskDamaged, [&](NodeId n) { return m_target.damageDisk(n, c); });
         case What::Sync:
         case What::Crash:
         case What::PowerOff:
         case What::Swap:
             break;  // The simulator handles these faults itself.
     }
-    return reject(say<Phrase::NoSuchFault>());
+    return reject(makeText<Phrase::NoSuchFault>());
 }
 
 // --- Links ---------------------------------------------------------------------------------------------------------
@@ -132,11 +133,11 @@ Response Executor::setCuts(const Result<std::vector<Link>>& selected, bool cut) 
     if (!selected) return selected.error();
     const auto changes = [&](Link link) { return m_target.cuts().contains(link) != cut; };
     if (std::ranges::none_of(*selected, changes))
-        return reject(cut ? say<Phrase::AlreadyCut>() : say<Phrase::NotCut>());
+        return reject(cut ? makeText<Phrase::AlreadyCut>() : makeText<Phrase::NotCut>());
     accept();
     for (const Link& link : *selected)
         if (changes(link)) m_target.setCut(link, cut);
-    return cut ? say<Phrase::LinkCut>() : say<Phrase::LinkHealed>();
+    return cut ? makeText<Phrase::LinkCut>() : makeText<Phrase::LinkHealed>();
 }
 
 Response Executor::run(const command::HealAll&) {
@@ -144,96 +145,97 @@ Response Executor::run(const command::HealAll&) {
     const std::set<Link> cuts = m_target.cuts();
     for (const Link& link : cuts)
         m_target.setCut(link, false);
-    if (m_target.healOtherFaults() && cuts.empty()) return say<Phrase::LinkHealed>();
-    return cuts.size() == 1 ? say<Phrase::HealedOne>() : say<Phrase::HealedMany>(cuts.size());
+    if (m_target.healOtherFaults() && cuts.empty()) return makeText<Phrase::LinkHealed>();
+    return cuts.size() == 1 ? makeText<Phrase::HealedOne>() : makeText<Phrase::HealedMany>(cuts.size());
 }
 
 Response Executor::run(const command::Delay& c) {
     const auto selected = links(c);
     if (!selected) return selected.error();
-    if (c.by.us == 0 && !isFuzzing() && std::ranges::none_of(*selected, [&](Link l) { return m_target.isDelayed(l); }))
-        return reject(say<Phrase::NotDelayed>());
+    if (c.latency.us == 0 && !isFuzzing() &&
+        std::ranges::none_of(*selected, [&](Link l) { return m_target.isDelayed(l); }))
+        return reject(makeText<Phrase::NotDelayed>());
     accept();
     for (const Link& link : *selected)
-        m_target.setDelay(link, c.by, c.spread);
-    return c.by.us == 0 ? say<Phrase::NoLongerDelayed>() : say<Phrase::LinkDelayed>();
+        m_target.setDelay(link, c.latency, c.distribution);
+    return c.latency.us == 0 ? makeText<Phrase::NoLongerDelayed>() : makeText<Phrase::LinkDelayed>();
 }
 
 Response Executor::run(const command::Reset& c) {
     const auto selected = links(c);
     if (!selected) return selected.error();
     if (std::ranges::none_of(*selected, [&](Link link) { return m_target.mayBeConnected(link); }))
-        return reject(say<Phrase::NoConnectionToReset>());
+        return reject(makeText<Phrase::NoConnectionToReset>());
     accept();
     for (const Link& link : *selected) {
         m_target.setCause(m_cause);
         m_target.resetLink(link, c.after);
     }
-    return c.after == 0 ? say<Phrase::ConnectionReset>() : say<Phrase::WillBeReset>();
+    return c.after == 0 ? makeText<Phrase::ConnectionReset>() : makeText<Phrase::WillBeReset>();
 }
 
 // --- Clients -------------------------------------------------------------------------------------------------------
 
 /// Returns why a built-in client accepts no requests, or an empty text if it accepts them.
 Text Executor::inactiveReason(const std::string& name, const ClientInfo& client) const {
-    if (client.process.hasClosed || (client.closing && !isFuzzing())) return say<Phrase::ClientHasClosed>(name);
-    return recipe::refusal(client.process.state, name);
+    if (client.process.hasClosed || (client.closing && !isFuzzing())) return makeText<Phrase::ClientHasClosed>(name);
+    return recipe::rejectionReason(client.process.state, name);
 }
 
 Response Executor::run(const command::ClientStart& c) {
     const ClientInfo client = m_target.client(c.name);
     if (client.exists()) {
-        if (client.external || *client.builtIn != c) return reject(say<Phrase::AnotherClient>(c.name));
+        if (client.external || *client.builtIn != c) return reject(makeText<Phrase::ClientNameInUse>(c.name));
         if (Text reason = inactiveReason(c.name, client); !reason.empty()) return reject(std::move(reason));
         accept();
-        return say<Phrase::ClientRunsAlready>(c.name);
+        return makeText<Phrase::ClientAlreadyRunning>(c.name);
     }
     const auto servers = select(c.nodes);
     if (!servers) return servers.error();
     accept();
     m_target.startClient(c, *servers);
-    return say<Phrase::ClientStarted>(c.name);
+    return makeText<Phrase::ClientStarted>(c.name);
 }
 
 Response Executor::run(const command::ClientRequest& c) {
     const ClientInfo client = m_target.client(c.client);
-    if (client.external) return reject(say<Phrase::ClientIsExternal>(c.client));
-    if (!client.builtIn) return reject(say<Phrase::NoSuchClient>(c.client));
-    if (m_target.recipes().has(c.client)) return reject(say<Phrase::ClientRunsRecipe>(c.client));
-    Text reason = recipe::refusal(client.process.state, c.client);
+    if (client.external) return reject(makeText<Phrase::ClientIsExternal>(c.client));
+    if (!client.builtIn) return reject(makeText<Phrase::NoSuchClient>(c.client));
+    if (m_target.recipes().has(c.client)) return reject(makeText<Phrase::ClientRunsRecipe>(c.client));
+    Text reason = recipe::rejectionReason(client.process.state, c.client);
     if (reason.empty()) reason = inactiveReason(c.client, client);
     if (!reason.empty()) return reject(std::move(reason));
     accept();
     m_target.submit(c);
-    return say<Phrase::RequestSubmitted>();
+    return makeText<Phrase::RequestSubmitted>();
 }
 
 Response Executor::run(const command::RunRecipe& c) {
-    if (Text reason = m_target.recipes().refusal(c); !reason.empty()) return reject(std::move(reason));
+    if (Text reason = m_target.recipes().rejectionReason(c); !reason.empty()) return reject(std::move(reason));
     accept();
     return m_target.runRecipe(c);
 }
 
-Response Executor::run(const command::ClientAct& c) {
-    const recipe::Crew& recipes = m_target.recipes();
+Response Executor::run(const command::ClientAction& c) {
+    const recipe::RecipeClients& recipes = m_target.recipes();
     const std::string name = recipes.clientOf(c);
     const ClientInfo client = m_target.client(name);
-    if (client.external) return reject(say<Phrase::ClientIsExternal>(name));
+    if (client.external) return reject(makeText<Phrase::ClientIsExternal>(name));
     const auto process = client.builtIn ? std::optional(client.process) : std::nullopt;
-    if (Text reason = recipes.refusal(c, name, process); !reason.empty()) return reject(std::move(reason));
+    if (Text reason = recipes.rejectionReason(c, name, process); !reason.empty()) return reject(std::move(reason));
     accept();
     const Text response = recipes.responseTo(c, name);
-    m_target.actOnClient(name, c.what);
+    m_target.actOnClient(name, c.kind);
     return response;
 }
 
 Response Executor::run(const command::ResetClient& c) {
     const ClientInfo client = m_target.client(c.client);
-    if (!client.exists()) return reject(say<Phrase::NoSuchClient>(c.client));
-    if (!client.connected) return reject(say<Phrase::ClientNotConnected>(c.client));
+    if (!client.exists()) return reject(makeText<Phrase::NoSuchClient>(c.client));
+    if (!client.connected) return reject(makeText<Phrase::ClientNotConnected>(c.client));
     accept();
     m_target.resetClient(c);
-    return c.after == 0 ? say<Phrase::ConnectionReset>() : say<Phrase::WillBeReset>();
+    return c.after == 0 ? makeText<Phrase::ConnectionReset>() : makeText<Phrase::WillBeReset>();
 }
 
 /// An empty selection means all nodes. A client that no longer exists can be healed, so that its fault can be removed.
@@ -241,45 +243,45 @@ Response Executor::setClientCuts(const std::string& name, const command::Selecti
     const auto nodes = select(selection.set.empty() ? command::Selection{command::NodeSelector::all()} : selection);
     if (!nodes) return nodes.error();
     const ClientInfo client = m_target.client(name);
-    if (cut && !client.exists()) return reject(say<Phrase::NoSuchClient>(name));
+    if (cut && !client.exists()) return reject(makeText<Phrase::NoSuchClient>(name));
     command::ClientFault fault = client.fault;
     for (const NodeId n : *nodes)
         cut ? fault.cutFrom.insert(n) : fault.cutFrom.erase(n);
-    if (fault == client.fault) return reject(cut ? say<Phrase::AlreadyCut>() : say<Phrase::NotCut>());
+    if (fault == client.fault) return reject(cut ? makeText<Phrase::AlreadyCut>() : makeText<Phrase::NotCut>());
     accept();
     m_target.setClientFault(name, fault);
-    return cut ? say<Phrase::LinkCut>() : say<Phrase::LinkHealed>();
+    return cut ? makeText<Phrase::LinkCut>() : makeText<Phrase::LinkHealed>();
 }
 
 Response Executor::run(const command::DelayClient& c) {
     const ClientInfo client = m_target.client(c.client);
-    if (c.by.us == 0 && client.fault.delay.us == 0) return reject(say<Phrase::NotDelayed>());
-    if (c.by.us != 0 && !client.exists()) return reject(say<Phrase::NoSuchClient>(c.client));
+    if (c.latency.us == 0 && client.fault.delay.us == 0) return reject(makeText<Phrase::NotDelayed>());
+    if (c.latency.us != 0 && !client.exists()) return reject(makeText<Phrase::NoSuchClient>(c.client));
     accept();
-    m_target.setClientFault(c.client, {client.fault.cutFrom, c.by});
-    return c.by.us == 0 ? say<Phrase::NoLongerDelayed>() : say<Phrase::LinkDelayed>();
+    m_target.setClientFault(c.client, {client.fault.cutFrom, c.latency});
+    return c.latency.us == 0 ? makeText<Phrase::NoLongerDelayed>() : makeText<Phrase::LinkDelayed>();
 }
 
 Response Executor::run(const command::NameClient& c) {
-    if (!m_target.isOpen(c.connection)) return reject(say<Phrase::NoSuchConnection>());
-    if (m_target.isNameTaken(c.name, m_source)) return reject(say<Phrase::AnotherClient>(c.name));
+    if (!m_target.isOpen(c.connection)) return reject(makeText<Phrase::NoSuchConnection>());
+    if (m_target.isNameTaken(c.name, m_source)) return reject(makeText<Phrase::ClientNameInUse>(c.name));
     accept();
     m_target.nameClient(c.connection, c.name);
-    return say<Phrase::ClientNamed>(c.name);
+    return makeText<Phrase::ClientNamed>(c.name);
 }
 
 Response Executor::run(const command::ExpireSession& c) {
     const ClientInfo client = m_target.client(c.client);
     const SessionId session = c.client.empty() ? c.session : client.session;
     if (!session)
-        return reject(client.exists() ? say<Phrase::ClientHasNoSession>(c.client)
-                                      : say<Phrase::NoSuchClient>(c.client));
+        return reject(client.exists() ? makeText<Phrase::ClientHasNoSession>(c.client)
+                                      : makeText<Phrase::NoSuchClient>(c.client));
     const NodeId leader = m_target.standing().leader;
-    if (!leader || m_target.node(leader).frozen) return reject(say<Phrase::NoLeaderNow>());
-    if (!m_target.hasSession(session)) return reject(say<Phrase::NoSuchSession>(toString(session)));
+    if (!leader || m_target.node(leader).frozen) return reject(makeText<Phrase::NoLeader>());
+    if (!m_target.hasSession(session)) return reject(makeText<Phrase::NoSuchSession>(toString(session)));
     accept();
     m_target.expire(session);
-    return say<Phrase::SessionEnds>();
+    return makeText<Phrase::ExpiringSession>();
 }
 
 }  // namespace qs::executor

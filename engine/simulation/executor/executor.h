@@ -36,7 +36,7 @@ protected:
     Response run(const command::ClientStart& c);
     Response run(const command::ClientRequest& c);
     Response run(const command::RunRecipe& c);
-    Response run(const command::ClientAct& c);
+    Response run(const command::ClientAction& c);
     Response run(const command::ResetClient& c);
     Response run(const command::CutClient& c) { return setClientCuts(c.client, c.nodes, true); }
     Response run(const command::HealClient& c) { return setClientCuts(c.client, c.nodes, false); }
@@ -55,7 +55,7 @@ protected:
     }
     template <class HasLink>
     Result<std::vector<Link>> links(const HasLink& c) const {
-        return command::links(m_target.standing(), c.from, c.to, c.bothWays);
+        return command::selectLinks(m_target.standing(), c.from, c.to, c.bidirectional);
     }
     std::string nameOf(NodeId node) const { return m_target.standing().paxos.nameOf(node); }
     Predicate alive() const {
@@ -64,14 +64,14 @@ protected:
     static bool anyNode(NodeId) { return true; }
     /// Accepts the command and calls `action` for each node that command::choose() returns for `fits` and `misfit`.
     /// Responds with the phrase `done` and the names of these nodes.
-    Response forEach(const command::Selection& selection, const Predicate& fits, Phrase misfit, Phrase done,
+    Response forEach(const command::Selection& selection, const Predicate& isEligible, Phrase ineligible, Phrase done,
                      const std::function<void(NodeId)>& action);
 
 private:
-    using NodeProblem = std::function<Text(NodeId)>;
+    using NodeErrorFunction = std::function<Text(NodeId)>;
 
-    Response forEachDead(const command::Selection& selection, const NodeProblem& diskProblem, Phrase rejection,
-                         Phrase groupMisfit, Phrase done, const NodeProblem& action);
+    Response forEachDead(const command::Selection& selection, const NodeErrorFunction& diskProblem, Phrase rejection,
+                         Phrase groupIneligible, Phrase done, const NodeErrorFunction& action);
     Response setCuts(const Result<std::vector<Link>>& selected, bool cut);
     Response setClientCuts(const std::string& name, const command::Selection& selection, bool cut);
     Text inactiveReason(const std::string& name, const ClientInfo& client) const;

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "engine/client/recipes/crew.h"
+#include "engine/client/recipes/recipe_clients.h"
 #include "engine/trace/command/client_fault.h"
 #include "engine/trace/command/select.h"
 #include "engine/trace/record/record.h"
@@ -25,7 +25,7 @@ struct NodeInfo {
 /// The state of a named client. A built-in client is run by Quorumscope; an external client is another program.
 struct ClientInfo {
     const command::ClientStart* builtIn = nullptr;  ///< The command that started a built-in client, otherwise null.
-    recipe::Crew::Process process;                  ///< Valid only for a built-in client.
+    recipe::RecipeClients::Process process;         ///< Valid only for a built-in client.
     bool closing = false;                           ///< A built-in client has a pending request to close its session.
     bool external = false;
     bool connected = false;
@@ -45,7 +45,7 @@ public:
     /// Sets the cause of the following trace records.
     virtual void setCause(std::uint64_t cause) = 0;
 
-    virtual command::Standing standing() const = 0;
+    virtual command::NodeRoles standing() const = 0;
     virtual NodeInfo node(NodeId id) const = 0;
     /// Returns an error message, or an empty text on success.
     virtual Text start(NodeId id) = 0;
@@ -69,14 +69,14 @@ public:
     virtual bool mayBeConnected(Link) const { return true; }
     virtual void setCut(Link link, bool cut) = 0;
     /// A delay of zero removes the delay.
-    virtual void setDelay(Link link, VirtualTime delay, command::Spread spread) = 0;
+    virtual void setDelay(Link link, VirtualTime delay, command::LatencyDistribution spread) = 0;
     /// Breaks the quorum connections of the link after `afterMessages` more messages.
     virtual void resetLink(Link link, std::uint32_t afterMessages) = 0;
     /// Removes all network faults except the cuts between nodes. Returns false if there were none.
     virtual bool healOtherFaults() = 0;
 
     virtual ClientInfo client(const std::string& name) const = 0;
-    virtual const recipe::Crew& recipes() const = 0;
+    virtual const recipe::RecipeClients& recipes() const = 0;
     /// Whether the cluster knows the session. Requires a leader.
     virtual bool hasSession(SessionId session) = 0;
     /// Whether the connection is open and belongs to an external client.
@@ -85,9 +85,9 @@ public:
     virtual bool isNameTaken(const std::string& name, trace::CommandSource source) const = 0;
     virtual void startClient(const command::ClientStart& start, std::vector<NodeId> servers) = 0;
     virtual void submit(const command::ClientRequest& request) = 0;
-    /// Returns the result of recipe::Crew::run().
+    /// Returns the result of recipe::RecipeClients::run().
     virtual Text runRecipe(const command::RunRecipe& recipe) = 0;
-    virtual void actOnClient(const std::string& name, command::ClientAct::What action) = 0;
+    virtual void actOnClient(const std::string& name, command::ClientAction::Kind action) = 0;
     virtual void resetClient(const command::ResetClient& reset) = 0;
     virtual void setClientFault(const std::string& name, const command::ClientFault& fault) = 0;
     virtual void nameClient(ConnectionId connection, const std::string& name) = 0;

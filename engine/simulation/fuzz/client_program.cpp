@@ -16,12 +16,12 @@ std::uint64_t numberOf(const tree::Znode& znode) {
     return out;
 }
 
-std::string guardOf(const std::string& client) {
+std::string protectedPathOf(const std::string& client) {
     return "/" + client + "-guard";
 }
 
 /// Whether the error shows that the request had no effect, because of the session or of a read-only server.
-bool refusedForSession(tree::ErrorCode error) {
+bool isSessionRejection(tree::ErrorCode error) {
     return error == tree::ErrorCode::SessionExpired || error == tree::ErrorCode::SessionMoved ||
            error == tree::ErrorCode::NotReadOnly;
 }
@@ -37,9 +37,10 @@ std::string ClientProgram::draw(Rng& rng) {
         m_drawn = {Kind::Counter, "/" + m_name + "-counter", "0", 0, {}};
         return "create " + m_drawn.path + " 0";
     }
-    if (m_submitted == 1) return other(Kind::Read, "auth digest " + m_name + ":secret");
-    if (m_submitted == 2) return other(Kind::Write, "create " + guardOf(m_name) + " mine auth::cdrwa,world:anyone:r");
-    if (m_submitted == 3) return other(Kind::Write, "create /" + m_name + "-box");
+    if (m_submitted == 1) return unverified(Kind::Read, "auth digest " + m_name + ":secret");
+    if (m_submitted == 2)
+        return unverified(Kind::Write, "create " + protectedPathOf(m_name) + " mine auth::cdrwa,world:anyone:r");
+    if (m_submitted == 3) return unverified(Kind::Write, "create /" + m_name + "-box");
     const std::uint64_t what = rng.below(24);
     if (what < 3) return create(false);
     if (what < 4) return create(true);
@@ -48,11 +49,11 @@ std::string ClientProgram::draw(Rng& rng) {
         if (const auto path = pick(rng)) return change(rng, *path);
         return create(false);
     }
-    if (what < 8) return other(Kind::Write, "create -e /" + m_name + "-e" + std::to_string(m_serial) + " here");
+    if (what < 8) return unverified(Kind::Write, "create -e /" + m_name + "-e" + std::to_string(m_serial) + " here");
     if (what < 9) return multi(rng);
-    if (what < 11) return guard(rng);
+    if (what < 11) return accessProtectedZnode(rng);
     if (what < 12) return writeRegister(rng);
-    if (what < 13) return mortal(rng);
+    if (what < 13) return createExpiringZnode(rng);
     if (what < 16) return read(rng);
     if (what < 21) return watch(rng);
     if (what < 22) return persistentWatch(rng);
@@ -60,7 +61,7 @@ std::string ClientProgram::draw(Rng& rng) {
     return "set " + m_drawn.path + " " + std::to_string(m_drawn.value);
 }
 
-std::string ClientProgram::other(Kind kind, std::string request) {
+std::string ClientProgram::unverified(Kind kind, std::string request) {
     m_drawn = {kind, request, "", 0, {}};
     return request;
 }
@@ -73,7 +74,7 @@ std::string ClientProgram::multi(Rng& rng) {
         m_drawn = {Kind::Multi, path, data, 0, {}};
         return "multi create " + path + " first; set " + path + " " + data + "; check " + path + " 1";
     }
-    m_drawn = {Kind::Refused, path, "", 0, {}};
+    m_drawn = {Kind::FailingMulti, path, "", 0, {}};
     return "multi create " + path + " never; check " + path + " 7; create " + path + "-too";
 }
 
@@ -82,13 +83,13 @@ std::string ClientProgram::multi(Rng& rng) {
 std::string ClientProgram::box() {
     const std::string box = "/" + m_name + "-box";
     if (m_boxed.size() < 3) {
-        m_drawn = {Kind::Boxed, box, "", 0, {}};
+        m_drawn = {Kind::CreateInBox, box, "", 0, {}};
         return "create -s " + box + "/n- in";
     }
     std::string request = "multi ";
     for (const std::string& path : m_boxed)
         request += "delete " + path + "; ";
-    m_drawn = {Kind::Emptied, box, "", 0, {}};
+    m_drawn = {Kind::RecreateBox, box, "", 0, {}};
     return request + "delete " + box + "; create " + box;
 }
 
@@ -122,10 +123,10 @@ std::string ClientProgram::readRegister() {
 std::optional<check::RegisterOp> ClientProgram::registerOp(const client::NamedResponse& response,
                                                            VirtualTime now) const {
     using Result = check::RegisterOp::Result;
-    const bool writes = m_last.kind == Kind::Register;
-    if (!writes && m_last.kind != Kind::ReadRegister) return std::nullopt;
+    const bool writes = m_lastCompleted.kind == Kind::Register;
+    if (!writes && m_lastCompleted.kind != Kind::ReadRegister) return std::nullopt;
     if (!writes && (response.connectionLoss || m_ordered + 1 != response.request)) return std::nullopt;
-    check::RegisterOp out = m_last.op;
+    check::RegisterOp out = m_lastCompleted.op;
     if (response.connectionLoss) {
         out.result = Result::Unknown;
         return out;
@@ -136,7 +137,7 @@ std::optional<check::RegisterOp> ClientProgram::registerOp(const client::NamedRe
                                                                  {tree::ErrorCode::NoNode, Result::Missing},
                                                                  {tree::ErrorCode::BadVersion, Result::BadVersion}};
     if (!resultOfError.contains(response.error))
-        return std::nullopt;  // see refusedForSession(): the request had no effect
+        return std::nullopt;  // see isSessionRejection(): the request had no effect
     out.result = resultOfError.at(response.error);
     if (!writes && out.result == Result::Ok) {
         out.value = response.data;
@@ -146,40 +147,40 @@ std::optional<check::RegisterOp> ClientProgram::registerOp(const client::NamedRe
 }
 
 /// Uses a znode with a restrictive ACL: the client's own, or that of another client, whose ACL may forbid the request.
-std::string ClientProgram::guard(Rng& rng) {
+std::string ClientProgram::accessProtectedZnode(Rng& rng) {
     const bool own = m_others.empty() || rng.chance(1, 3);
-    const std::string path = guardOf(own ? m_name : m_others[rng.below(m_others.size())]);
+    const std::string path = protectedPathOf(own ? m_name : m_others[rng.below(m_others.size())]);
     static constexpr std::string_view ForOthers[] = {"", ",world:anyone:r", ",world:anyone:cw", ",world:anyone:rd"};
     const std::uint64_t roll = rng.below(own ? 8 : 6);
-    if (roll == 0) return other(Kind::Write, "create " + path + "/in by-" + m_name);
-    if (roll == 1) return other(Kind::Write, "delete " + path + "/in");
-    if (roll == 2) return other(Kind::Write, "set " + path + " " + m_name);
-    if (roll == 3) return other(Kind::Read, "get -w " + path);
-    if (roll == 4) return other(Kind::Read, "getacl " + path);
-    if (roll == 5) return other(Kind::Read, "ls -w " + path);
-    return other(Kind::Write, fmt::format("setacl {} auth::cdrwa{}", path, ForOthers[rng.below(4)]));
+    if (roll == 0) return unverified(Kind::Write, "create " + path + "/in by-" + m_name);
+    if (roll == 1) return unverified(Kind::Write, "delete " + path + "/in");
+    if (roll == 2) return unverified(Kind::Write, "set " + path + " " + m_name);
+    if (roll == 3) return unverified(Kind::Read, "get -w " + path);
+    if (roll == 4) return unverified(Kind::Read, "getacl " + path);
+    if (roll == 5) return unverified(Kind::Read, "ls -w " + path);
+    return unverified(Kind::Write, fmt::format("setacl {} auth::cdrwa{}", path, ForOthers[rng.below(4)]));
 }
 
 std::string ClientProgram::read(Rng& rng) {
     const std::string path = pick(rng).value_or("/" + m_name + "-counter");
     const std::uint64_t what = rng.below(4);
-    if (what == 0) return other(Kind::Read, "ls /");
-    if (what == 1) return other(Kind::Read, "exists " + path);
-    return other(Kind::Read, "get " + path);
+    if (what == 0) return unverified(Kind::Read, "ls /");
+    if (what == 1) return unverified(Kind::Read, "exists " + path);
+    return unverified(Kind::Read, "get " + path);
 }
 
 /// Creates a container or a TTL znode.
-std::string ClientProgram::mortal(Rng& rng) {
+std::string ClientProgram::createExpiringZnode(Rng& rng) {
     const std::string path = "/" + m_name + "-mortal" + std::to_string(m_serial);
-    if (rng.chance(1, 2)) return other(Kind::Write, "create -c " + path);
-    return other(Kind::Write, "create -t " + std::to_string(rng.between(1000, 20000)) + " " + path + " brief");
+    if (rng.chance(1, 2)) return unverified(Kind::Write, "create -c " + path);
+    return unverified(Kind::Write, "create -t " + std::to_string(rng.between(1000, 20000)) + " " + path + " brief");
 }
 
 std::string ClientProgram::persistentWatch(Rng& rng) {
     const std::string path = rng.chance(1, 2) ? "/" + m_name + "-counter" : "/" + m_name + "-box";
     const std::uint64_t what = rng.below(3);
-    if (what == 0) return other(Kind::Read, "removewatches " + path);
-    return other(Kind::Read, (what == 1 ? "addwatch " : "addwatch -r ") + path);
+    if (what == 0) return unverified(Kind::Read, "removewatches " + path);
+    return unverified(Kind::Read, (what == 1 ? "addwatch " : "addwatch -r ") + path);
 }
 
 std::string ClientProgram::create(bool sequential) {
@@ -198,7 +199,7 @@ std::string ClientProgram::change(Rng& rng, const std::string& path) {
         return "delete " + path;
     }
     m_drawn = {Kind::Set, path, m_name + "." + std::to_string(m_serial), 0, {}};
-    const std::string version = rng.chance(1, 2) ? " " + std::to_string(m_held.at(path).version) : "";
+    const std::string version = rng.chance(1, 2) ? " " + std::to_string(m_expected.at(path).version) : "";
     return "set " + path + " " + m_drawn.data + version;
 }
 
@@ -207,24 +208,24 @@ std::string ClientProgram::change(Rng& rng, const std::string& path) {
 std::string ClientProgram::watch(Rng& rng) {
     const std::string counter = "/" + m_name + "-counter";
     const std::uint64_t what = rng.below(4);
-    if (what == 0) return other(Kind::Read, "get -w " + counter);
-    if (what == 1) return other(Kind::Read, "exists -w /" + m_name + "-" + std::to_string(m_serial + 1));
-    if (what == 2) return other(Kind::Read, "ls -w /");
-    return other(Kind::Read, "exists -w " + pick(rng).value_or(counter));
+    if (what == 0) return unverified(Kind::Read, "get -w " + counter);
+    if (what == 1) return unverified(Kind::Read, "exists -w /" + m_name + "-" + std::to_string(m_serial + 1));
+    if (what == 2) return unverified(Kind::Read, "ls -w /");
+    return unverified(Kind::Read, "exists -w " + pick(rng).value_or(counter));
 }
 
 /// One of the client's znodes whose state is known for certain.
 std::optional<std::string> ClientProgram::pick(Rng& rng) const {
     std::vector<std::string> known;
-    for (const auto& [path, held] : m_held) {
-        if (held.exists && !held.busy && !held.unknown) known.push_back(path);
+    for (const auto& [path, expected] : m_expected) {
+        if (expected.exists && !expected.busy && !expected.unknown) known.push_back(path);
     }
     if (known.empty()) return std::nullopt;
     return known[rng.below(known.size())];
 }
 
-std::string ClientProgram::last() {
-    m_drawn = {Kind::Last, "/" + m_name + "-last-" + std::to_string(++m_serial), "end", 0, {}};
+std::string ClientProgram::finalWrite() {
+    m_drawn = {Kind::FinalWrite, "/" + m_name + "-last-" + std::to_string(++m_serial), "end", 0, {}};
     return "create " + m_drawn.path + " end";
 }
 
@@ -232,7 +233,7 @@ void ClientProgram::onSubmitted(VirtualTime now) {
     m_drawn.op.invoked = now;
     m_readRegister = m_drawn.kind == Kind::Register;
     if (m_drawn.kind == Kind::Counter) m_counter = m_drawn.value;
-    if (m_drawn.kind == Kind::Set || m_drawn.kind == Kind::Delete) m_held.at(m_drawn.path).busy = true;
+    if (m_drawn.kind == Kind::Set || m_drawn.kind == Kind::Delete) m_expected.at(m_drawn.path).busy = true;
     m_pending[++m_submitted] = m_drawn;
 }
 
@@ -243,67 +244,67 @@ std::string ClientProgram::onResponse(const client::NamedResponse& response, std
     if (it == m_pending.end()) return "client " + m_name + " received a duplicate or unsolicited response";
     const Request sent = it->second;
     m_pending.erase(it);
-    m_last = sent;
-    const auto held = m_held.find(sent.path);
-    if (held != m_held.end()) held->second.busy = false;
+    m_lastCompleted = sent;
+    const auto expected = m_expected.find(sent.path);
+    if (expected != m_expected.end()) expected->second.busy = false;
     if (response.connectionLoss) {
-        if (held != m_held.end()) held->second.unknown = true;
+        if (expected != m_expected.end()) expected->second.unknown = true;
         return "";
     }
-    if (sent.kind >= Kind::Boxed) {
+    if (sent.kind >= Kind::CreateInBox) {
         const bool reads = sent.kind == Kind::Read || sent.kind == Kind::ReadRegister;
-        if (!reads && response.error == tree::ErrorCode::Ok) ++m_writesOk;
+        if (!reads && response.error == tree::ErrorCode::Ok) ++m_acknowledgedWrites;
         const bool ordered = response.zxid != Zxid{} && response.error != tree::ErrorCode::NotReadOnly;
         if (sent.kind == Kind::Register && ordered) m_ordered = response.request;
         if (sent.kind == Kind::ReadRegister) m_version = response.error == tree::ErrorCode::Ok ? response.version : -1;
         // After a lost answer m_boxed may be wrong, so it is cleared even if Emptied fails.
-        if (sent.kind == Kind::Boxed && response.error == tree::ErrorCode::Ok) m_boxed.push_back(response.path);
-        if (sent.kind == Kind::Emptied) m_boxed.clear();
+        if (sent.kind == Kind::CreateInBox && response.error == tree::ErrorCode::Ok) m_boxed.push_back(response.path);
+        if (sent.kind == Kind::RecreateBox) m_boxed.clear();
         return "";
     }
-    if (sent.kind == Kind::Refused && response.error == tree::ErrorCode::BadVersion) {
-        m_held[sent.path] = {false, "", 0, false, false};
+    if (sent.kind == Kind::FailingMulti && response.error == tree::ErrorCode::BadVersion) {
+        m_expected[sent.path] = {false, "", 0, false, false};
         return "";
     }
     if (response.error != tree::ErrorCode::Ok) {
-        if (refusedForSession(response.error)) return "";
+        if (isSessionRejection(response.error)) return "";
         // The create of the counter may have failed; then a later set finds no znode, which is no loss.
         if (sent.kind == Kind::Counter && !m_counterExists && response.error == tree::ErrorCode::NoNode) return "";
         return fmt::format("client {}, request {} on {}: the result {} contradicts an earlier acknowledged write",
                            m_name, response.request, sent.path, response.error);
     }
-    ++m_writesOk;
-    return settle(sent, response, granted);
+    ++m_acknowledgedWrites;
+    return applySuccess(sent, response, granted);
 }
 
-std::string ClientProgram::settle(const Request& sent, const client::NamedResponse& response,
-                                  std::set<std::string>& granted) {
+std::string ClientProgram::applySuccess(const Request& sent, const client::NamedResponse& response,
+                                        std::set<std::string>& granted) {
     switch (sent.kind) {
-        case Kind::Last:
-            m_lastOk = true;
+        case Kind::FinalWrite:
+            m_finalWriteSucceeded = true;
             [[fallthrough]];
         case Kind::Create:
-            m_held[sent.path] = {true, sent.data, 0, false, false};
+            m_expected[sent.path] = {true, sent.data, 0, false, false};
             break;
         case Kind::Sequential:
             if (!granted.insert(response.path).second) return response.path + " was returned by two sequential creates";
-            m_held[response.path] = {true, sent.data, 0, false, false};
+            m_expected[response.path] = {true, sent.data, 0, false, false};
             break;
         case Kind::Set:
-            m_held.at(sent.path).data = sent.data;
-            ++m_held.at(sent.path).version;
+            m_expected.at(sent.path).data = sent.data;
+            ++m_expected.at(sent.path).version;
             break;
         case Kind::Delete:
-            m_held.at(sent.path).exists = false;
+            m_expected.at(sent.path).exists = false;
             break;
         case Kind::Counter:
             m_counterExists = true;
-            m_counterOk = std::max(m_counterOk, sent.value);
+            m_acknowledgedCounter = std::max(m_acknowledgedCounter, sent.value);
             break;
         case Kind::Multi:
-            m_held[sent.path] = {true, sent.data, 1, false, false};
+            m_expected[sent.path] = {true, sent.data, 1, false, false};
             break;
-        case Kind::Refused:
+        case Kind::FailingMulti:
             return sent.path + " was created by a multi that should have failed";
         default:  // onResponse() handles the other kinds.
             break;
@@ -314,27 +315,27 @@ std::string ClientProgram::settle(const Request& sent, const client::NamedRespon
 // --- The end -------------------------------------------------------------------------------------------------------
 
 std::optional<ClientProgram::Loss> ClientProgram::findLostWrite(const tree::Tree& tree) const {
-    for (const auto& [path, held] : m_held) {
-        if (held.unknown) continue;
+    for (const auto& [path, expected] : m_expected) {
+        if (expected.unknown) continue;
         const tree::Znode* znode = tree.find(path);
-        if (held.exists && !znode) return Loss{path, true, "the acknowledged write to " + path + " was lost"};
-        if (!held.exists && znode) return Loss{path, false, path + " reappeared after an acknowledged delete"};
+        if (expected.exists && !znode) return Loss{path, true, "the acknowledged write to " + path + " was lost"};
+        if (!expected.exists && znode) return Loss{path, false, path + " reappeared after an acknowledged delete"};
         if (!znode) continue;
         const std::string data(*znode->data);
-        if (data == held.data && znode->version == held.version) continue;
+        if (data == expected.data && znode->version == expected.version) continue;
         return Loss{path, true,
                     fmt::format(R"({} contains "{}" at version {}, but "{}" at version {} was acknowledged)", path,
-                                data, znode->version, held.data, held.version)};
+                                data, znode->version, expected.data, expected.version)};
     }
     const std::string path = "/" + m_name + "-counter";
     const tree::Znode* counter = tree.find(path);
     if (m_counterExists && !counter) return Loss{path, true, "the acknowledged write to " + path + " was lost"};
     const std::uint64_t value = counter ? numberOf(*counter) : 0;
-    if (!counter || (value >= m_counterOk && value <= m_counter)) return std::nullopt;
+    if (!counter || (value >= m_acknowledgedCounter && value <= m_counter)) return std::nullopt;
     return Loss{
         path, true,
         fmt::format("{} contains {}, but the last acknowledged value was {} and the last submitted value was {}", path,
-                    value, m_counterOk, m_counter)};
+                    value, m_acknowledgedCounter, m_counter)};
 }
 
 }  // namespace qs::campaign

@@ -30,15 +30,15 @@ public:
     /// Draws the next request, as command text after "client NAME: ". The first request creates the counter.
     std::string draw(Rng& rng);
     /// Returns a sync as the next request.
-    std::string sync() { return other(Kind::Read, "sync /"); }
+    std::string sync() { return unverified(Kind::Read, "sync /"); }
     /// Notes that the last request drawn was submitted, so that an answer will follow.
     void onSubmitted(VirtualTime now);
     /// Whether the last request must be followed at once by a read, which the next draw() returns.
-    bool goesOn() const { return m_readRegister; }
+    bool needsFollowUpRead() const { return m_readRegister; }
     /// Draws the last write of a run, for a healed ensemble. This write may fail once, if the client's session has
     /// expired.
-    std::string last();
-    bool lastOk() const { return m_lastOk; }
+    std::string finalWrite();
+    bool finalWriteSucceeded() const { return m_finalWriteSucceeded; }
 
     /// Processes an answer. `granted`: sequential paths that any client has received so far; the answer may add one.
     /// Returns a description of the contradiction that the answer shows; empty: none.
@@ -46,7 +46,7 @@ public:
     /// The operation on the shared register that the last answer completed; nullopt: none. A read counts only directly
     /// after a write that became a transaction: without such a write a read need not be linearizable.
     std::optional<check::RegisterOp> registerOp(const client::NamedResponse& response, VirtualTime now) const;
-    std::uint64_t writesOk() const { return m_writesOk; }
+    std::uint64_t acknowledgedWrites() const { return m_acknowledgedWrites; }
 
     struct Loss {
         std::string path;
@@ -66,11 +66,11 @@ private:
         Set,
         Delete,
         Counter,
-        Last,
+        FinalWrite,
         Multi,
-        Refused,
-        Boxed,
-        Emptied,
+        FailingMulti,
+        CreateInBox,
+        RecreateBox,
         Register,
         ReadRegister,
         Write,
@@ -83,7 +83,7 @@ private:
         std::uint64_t value = 0;
         check::RegisterOp op = {};  ///< operation on the register, for Register and ReadRegister
     };
-    struct Held {
+    struct ExpectedZnode {
         bool exists = true;
         std::string data;
         std::int32_t version = 0;
@@ -97,32 +97,33 @@ private:
     std::string box();
     std::string writeRegister(Rng& rng);
     std::string readRegister();
-    std::string guard(Rng& rng);
+    std::string accessProtectedZnode(Rng& rng);
     std::string read(Rng& rng);
     std::string watch(Rng& rng);
     std::string persistentWatch(Rng& rng);
-    std::string mortal(Rng& rng);
-    std::string other(Kind kind, std::string request);
+    std::string createExpiringZnode(Rng& rng);
+    std::string unverified(Kind kind, std::string request);
     std::optional<std::string> pick(Rng& rng) const;
-    std::string settle(const Request& sent, const client::NamedResponse& response, std::set<std::string>& granted);
+    std::string applySuccess(const Request& sent, const client::NamedResponse& response,
+                             std::set<std::string>& granted);
 
     std::string m_name;
     std::vector<std::string> m_others;
     std::uint64_t m_submitted = 0;
-    std::uint64_t m_serial = 0;     ///< makes paths and values unique
-    std::uint64_t m_counter = 0;    ///< last value submitted for the counter
-    std::uint64_t m_counterOk = 0;  ///< last acknowledged value of the counter
-    bool m_counterExists = false;   ///< a write of the counter was acknowledged
-    std::uint64_t m_writesOk = 0;
-    bool m_lastOk = false;
+    std::uint64_t m_serial = 0;               ///< makes paths and values unique
+    std::uint64_t m_counter = 0;              ///< last value submitted for the counter
+    std::uint64_t m_acknowledgedCounter = 0;  ///< last acknowledged value of the counter
+    bool m_counterExists = false;             ///< a write of the counter was acknowledged
+    std::uint64_t m_acknowledgedWrites = 0;
+    bool m_finalWriteSucceeded = false;
     std::vector<std::string> m_boxed;  ///< paths of the sequential znodes known to be below the box
     bool m_readRegister = false;       ///< the read that must follow a write of the register is still to come
     std::int32_t m_version = -1;       ///< version of the register when last read; -1: unknown
     std::uint64_t m_ordered = 0;       ///< number of the last register write that became a transaction
-    Request m_last;                    ///< request that belongs to the last answer
+    Request m_lastCompleted;           ///< request that belongs to the last answer
     Request m_drawn;
     std::map<std::uint64_t, Request> m_pending;  ///< requests without an answer, by number
-    std::map<std::string, Held> m_held;
+    std::map<std::string, ExpectedZnode> m_expected;
 };
 
 }  // namespace qs::campaign

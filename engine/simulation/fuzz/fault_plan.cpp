@@ -12,7 +12,7 @@ std::string anyNode(const Membership& membership, Rng& rng) {
 }
 
 /// The command that cuts the ensemble into two random groups; "heal all" if one group is empty.
-std::string split(const Membership& membership, Rng& rng) {
+std::string drawPartition(const Membership& membership, Rng& rng) {
     std::string left;
     std::string right;
     for (const NodeId n : membership.all().nodes()) {
@@ -63,7 +63,7 @@ std::string drawFault(const Membership& membership, Rng& rng) {
     if (roll < 12) return "cut leader->all";
     if (roll < 13) return "cut leader<->all";
     if (roll < 14) return "cut " + a + (rng.chance(1, 2) ? "<->all" : "->all");
-    if (roll < 15) return split(membership, rng);
+    if (roll < 15) return drawPartition(membership, rng);
     if (roll < 16) return "freeze " + (rng.chance(1, 2) ? a : "leader");
     return roll < 17 ? "thaw all" : "heal all";
 }
@@ -94,7 +94,7 @@ std::string drawMessageFault(const Membership& membership, Rng& rng) {
     return fmt::format("clog {} {}ms", link, rng.between(100, 4000));
 }
 
-std::string drawComputerFault(const Membership& membership, Rng& rng) {
+std::string drawMachineFault(const Membership& membership, Rng& rng) {
     const std::string node = rng.chance(1, 3) ? std::string("leader") : anyNode(membership, rng);
     const std::uint64_t roll = rng.below(10);
     if (roll < 2) return "poweroff " + node;

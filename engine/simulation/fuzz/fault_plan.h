@@ -19,7 +19,7 @@ std::string drawDiskFault(const Membership& membership, Rng& rng);
 /// vote.
 std::string drawMessageFault(const Membership& membership, Rng& rng);
 /// Draws a fault of a computer: loss of power, slowness or a wrong clock.
-std::string drawComputerFault(const Membership& membership, Rng& rng);
+std::string drawMachineFault(const Membership& membership, Rng& rng);
 /// Draws a command that kills the leader or ends faults, so that another leader can follow.
 std::string drawLeaderChange(Rng& rng);
 

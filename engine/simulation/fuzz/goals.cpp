@@ -66,7 +66,7 @@ const std::vector<Goal>& goals() {
     return all;
 }
 
-void GoalWatch::observe(const trace::Record& r, const trace::Tables& tables) {
+void GoalTracker::observe(const trace::Record& r, const trace::Tables& tables) {
     if (const auto* link = trace::as<trace::LinkChanged>(r)) onLink(*link);
     if (!r.node) return;
     Node& node = m_nodes[r.node];
@@ -85,13 +85,13 @@ void GoalWatch::observe(const trace::Record& r, const trace::Tables& tables) {
         node.loggedSince = true;
     } else if (const auto* persisted = trace::as<trace::Persisted>(r)) {
         onPersisted(node, *persisted);
-    } else if (const auto* begun = trace::as<trace::SnapshotBegun>(r)) {
+    } else if (const auto* begun = trace::as<trace::SnapshotStarted>(r)) {
         node.snapshotBegun = begun->zxid;
         node.loggedSince = false;
     } else if (const auto* read = trace::as<trace::DiskRead>(r)) {
         onDiskRead(node, *read);
     } else if (const auto* failed = trace::as<trace::DiskFailed>(r)) {
-        onDiskFailed(node, tables.said(failed->reason).phrase);
+        onDiskFailed(node, tables.translatableText(failed->reason).phrase);
     } else if (const auto* damaged = trace::as<trace::DiskDamaged>(r)) {
         if (!damaged->readable && tables.text(damaged->what).find("log.") != std::string_view::npos) hit(27);
     } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
@@ -134,21 +134,21 @@ void GoalWatch::observe(const trace::Record& r, const trace::Tables& tables) {
     }
 }
 
-void GoalWatch::finish() {
+void GoalTracker::finish() {
     for (std::size_t i = 0; i < m_lost.size(); ++i)
         hit(38);
 }
 
 // --- Nodes ---------------------------------------------------------------------------------------------------------
 
-NodeSet GoalWatch::living() const {
+NodeSet GoalTracker::liveVoters() const {
     NodeSet out;
     for (const auto& [id, node] : m_nodes)
         if (node.alive && m_membership.voters.contains(id)) out.insert(id);
     return out;
 }
 
-void GoalWatch::onStarted(Node& node) {
+void GoalTracker::onStarted(Node& node) {
     const Zxid begun = node.snapshotBegun;
     const bool logged = node.loggedSince;
     node = {};
@@ -157,7 +157,7 @@ void GoalWatch::onStarted(Node& node) {
     node.loggedSince = logged;
 }
 
-void GoalWatch::onKilled(NodeId id, Node& node) {
+void GoalTracker::onKilled(NodeId id, Node& node) {
     if (node.role == Role::Leading) leaderLost(id);
     if (node.sync && node.epochWritten) {
         hit(17);
@@ -168,27 +168,27 @@ void GoalWatch::onKilled(NodeId id, Node& node) {
     node.alive = false;
     node.frozen = false;
     node.role = Role::Down;
-    if (living().size() == 0) m_allWereDown = true;
+    if (liveVoters().size() == 0) m_allWereDown = true;
     for (const auto& [session, at] : m_sessions)
         if (at.node == id) connectionLost(at.connection);
 }
 
-void GoalWatch::leaderLost(NodeId id) {
+void GoalTracker::leaderLost(NodeId id) {
     if (!m_outstanding[id].empty()) hit(3);
 }
 
 /// Ends the synchronization under way, if there is one, and counts it as cut short (W-14, W-15): the learner does not
 /// serve yet.
-void GoalWatch::endSync(Node& node) {
-    if (node.sync == SyncMode::Snap && node.snapUnderWay) hit(14);
-    node.snapUnderWay = false;
+void GoalTracker::endSync(Node& node) {
+    if (node.sync == SyncMode::Snap && node.snapInProgress) hit(14);
+    node.snapInProgress = false;
     if (node.sync == SyncMode::Trunc) hit(15);
     node.sync.reset();
     node.historyWritten = false;
     node.epochWritten = false;
 }
 
-void GoalWatch::onLink(const trace::LinkChanged& e) {
+void GoalTracker::onLink(const trace::LinkChanged& e) {
     if (e.state == trace::LinkState::Up) {
         m_cuts.erase({e.from, e.to});
         return;
@@ -210,14 +210,14 @@ void GoalWatch::onLink(const trace::LinkChanged& e) {
     hit(2);
 }
 
-void GoalWatch::onReceived(Node& node, const trace::MessageReceived& e) {
+void GoalTracker::onReceived(Node& node, const trace::MessageReceived& e) {
     if (e.kind == trace::MessageKind::Commit && node.sync && node.epochWritten) hit(18);
-    if (e.kind == trace::MessageKind::SnapData) node.snapUnderWay = true;
-    if (e.kind == trace::MessageKind::NewLeader) node.snapUnderWay = false;
+    if (e.kind == trace::MessageKind::SnapData) node.snapInProgress = true;
+    if (e.kind == trace::MessageKind::NewLeader) node.snapInProgress = false;
     if (e.kind == trace::MessageKind::Ack) m_nodes[e.from].epochWritten = false;
 }
 
-void GoalWatch::onPersisted(Node& node, const trace::Persisted& e) {
+void GoalTracker::onPersisted(Node& node, const trace::Persisted& e) {
     if (!node.sync) return;
     if (e.what == trace::DurableKind::CurrentEpoch) {
         node.epochWritten = true;
@@ -226,21 +226,21 @@ void GoalWatch::onPersisted(Node& node, const trace::Persisted& e) {
     }
 }
 
-void GoalWatch::onDiskRead(Node& node, const trace::DiskRead& e) {
+void GoalTracker::onDiskRead(Node& node, const trace::DiskRead& e) {
     if (e.torn) hit(26);
     if (e.snapshot == Zxid{}) return;
     if (e.logs >= 2) hit(25);
     if (e.snapshot == node.snapshotBegun && node.loggedSince) hit(24);
 }
 
-void GoalWatch::onDiskFailed(const Node& node, Phrase reason) {
+void GoalTracker::onDiskFailed(const Node& node, Phrase reason) {
     if (reason == Phrase::DiskFull && node.role == Role::Leading) hit(28);
     if (reason == Phrase::DiskSyncFails) hit(29);
 }
 
 // --- Elections -----------------------------------------------------------------------------------------------------
 
-void GoalWatch::onRole(NodeId id, Node& node, const trace::RoleChanged& e) {
+void GoalTracker::onRole(NodeId id, Node& node, const trace::RoleChanged& e) {
     if (node.role == Role::Leading && e.role == Role::Looking) leaderLost(id);
     if (e.role == Role::Looking) {
         if (node.role == Role::Leading && node.lastCounter == UINT32_MAX - 1) hit(23);
@@ -255,7 +255,7 @@ void GoalWatch::onRole(NodeId id, Node& node, const trace::RoleChanged& e) {
         if (other != id && n.alive && n.role == Role::Leading) hit(5);
 }
 
-void GoalWatch::onVote(NodeId id, Node& node, const trace::VoteChanged& e) {
+void GoalTracker::onVote(NodeId id, Node& node, const trace::VoteChanged& e) {
     if (node.voteFor && e.voteFor && e.voteFor != node.voteFor && e.voteFor != id) {
         if (e.peerEpoch > node.voteEpoch) {
             hit(7);
@@ -268,10 +268,10 @@ void GoalWatch::onVote(NodeId id, Node& node, const trace::VoteChanged& e) {
     node.voteEpoch = e.peerEpoch;
 }
 
-void GoalWatch::onEstablished(NodeId id, const trace::EpochEstablished& e, const trace::Tables& tables) {
+void GoalTracker::onEstablished(NodeId id, const trace::EpochEstablished& e, const trace::Tables& tables) {
     ++m_established;
-    if (m_membership.isBareQuorum(NodeSet(e.acks))) hit(1);
-    if (m_allWereDown && m_membership.isBareQuorum(living()) && living() != m_membership.voters) hit(40);
+    if (m_membership.isMinimalQuorum(NodeSet(e.acks))) hit(1);
+    if (m_allWereDown && m_membership.isMinimalQuorum(liveVoters()) && liveVoters() != m_membership.voters) hit(40);
     m_allWereDown = false;
     // Each uncommitted proposal of an earlier leader is either part of this epoch's initial history, or lost.
     for (auto& [leader, proposals] : m_outstanding) {
@@ -286,7 +286,7 @@ void GoalWatch::onEstablished(NodeId id, const trace::EpochEstablished& e, const
     }
 }
 
-void GoalWatch::onSync(NodeId leader, const trace::SyncChosen& e) {
+void GoalTracker::onSync(NodeId leader, const trace::SyncChosen& e) {
     const bool outstanding = !m_outstanding[leader].empty();
     hit(e.mode == SyncMode::Diff ? 9 : e.mode == SyncMode::Trunc ? 11 : 13);
     if (e.mode == SyncMode::Diff && outstanding) hit(10);
@@ -297,7 +297,7 @@ void GoalWatch::onSync(NodeId leader, const trace::SyncChosen& e) {
     learner.epochWritten = false;
 }
 
-void GoalWatch::onServing(Node& node) {
+void GoalTracker::onServing(Node& node) {
     node.sync.reset();
     node.historyWritten = false;
     node.epochWritten = false;
@@ -307,7 +307,7 @@ void GoalWatch::onServing(Node& node) {
 // --- Paxos ---------------------------------------------------------------------------------------------------------
 
 /// Three ballots in a row that overtake each other, with nothing chosen, are a duel.
-void GoalWatch::onAbandoned(NodeId proposer) {
+void GoalTracker::onAbandoned(NodeId proposer) {
     constexpr int DuelRounds = 3;
     m_duelRounds = proposer == m_rejected ? 1 : m_duelRounds + 1;
     m_rejected = proposer;
@@ -316,9 +316,9 @@ void GoalWatch::onAbandoned(NodeId proposer) {
 
 // --- Clients -------------------------------------------------------------------------------------------------------
 
-void GoalWatch::onCommitted(const trace::Committed& e, const trace::Tables& tables) {
+void GoalTracker::onCommitted(const trace::Committed& e, const trace::Tables& tables) {
     const NodeSet acks = NodeSet(e.acks).intersect(m_membership.voters);
-    if (acks == living() && m_membership.isBareQuorum(acks)) hit(20);
+    if (acks == liveVoters() && m_membership.isMinimalQuorum(acks)) hit(20);
     const tree::Txn& txn = *tables.txn(e.txn);
     if (m_lost.erase({txn.session, txn.cxid}) > 0) hit(37);
     const auto* multi = std::get_if<tree::MultiTxn>(&txn.body);
@@ -334,18 +334,18 @@ void GoalWatch::onCommitted(const trace::Committed& e, const trace::Tables& tabl
     m_sessions.erase(session);
 }
 
-void GoalWatch::onSession(NodeId id, const trace::SessionOpened& e) {
+void GoalTracker::onSession(NodeId id, const trace::SessionOpened& e) {
     Session& session = m_sessions[e.session];
     if (e.resumed && session.node && session.node != id) hit(30);
     session = {id, e.connection, m_established, e.resumed, 0};
 }
 
-void GoalWatch::onExpired(SessionId session) {
+void GoalTracker::onExpired(SessionId session) {
     const auto it = m_sessions.find(session);
     if (it != m_sessions.end() && it->second.established < m_established) hit(31);
 }
 
-void GoalWatch::onFired(const trace::WatchFired& e) {
+void GoalTracker::onFired(const trace::WatchFired& e) {
     const auto it = m_sessions.find(e.session);
     if (it == m_sessions.end() || !it->second.resumed || it->second.connection != e.connection) return;
     hit(33);
@@ -353,7 +353,7 @@ void GoalWatch::onFired(const trace::WatchFired& e) {
 }
 
 /// Marks the connection's write requests without an answer as lost.
-void GoalWatch::connectionLost(ConnectionId connection) {
+void GoalTracker::connectionLost(ConnectionId connection) {
     const auto pending = m_pending.find(connection);
     if (pending == m_pending.end()) return;
     m_lost.insert(pending->second.begin(), pending->second.end());

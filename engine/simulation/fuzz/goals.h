@@ -1,5 +1,5 @@
-// Reachability goals: situations that a campaign must reach at least once to say much about the engine. GoalWatch finds
-// them in the trace. Source: verification.md 4c.
+// Reachability goals: situations that a campaign must reach at least once to say much about the engine. GoalTracker
+// finds them in the trace. Source: verification.md 4c.
 #pragma once
 
 #include <array>
@@ -19,8 +19,8 @@ namespace qs::campaign {
 struct Goal {
     int number;  ///< number in the id: 1 stands for W-01
     std::string_view description;
-    std::string_view outOfReach;  ///< reason why no run can reach the goal; empty: it can be reached
-    int voters = 0;               ///< number of voters that the goal needs; 0: any number from 3 on
+    std::string_view unreachableReason;  ///< reason why no run can reach the goal; empty: it can be reached
+    int voters = 0;                      ///< number of voters that the goal needs; 0: any number from 3 on
     Protocol protocol = Protocol::Zab;
 };
 /// Id of the goal, such as "W-07".
@@ -31,9 +31,9 @@ const std::vector<Goal>& goals();
 using GoalCounts = std::array<std::uint64_t, 45>;
 
 /// Counts the goals that one run reaches.
-class GoalWatch {
+class GoalTracker {
 public:
-    explicit GoalWatch(const Membership& membership) : m_membership(membership) {}
+    explicit GoalTracker(const Membership& membership) : m_membership(membership) {}
 
     void observe(const trace::Record& record, const trace::Tables& tables);
     /// Counts the goals that only the end of the run decides.
@@ -53,7 +53,7 @@ private:
         std::optional<trace::SyncMode> sync;  ///< mode of the synchronization under way; none: there is none
         bool historyWritten = false;          ///< this synchronization made some history durable
         bool epochWritten = false;      ///< this synchronization made currentEpoch durable, and the ack has not arrived
-        bool snapUnderWay = false;      ///< a part of a snapshot has arrived, but not NEWLEADER after it
+        bool snapInProgress = false;    ///< a part of a snapshot has arrived, but not NEWLEADER after it
         std::uint32_t lastCounter = 0;  ///< zxid counter of the node's last proposal
         Zxid snapshotBegun;
         bool loggedSince = false;
@@ -81,7 +81,7 @@ private:
     void endSync(Node& node);
     void leaderLost(NodeId id);
     void connectionLost(ConnectionId connection);
-    NodeSet living() const;
+    NodeSet liveVoters() const;
 
     Membership m_membership;
     GoalCounts m_counts{};

@@ -10,11 +10,11 @@ namespace qs::campaign {
 
 namespace {
 
-constexpr std::uint64_t DrillBudget = 60'000;  ///< maximum number of trace records that the drill may simulate
+constexpr std::uint64_t SelfTestBudget = 60'000;  ///< maximum number of trace records that the drill may simulate
 
 /// Plays the commands of a scenario at their times. Returns true if the check finds a violation. A run that stops at an
 /// assertion of the engine does not count as a violation; shrink() has the same rule.
-bool breaks(const scenario::Scenario& s, const std::string& check) try {
+bool violatesCheck(const scenario::Scenario& s, const std::string& check) try {
     sim::Simulator simulator(s.config);
     check::Suite suite(simulator.setting());
     const auto playUntil = [&](VirtualTime until) {
@@ -36,13 +36,13 @@ bool breaks(const scenario::Scenario& s, const std::string& check) try {
     return false;
 }
 
-struct Timed {
+struct ScheduledCommand {
     std::int64_t ms;
     const char* command;
 };
 /// A run with a fault outside the fault model: a replica loses a transaction that it acknowledged. An epoch begins
 /// without the transaction (Z-08), then the ensemble delivers another transaction in its place (Z-03).
-constexpr Timed Drill[] = {
+constexpr ScheduledCommand SelfTestCommands[] = {
     {3000, "client d at leader"},
     {3400, "client d: create /before kept"},
     {4000, "hold PROPOSAL leader->2"},
@@ -51,8 +51,8 @@ constexpr Timed Drill[] = {
     {4700, "disk 1 wipe"},
     {4800, "restart 1,2"},
 };
-constexpr const char* DrillCheck = "Z-03";
-constexpr std::int64_t DrillEndMs = 11000;
+constexpr const char* SelfTestCheck = "Z-03";
+constexpr std::int64_t SelfTestEndMs = 11000;
 
 }  // namespace
 
@@ -62,28 +62,28 @@ MetaChecks::MetaChecks() {
                    "A shrunk scenario violates the same invariant as the original run."}};
 }
 
-std::optional<std::string> MetaChecks::ranTwice(std::uint64_t first, std::uint64_t second) {
+std::optional<std::string> MetaChecks::checkDeterminism(std::uint64_t first, std::uint64_t second) {
     return recordResult(m_statuses[0], true, first == second, "two runs of the same seed produced different traces");
 }
 
-std::optional<std::string> MetaChecks::wasShrunk(const scenario::Scenario& failing, const scenario::Scenario& shrunk,
-                                                 const std::string& check) {
-    const bool premise = breaks(failing, check);
-    return recordResult(m_statuses[1], premise, !premise || breaks(shrunk, check),
+std::optional<std::string> MetaChecks::checkShrinking(const scenario::Scenario& failing,
+                                                      const scenario::Scenario& shrunk, const std::string& check) {
+    const bool premise = violatesCheck(failing, check);
+    return recordResult(m_statuses[1], premise, !premise || violatesCheck(shrunk, check),
                         "a run that violates " + check + " was shrunk to one that does not");
 }
 
-std::optional<std::string> MetaChecks::shrinkDrill(std::uint64_t seed) {
+std::optional<std::string> MetaChecks::runShrinkSelfTest(std::uint64_t seed) {
     Rng rng(seed);
     scenario::Scenario failing;
     failing.config.seed = seed;
-    for (const Timed& timed : Drill) {
+    for (const ScheduledCommand& timed : SelfTestCommands) {
         failing.steps.add(scenario::Delay{true, VirtualTime::ofMs(timed.ms)});
         failing.steps.add(scenario::Do{timed.command, 1});
         if (rng.chance(1, 2)) failing.steps.add(scenario::Do{"client d: get /before", 1});
     }
-    failing.steps.add(scenario::Delay{true, VirtualTime::ofMs(DrillEndMs)});
-    return wasShrunk(failing, shrink(failing, DrillCheck, DrillBudget), DrillCheck);
+    failing.steps.add(scenario::Delay{true, VirtualTime::ofMs(SelfTestEndMs)});
+    return checkShrinking(failing, shrink(failing, SelfTestCheck, SelfTestBudget), SelfTestCheck);
 }
 
 std::optional<std::string> MetaChecks::recordResult(trace::CheckerStatus& status, bool premise, bool holds,

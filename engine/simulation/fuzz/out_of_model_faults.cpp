@@ -23,7 +23,7 @@ void OutOfModelFaults::observe(const trace::Record& record, const trace::Tables&
 /// Whether all other nodes durably hold the last committed transaction and the last transaction of `node`, and have the
 /// same epochs, none below those of `node`. The committed transactions alone are not enough: messages under way may
 /// rely on later transactions that `node` has acknowledged, or on the epoch that it has accepted.
-bool OutOfModelFaults::othersHoldAllOf(NodeId node, const trace::Tables& tables) const {
+bool OutOfModelFaults::othersHaveAllDataOf(NodeId node, const trace::Tables& tables) const {
     const check::DurableLogs::Log& own = m_disks.of(node);
     const trace::TxnRef tail = own.txns.empty() ? trace::TxnRef{} : own.txns.back();
     const check::DurableLogs::Log* first = nullptr;
@@ -40,33 +40,33 @@ bool OutOfModelFaults::othersHoldAllOf(NodeId node, const trace::Tables& tables)
     return first != nullptr;
 }
 
-bool OutOfModelFaults::quorumWithout(NodeSet nodes) const {
+bool OutOfModelFaults::hasQuorumWithout(NodeSet nodes) const {
     return m_membership.isQuorum(m_membership.voters.without(nodes));
 }
 
 std::vector<std::string> OutOfModelFaults::draw(const trace::Tables& tables, Rng& rng) {
-    if (m_liar) {
-        if (!othersHoldAllOf(m_liar, tables)) return {};
-        const std::string liar = toString(m_liar);
-        m_liar = {};
+    if (m_ignoringFsync) {
+        if (!othersHaveAllDataOf(m_ignoringFsync, tables)) return {};
+        const std::string ignoringFsync = toString(m_ignoringFsync);
+        m_ignoringFsync = {};
         ++m_outOfModelCount;
-        return {"poweroff " + liar, "disk " + liar + " ok"};
+        return {"poweroff " + ignoringFsync, "disk " + ignoringFsync + " ok"};
     }
     const auto nodes = m_membership.all().nodes();
     const NodeId node = nodes[rng.below(nodes.size())];
-    const bool refused = rng.chance(1, 3);
+    const bool isDetectable = rng.chance(1, 3);
     if (m_disks.of(node).txns.size() < 3) return {};
-    if (refused) return rot(node, tables, rng);
-    if (!m_harmed.empty() || !quorumWithout(only(node)) || !othersHoldAllOf(node, tables)) return {};
+    if (isDetectable) return corruptRecord(node, tables, rng);
+    if (!m_damaged.empty() || !hasQuorumWithout(only(node)) || !othersHaveAllDataOf(node, tables)) return {};
     return loseDisk(node, rng);
 }
 
 std::vector<std::string> OutOfModelFaults::loseDisk(NodeId node, Rng& rng) {
     const std::string name = toString(node);
-    m_harmed.insert(node);
+    m_damaged.insert(node);
     const std::uint64_t what = rng.below(7);
     if (what < 2) {
-        m_liar = node;
+        m_ignoringFsync = node;
         return {"disk " + name + " ok", "disk " + name + " lying"};
     }
     ++m_outOfModelCount;
@@ -76,17 +76,17 @@ std::vector<std::string> OutOfModelFaults::loseDisk(NodeId node, Rng& rng) {
 
 /// Damages a record in the middle of a log, where the next start detects the damage. Another voter must hold an
 /// undamaged copy of the record.
-std::vector<std::string> OutOfModelFaults::rot(NodeId node, const trace::Tables& tables, Rng& rng) {
-    NodeSet harmed = m_harmed;
-    harmed.insert(node);
-    if (m_harmed.contains(node) || !quorumWithout(harmed)) return {};
+std::vector<std::string> OutOfModelFaults::corruptRecord(NodeId node, const trace::Tables& tables, Rng& rng) {
+    NodeSet damaged = m_damaged;
+    damaged.insert(node);
+    if (m_damaged.contains(node) || !hasQuorumWithout(damaged)) return {};
     const auto& txns = m_disks.of(node).txns;
     const trace::TxnRef txn = txns[txns.size() - 2 - static_cast<std::size_t>(rng.below(txns.size() / 2))];
     bool copied = false;
     for (const NodeId n : m_membership.voters.nodes())
-        copied = copied || (!harmed.contains(n) && m_disks.holds(n, txn, tables));
+        copied = copied || (!damaged.contains(n) && m_disks.holds(n, txn, tables));
     if (!copied) return {};
-    m_harmed = harmed;
+    m_damaged = damaged;
     const std::string name = toString(node);
     return {"kill " + name, "disk " + name + " rot zxid=" + toString(tables.zxid(txn))};
 }

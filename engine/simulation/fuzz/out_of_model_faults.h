@@ -23,21 +23,21 @@ public:
     /// `kill` of a dead node is refused, which does no harm.
     std::vector<std::string> draw(const trace::Tables& tables, Rng& rng);
     /// Whether a disk skips syncs. Then only commands from draw() may switch a computer off.
-    bool lying() const { return static_cast<bool>(m_liar); }
+    bool isIgnoringFsync() const { return static_cast<bool>(m_ignoringFsync); }
     /// Number of faults outside the fault model so far.
     std::uint64_t outOfModelCount() const { return m_outOfModelCount; }
 
 private:
-    bool othersHoldAllOf(NodeId node, const trace::Tables& tables) const;
-    bool quorumWithout(NodeSet nodes) const;
+    bool othersHaveAllDataOf(NodeId node, const trace::Tables& tables) const;
+    bool hasQuorumWithout(NodeSet nodes) const;
     std::vector<std::string> loseDisk(NodeId node, Rng& rng);
-    std::vector<std::string> rot(NodeId node, const trace::Tables& tables, Rng& rng);
+    std::vector<std::string> corruptRecord(NodeId node, const trace::Tables& tables, Rng& rng);
 
     Membership m_membership;
     check::DurableLogs m_disks;
     trace::TxnRef m_committed;  ///< the last committed transaction
-    NodeSet m_harmed;           ///< nodes whose disks were damaged
-    NodeId m_liar;
+    NodeSet m_damaged;          ///< nodes whose disks were damaged
+    NodeId m_ignoringFsync;
     std::uint64_t m_outOfModelCount = 0;
 };
 

@@ -2,8 +2,8 @@
 #include <optional>
 #include <set>
 
+#include "engine/simulation/fuzz/fault_injection_run.h"
 #include "engine/simulation/fuzz/goals.h"
-#include "engine/simulation/fuzz/storm_run.h"
 
 namespace qs::campaign {
 
@@ -22,19 +22,20 @@ sim::SimulatorConfig drawPaxosConfig(const SeedOptions& options, Rng& rng) {
     c.paxos.backoff = static_cast<Backoff>(rng.below(3));
     const int proposers = static_cast<int>(rng.between(2, 3));
     const int learners = static_cast<int>(rng.between(1, 2));
-    c.paxos.rules = rng.chance(1, 3) ? PaxosRules::together(options.replicas)
-                                     : PaxosRules::apart(proposers, options.replicas, learners);
+    c.paxos.rules = rng.chance(1, 3) ? PaxosRules::withCombinedRoles(options.replicas)
+                                     : PaxosRules::withSeparateRoles(proposers, options.replicas, learners);
     return c;
 }
 
-class PaxosRun : StormRun {
+class PaxosRun : FaultInjectionRun {
 public:
     explicit PaxosRun(const SeedOptions& options)
-        : StormRun(options, 3, drawPaxosConfig), m_rottenDisk(options.replicas > 2 && m_rng.chance(1, 2)) {}
+        : FaultInjectionRun(options, 3, drawPaxosConfig),
+          m_allowCorruption(options.replicas > 2 && m_rng.chance(1, 2)) {}
 
     SeedResult run() {
         SeedResult out = runChecked([this] {
-            storm();
+            runFaultPhase();
             runRecoveryPhase();
         });
         out.totals.epochs = m_ballots.size();
@@ -43,12 +44,12 @@ public:
     }
 
 private:
-    void note(const trace::Record& r) override {
+    void onRecord(const trace::Record& r) override {
         m_goals.observe(r, m_simulator.tables());
-        if (const auto* begun = trace::as<trace::BallotBegun>(r)) m_ballots.insert(begun->ballot);
+        if (const auto* begun = trace::as<trace::BallotStarted>(r)) m_ballots.insert(begun->ballot);
         if (trace::as<trace::ValueChosen>(r)) ++m_result.totals.committed;
-        if (trace::as<trace::ValueLearned>(r)) m_knowing.insert(r.node);
-        if (trace::as<trace::NodeKilled>(r)) m_knowing.erase(r.node);
+        if (trace::as<trace::ValueLearned>(r)) m_informed.insert(r.node);
+        if (trace::as<trace::NodeKilled>(r)) m_informed.erase(r.node);
     }
 
     void propose() {
@@ -58,20 +59,20 @@ private:
     }
 
     /// Damages the disk of one acceptor, and never that of a second: the others have to know what was chosen.
-    void rotOneDisk() {
-        if (!m_rotten) m_rotten = anyOf(m_config.paxos.rules.acceptors);
-        execute("kill " + *m_rotten);
-        if (execute("disk " + *m_rotten + " rot")) ++m_result.totals.faults;
-        execute("restart " + *m_rotten);
+    void corruptOneDisk() {
+        if (!m_corruptedAcceptor) m_corruptedAcceptor = anyOf(m_config.paxos.rules.acceptors);
+        execute("kill " + *m_corruptedAcceptor);
+        if (execute("disk " + *m_corruptedAcceptor + " rot")) ++m_result.totals.faults;
+        execute("restart " + *m_corruptedAcceptor);
     }
 
-    void storm() {
+    void runFaultPhase() {
         const VirtualTime end{m_rng.between(MaxFaultPhase.us / 8, MaxFaultPhase.us)};
-        while (!over() && m_simulator.now() < end) {
+        while (!hasFailed() && m_simulator.now() < end) {
             if (m_rng.chance(1, 12)) propose();
-            if (m_rng.chance(1, 6) && execute(drawStormFault(Kinds))) ++m_result.totals.faults;
-            if (m_rottenDisk && m_rng.chance(1, 60)) rotOneDisk();
-            advance(Slice);
+            if (m_rng.chance(1, 6) && execute(drawRandomFault(Kinds))) ++m_result.totals.faults;
+            if (m_allowCorruption && m_rng.chance(1, 60)) corruptOneDisk();
+            advance(StepDuration);
         }
     }
 
@@ -84,16 +85,16 @@ private:
     }
 
     /// Whether the last proposer and all living learners know what is chosen.
-    bool allKnow() const {
+    bool allLearned() const {
         NodeSet learners;
-        learners.insert(m_last);
+        learners.insert(m_finalProposer);
         for (const NodeId n : m_config.paxos.rules.learners.nodes())
             if (m_simulator.alive(n)) learners.insert(n);
-        return learners.without(m_knowing).empty();
+        return learners.without(m_informed).empty();
     }
 
     void runRecoveryPhase() {
-        if (over()) return;
+        if (hasFailed()) return;
         for (const char* text : {"heal all", "disk all ok", "slow all ok", "drift all 1000", "thaw all"})
             execute(text);
         // The other proposers forget their values.
@@ -101,34 +102,34 @@ private:
         for (const NodeId n : proposers.nodes())
             execute("kill " + toString(n));
         execute("restart all");
-        std::vector<NodeId> able;
+        std::vector<NodeId> running;
         for (const NodeId n : proposers.nodes())
-            if (m_simulator.alive(n)) able.push_back(n);
-        m_last = able[m_rng.below(able.size())];
-        execute("propose " + toString(m_last) + " water");
+            if (m_simulator.alive(n)) running.push_back(n);
+        m_finalProposer = running[m_rng.below(running.size())];
+        execute("propose " + toString(m_finalProposer) + " water");
         ++m_result.totals.operations;
         const VirtualTime deadline = m_simulator.now() + recoveryTimeout();
-        while (!over() && !allKnow() && m_simulator.now() < deadline)
-            advance(Slice);
-        if (!allKnow()) {
+        while (!hasFailed() && !allLearned() && m_simulator.now() < deadline)
+            advance(StepDuration);
+        if (!allLearned()) {
             execute("heal all");  // a check judges only when something happens
             collect();
         }
-        if (allKnow()) {
+        if (allLearned()) {
             ++m_result.totals.acknowledged;
         } else {
-            violation("liveness", "the proposer or a learner had not learned the chosen value " +
-                                      toString(recoveryTimeout()) +
-                                      " after the faults were cleared: " + m_simulator.status());
+            reportViolation("liveness", "the proposer or a learner had not learned the chosen value " +
+                                            toString(recoveryTimeout()) +
+                                            " after the faults were cleared: " + m_simulator.status());
         }
     }
 
-    GoalWatch m_goals{m_simulator.membership()};
-    std::set<Ballot> m_ballots;           ///< ballots that have begun
-    NodeSet m_knowing;                    ///< nodes that know what is chosen
-    NodeId m_last;                        ///< the proposer that goes on alone after the faults
-    bool m_rottenDisk = false;            ///< the disk of one acceptor may rot
-    std::optional<std::string> m_rotten;  ///< the acceptor whose disk may rot
+    GoalTracker m_goals{m_simulator.membership()};
+    std::set<Ballot> m_ballots;                      ///< ballots that have begun
+    NodeSet m_informed;                              ///< nodes that know what is chosen
+    NodeId m_finalProposer;                          ///< the proposer that goes on alone after the faults
+    bool m_allowCorruption = false;                  ///< the disk of one acceptor may rot
+    std::optional<std::string> m_corruptedAcceptor;  ///< the acceptor whose disk may rot
 };
 
 }  // namespace

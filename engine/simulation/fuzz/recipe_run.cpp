@@ -3,8 +3,8 @@
 
 #include "engine/base/format.h"
 #include "engine/invariants/committed_order.h"
+#include "engine/simulation/fuzz/fault_injection_run.h"
 #include "engine/simulation/fuzz/fault_plan.h"
-#include "engine/simulation/fuzz/storm_run.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::campaign {
@@ -14,11 +14,11 @@ using command::Recipe;
 namespace {
 
 constexpr const char* Lock = "/lock";
-constexpr int NamesOfEach = 8;
+constexpr int NamesPerClient = 8;
 /// Names of the clients, in the order of their start: three of the configuration centre, five of the registry, three
 /// with unique names, four at the lock and three candidates.
-constexpr const char* Programs[] = {"ada", "bob", "cem", "dan",  "eve",  "fay",  "gus",  "ida",  "jan",
-                                    "kim", "leo", "mia", "ada2", "bob2", "cem2", "dan2", "eve2", "fay2"};
+constexpr const char* ClientNames[] = {"ada", "bob", "cem", "dan",  "eve",  "fay",  "gus",  "ida",  "jan",
+                                       "kim", "leo", "mia", "ada2", "bob2", "cem2", "dan2", "eve2", "fay2"};
 
 sim::SimulatorConfig drawRecipeConfig(const SeedOptions& options, Rng& rng) {
     static constexpr std::int64_t Latencies[] = {2, 5, 10, 20};
@@ -30,14 +30,14 @@ sim::SimulatorConfig drawRecipeConfig(const SeedOptions& options, Rng& rng) {
     return c;
 }
 
-class RecipeRun : StormRun {
+class RecipeRun : FaultInjectionRun {
 public:
-    explicit RecipeRun(const SeedOptions& options) : StormRun(options, 7, drawRecipeConfig) {}
+    explicit RecipeRun(const SeedOptions& options) : FaultInjectionRun(options, 7, drawRecipeConfig) {}
 
     SeedResult run() {
         SeedResult out = runChecked([this] {
-            begin();
-            storm();
+            startRecipes();
+            runFaultPhase();
             runRecoveryPhase();
         });
         out.recipes = true;
@@ -47,25 +47,25 @@ public:
 private:
     // --- Promises --------------------------------------------------------------------------------------------------
 
-    void note(const trace::Record& r) override {
+    void onRecord(const trace::Record& r) override {
         for (const trace::TxnRef txn : m_order.advance(r, m_simulator.tables()))
             m_committed.apply(*m_simulator.tables().txn(txn));
         if (trace::as<trace::Committed>(r)) ++m_result.totals.committed;
         if (trace::as<trace::EpochEstablished>(r)) ++m_result.totals.epochs;
-        if (const auto* written = trace::as<trace::FileWritten>(r)) onWritten(*written);
+        if (const auto* written = trace::as<trace::ResourceWritten>(r)) onWritten(*written);
         if (const auto* learned = trace::as<trace::ClientLearned>(r)) onLearned(*learned);
     }
 
     /// The fence takes the tokens in their order, and keeps out nobody who holds the lock.
-    void onWritten(const trace::FileWritten& e) {
+    void onWritten(const trace::ResourceWritten& e) {
         const std::string& client = m_simulator.tables().text(e.client);
         if (e.refused) {
             if (e.token == firstInLine())
-                violation("lock", "the fenced resource rejected " + client + ", which holds the lock");
+                reportViolation("lock", "the fenced resource rejected " + client + ", which holds the lock");
             return;
         }
         ++m_result.totals.acknowledged;
-        if (e.token < m_newest) violation("lock", client + " wrote with a stale fencing token");
+        if (e.token < m_newest) reportViolation("lock", client + " wrote with a stale fencing token");
         m_newest = std::max(m_newest, e.token);
     }
 
@@ -83,30 +83,30 @@ private:
     void onLearned(const trace::ClientLearned& e) {
         ++m_result.totals.acknowledged;
         const std::string& client = m_simulator.tables().text(e.client);
-        const std::string& what = m_simulator.tables().text(e.what);
+        const std::string& what = m_simulator.tables().text(e.cachedValue);
         m_known[client] = what;
         if (e.recipe != Recipe::Names) return;
         const std::string number = what.substr(what.find('-') + 1);
-        if (!m_numbers.insert(number).second) violation("names", "the name " + number + " was assigned twice");
+        if (!m_numbers.insert(number).second) reportViolation("names", "the name " + number + " was assigned twice");
     }
 
     // --- The run ---------------------------------------------------------------------------------------------------
 
-    void begin() {
+    void startRecipes() {
         for (const char* recipe : {"config /config clients=3 value=v0", "registry /services clients=5",
                                    "names /names clients=3", "lock /lock clients=4", "election /election clients=3"})
             execute(std::string("recipe ") + recipe);
     }
 
     std::string drawClientFault() {
-        const std::string client = Programs[m_rng.below(std::size(Programs))];
+        const std::string client = ClientNames[m_rng.below(std::size(ClientNames))];
         const std::uint64_t roll = m_rng.below(12);
         if (roll < 2) return "freeze client " + client;
         if (roll < 5) return "thaw client " + client;
         if (roll < 6) return fmt::format("reset client {} after {}", client, m_rng.below(200));
         if (roll < 8) return "release lock";
         if (roll < 9) return "freeze holder";
-        if (roll < 10) return fmt::format("recipe names /names each={}", m_rng.between(1, NamesOfEach));
+        if (roll < 10) return fmt::format("recipe names /names each={}", m_rng.between(1, NamesPerClient));
         if (roll < 11) return fmt::format("recipe lock /lock wake={}", m_rng.chance(1, 2) ? "all" : "next");
         return fmt::format("recipe config /config value=v{}", ++m_values);
     }
@@ -114,31 +114,31 @@ private:
     std::string drawAnyFault() {
         const Membership& membership = m_simulator.membership();
         if (m_rng.chance(1, 2)) return drawClientFault();
-        if (m_badMessages && m_rng.chance(1, 3)) return campaign::drawMessageFault(membership, m_rng);
-        if (m_badDisks && m_rng.chance(1, 4)) return campaign::drawDiskFault(membership, m_rng);
-        if (m_badComputers && m_rng.chance(1, 4)) return campaign::drawComputerFault(membership, m_rng);
+        if (m_messageFaults && m_rng.chance(1, 3)) return campaign::drawMessageFault(membership, m_rng);
+        if (m_diskFaults && m_rng.chance(1, 4)) return campaign::drawDiskFault(membership, m_rng);
+        if (m_machineFaults && m_rng.chance(1, 4)) return campaign::drawMachineFault(membership, m_rng);
         return campaign::drawFault(membership, m_rng);
     }
 
-    void storm() {
+    void runFaultPhase() {
         const VirtualTime end = VirtualTime::ofMs(m_rng.between(5000, 30'000));
-        while (!over() && m_simulator.now() < end) {
+        while (!hasFailed() && m_simulator.now() < end) {
             if (m_rng.chance(1, 6) && execute(drawAnyFault())) ++m_result.totals.faults;
             advance(VirtualTime::ofMs(m_rng.between(10, 200)));
         }
     }
 
     void runRecoveryPhase() {
-        if (over()) return;
+        if (hasFailed()) return;
         for (const char* text : {"heal all", "disk all ok", "slow all ok", "drift all 1000", "thaw all", "restart all",
                                  "recipe names /names each=8", "recipe config /config value=end"})
             execute(text);
-        for (const char* client : Programs)
+        for (const char* client : ClientNames)
             execute(std::string("thaw client ") + client);
         const VirtualTime end = m_simulator.now() + VirtualTime::ofMs(60'000);
-        while (!over() && m_simulator.now() < end && !disagreement().empty())
+        while (!hasFailed() && m_simulator.now() < end && !disagreement().empty())
             advance(VirtualTime::ofMs(100));
-        if (!disagreement().empty()) violation("liveness", disagreement());
+        if (!disagreement().empty()) reportViolation("liveness", disagreement());
     }
 
     /// The first thing that is not yet as it must be without faults; empty: there is none. ada publishes for bob and
@@ -150,7 +150,7 @@ private:
         for (const char* consumer : {"dan", "eve"})
             if (m_known[consumer] != "fay gus ida")
                 return std::string(consumer) + " sees these instances: " + m_known[consumer];
-        if (m_numbers.size() != std::size_t{3} * NamesOfEach)
+        if (m_numbers.size() != std::size_t{3} * NamesPerClient)
             return "unexpected number of names assigned: " + std::to_string(m_numbers.size());
         return m_simulator.lockHolder().empty() ? "no client holds the lock" : "";
     }

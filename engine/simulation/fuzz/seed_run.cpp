@@ -1,36 +1,36 @@
-// One seed of a swarm, a series of random runs (swarm.h): a phase with load and faults; a quiet phase, in which all
-// nodes or a part of them must converge without faults; and the verdict.
+// One seed of a swarm, a series of random runs (fuzz_campaign.h): a phase with load and faults; a quiet phase, in which
+// all nodes or a part of them must converge without faults; and the verdict.
 #include <algorithm>
 #include <optional>
 #include <set>
 
 #include "engine/base/format.h"
 #include "engine/simulation/fuzz/client_program.h"
+#include "engine/simulation/fuzz/fault_injection_run.h"
 #include "engine/simulation/fuzz/fault_plan.h"
-#include "engine/simulation/fuzz/hostile_bytes.h"
+#include "engine/simulation/fuzz/malformed_requests.h"
 #include "engine/simulation/fuzz/out_of_model_faults.h"
-#include "engine/simulation/fuzz/storm_run.h"
 
 namespace qs::campaign {
 
 namespace {
 
-constexpr VirtualTime Slice = VirtualTime::ofMs(50);
+constexpr VirtualTime StepDuration = VirtualTime::ofMs(50);
 constexpr VirtualTime FaultPhase = VirtualTime::ofMs(25000);
 constexpr VirtualTime MaxFaultPhase = VirtualTime::ofMs(120000);
 constexpr int Clients = 4;
 constexpr int MaxPending = 4;
 constexpr int MaxPendingWhenMisbehaving = 12;  ///< requests without an answer that a rude client may have
 constexpr std::uint64_t RequestOneIn = 5;      ///< a client sends a request in one of 5 time slices on average
-constexpr std::uint64_t EnoughWrites = 60;
-constexpr std::uint64_t EnoughEpochs = 2;  ///< epochs established after the first one
+constexpr std::uint64_t MinWrites = 60;
+constexpr std::uint64_t MinEpochs = 2;  ///< epochs established after the first one
 /// Maximum number of forced changes of the leader. With two voters the first forced change may only establish the first
-/// epoch, which EnoughEpochs does not count.
-constexpr int ForcedChanges = 3;
+/// epoch, which MinEpochs does not count.
+constexpr int MaxForcedLeaderChanges = 3;
 
 /// Whether the leader can change for good: no voter is a quorum by itself, and none belongs to every quorum.
-bool isLively(const Membership& membership) {
-    if (!membership.problem().empty()) return false;
+bool canChangeLeader(const Membership& membership) {
+    if (!membership.validate().empty()) return false;
     const auto voters = membership.voters.nodes();
     return std::none_of(voters.begin(), voters.end(), [&](NodeId n) {
         NodeSet alone;
@@ -49,11 +49,11 @@ void drawWeights(sim::SimulatorConfig& c, Rng& rng) {
         for (int i = 0; i < c.voters; ++i)
             c.groups[static_cast<std::size_t>(i) % c.groups.size()].insert(NodeId{static_cast<std::uint8_t>(i + 1)});
     }
-    if (!isLively(c.membership())) c = equal;
+    if (!canChangeLeader(c.membership())) c = equal;
 }
 
 /// Draws settings that most ensembles leave at their defaults.
-void drawRarities(sim::SimulatorConfig& c, Rng& rng) {
+void drawUncommonSettings(sim::SimulatorConfig& c, Rng& rng) {
     static constexpr std::int64_t FinalizeWaits[] = {0, 20, 100};
     if (c.voters >= 3 && rng.chance(1, 8)) drawWeights(c, rng);
     if (rng.chance(1, 12)) c.firstSequence = INT32_MAX - static_cast<std::int32_t>(rng.between(3, 60));
@@ -73,7 +73,7 @@ sim::SimulatorConfig drawConfig(const SeedOptions& options, Rng& rng) {
     c.tick = VirtualTime::ofMs(Ticks[rng.below(3)]);
     c.observers = rng.chance(1, 4) ? 1 : 0;
     c.snapCount = static_cast<std::size_t>(rng.between(20, 400));
-    drawRarities(c, rng);
+    drawUncommonSettings(c, rng);
     return c;
 }
 
@@ -84,19 +84,19 @@ std::string hex(std::string_view bytes) {
     return out;
 }
 
-class SeedRun : JudgedRun {
+class SeedRun : FuzzRun {
 public:
     // Rude clients use a separate generator, so that they do not affect the other draws.
     explicit SeedRun(const SeedOptions& options)
-        : JudgedRun(options, 1, drawConfig),
-          m_rudeClients(Rng(options.seed * 0x9e3779b97f4a7c15ULL + 2).chance(1, 2)) {}
+        : FuzzRun(options, 1, drawConfig),
+          m_misbehavingClients(Rng(options.seed * 0x9e3779b97f4a7c15ULL + 2).chance(1, 2)) {}
 
     SeedResult run() {
         SeedResult out = runChecked([this] {
-            faultPhase();
-            quietPhase();
-            if (!over()) verifyTree();
-            if (!over()) verifyRegisters();
+            runFaultPhase();
+            runRecoveryPhase();
+            if (!hasFailed()) verifyTree();
+            if (!hasFailed()) verifyRegisters();
         });
         m_goals.finish();
         out.totals.goals = m_goals.counts();
@@ -104,7 +104,7 @@ public:
     }
 
 private:
-    void note(const trace::Record& r) override {
+    void onRecord(const trace::Record& r) override {
         m_goals.observe(r, m_simulator.tables());
         m_outOfModelFaults.observe(r, m_simulator.tables());
         Totals& t = m_result.totals;
@@ -126,7 +126,7 @@ private:
         for (std::size_t i = 0; i < Clients; ++i) {
             std::string at;
             NodeSet servers;
-            const std::size_t known = m_rottenDisks ? nodes.size() : nodes.size() - i % nodes.size();
+            const std::size_t known = m_allowCorruption ? nodes.size() : nodes.size() - i % nodes.size();
             for (std::size_t k = 0; k < known; ++k) {
                 const NodeId server = nodes[(i + k) % nodes.size()];
                 at += (at.empty() ? "" : ",") + toString(server);
@@ -139,7 +139,7 @@ private:
             m_clients.emplace_back("c" + std::to_string(i + 1), others);
             const bool readOnly = m_config.readOnly && i + 1 == Clients;
             execute("client " + m_clients.back().name() + " at " + at + (readOnly ? " readonly" : "") +
-                    (m_rudeClients ? " misbehaving" : ""));
+                    (m_misbehavingClients ? " misbehaving" : ""));
         }
     }
 
@@ -156,44 +156,44 @@ private:
         if (m_rng.chance(1, 4)) submit(client, client.sync());
     }
 
-    void load() {
+    void generateLoad() {
         if (m_simulator.now() >= m_pauseFrom && m_simulator.now() < m_pauseUntil) return;
         for (ClientProgram& client : m_clients) {
-            if (client.pending() >= (m_rudeClients ? MaxPendingWhenMisbehaving : MaxPending) ||
+            if (client.pending() >= (m_misbehavingClients ? MaxPendingWhenMisbehaving : MaxPending) ||
                 !m_rng.chance(1, RequestOneIn))
                 continue;
-            if (m_rudeClients) submitBurst(client);
+            if (m_misbehavingClients) submitBurst(client);
             submit(client, client.draw(m_rng));
-            if (client.goesOn()) submit(client, client.draw(m_rng));
+            if (client.needsFollowUpRead()) submit(client, client.draw(m_rng));
         }
     }
 
     void onResponse(const client::NamedResponse& a) override {
         const auto client =
             std::find_if(m_clients.begin(), m_clients.end(), [&](const auto& c) { return c.name() == a.client; });
-        const std::uint64_t before = client->writesOk();
-        const std::string broken = client->onResponse(a, m_granted);
-        m_result.totals.acknowledged += client->writesOk() - before;
+        const std::uint64_t before = client->acknowledgedWrites();
+        const std::string inconsistency = client->onResponse(a, m_granted);
+        m_result.totals.acknowledged += client->acknowledgedWrites() - before;
         if (a.connectionLoss) ++m_result.totals.lost;
         if (const auto op = client->registerOp(a, m_simulator.now())) m_registers.add("/register", *op);
-        if (!broken.empty()) violation("durability", broken);
+        if (!inconsistency.empty()) reportViolation("durability", inconsistency);
     }
 
     // --- Faults ----------------------------------------------------------------------------------------------------
 
     bool leadersChanged() const {
         const Totals& t = m_result.totals;
-        return t.epochs >= EnoughEpochs && (t.leaderChanges >= 1 || m_config.voters <= 2);
+        return t.epochs >= MinEpochs && (t.leaderChanges >= 1 || m_config.voters <= 2);
     }
 
-    bool enoughHappened() const { return m_result.totals.acknowledged >= EnoughWrites && leadersChanged(); }
+    bool hasEnoughActivity() const { return m_result.totals.acknowledged >= MinWrites && leadersChanged(); }
 
     std::string drawAnyFault() {
         const Membership& membership = m_simulator.membership();
-        if (m_badDisks && m_rng.chance(1, 3)) return drawDiskFault(membership, m_rng);
-        if (m_badMessages && m_rng.chance(1, 3)) return drawMessageFault(membership, m_rng);
-        if (m_badComputers && m_rng.chance(1, 3)) return drawComputerFault(membership, m_rng);
-        if (m_badClients && m_rng.chance(1, 4)) return drawClientReset();
+        if (m_diskFaults && m_rng.chance(1, 3)) return drawDiskFault(membership, m_rng);
+        if (m_messageFaults && m_rng.chance(1, 3)) return drawMessageFault(membership, m_rng);
+        if (m_machineFaults && m_rng.chance(1, 3)) return drawMachineFault(membership, m_rng);
+        if (m_clientFaults && m_rng.chance(1, 4)) return drawClientReset();
         return drawFault(membership, m_rng);
     }
 
@@ -205,8 +205,8 @@ private:
 
     /// Damages a disk, if the ensemble can bear it at this moment. A replica may be lost for good, so the damage waits
     /// until enough has happened with all replicas.
-    void harmADisk() {
-        if (!enoughHappened()) return;
+    void damageDisk() {
+        if (!hasEnoughActivity()) return;
         const auto commands = m_outOfModelFaults.draw(m_simulator.tables(), m_rng);
         for (const std::string& command : commands)
             execute(command);
@@ -214,12 +214,12 @@ private:
         m_result.totals.outOfModelFaults = m_outOfModelFaults.outOfModelCount();
     }
 
-    void hostileConnection() {
-        m_hostile += 2;
-        const std::string connection = "conn " + std::to_string(m_hostile);
+    void sendMalformedRequests() {
+        m_lastMalformedConnection += 2;
+        const std::string connection = "conn " + std::to_string(m_lastMalformedConnection);
         const auto nodes = m_simulator.membership().all().nodes();
         if (!execute(connection + " open " + toString(nodes[m_rng.below(nodes.size())]))) return;
-        for (const std::string& piece : drawHostileBytes(m_rng)) {
+        for (const std::string& piece : drawMalformedRequests(m_rng)) {
             execute(connection + " send " + hex(piece));
             advance(VirtualTime::ofMs(m_rng.between(1, 30)));
         }
@@ -228,37 +228,38 @@ private:
     }
 
     /// Injects a fault. Sometimes the load pauses soon after, so that an epoch may begin without new transactions.
-    void fault() {
+    void injectFault() {
         const bool late = m_simulator.now() >= FaultPhase;  // the normal time is over, but too little has happened
         const std::string command = late ? drawLeaderChange(m_rng) : drawAnyFault();
-        // While a disk skips syncs, only harmADisk() may switch a computer off.
+        // While a disk skips syncs, only damageDisk() may switch a computer off.
         const bool power = command.find("poweroff") != std::string::npos;
-        if ((power && m_outOfModelFaults.lying()) || !execute(command)) return;
+        if ((power && m_outOfModelFaults.isIgnoringFsync()) || !execute(command)) return;
         ++m_result.totals.faults;
         if (!m_rng.chance(1, 4)) return;
         m_pauseFrom = m_simulator.now() + VirtualTime::ofMs(200);
         m_pauseUntil = m_simulator.now() + VirtualTime::ofMs(m_rng.between(2000, 6000));
     }
 
-    void faultPhase() {
+    void runFaultPhase() {
         advance(VirtualTime::ofMs(2000));
         startClients();
         VirtualTime nextFault = m_simulator.now() + VirtualTime::ofMs(1000);
-        while (!over() && m_simulator.now() < MaxFaultPhase && (m_simulator.now() < FaultPhase || !enoughHappened())) {
-            load();
-            if (m_rottenDisks && m_rng.chance(1, m_outOfModelFaults.lying() ? 20 : 60)) harmADisk();
-            if (m_hostileClients && m_rng.chance(1, 40)) hostileConnection();
+        while (!hasFailed() && m_simulator.now() < MaxFaultPhase &&
+               (m_simulator.now() < FaultPhase || !hasEnoughActivity())) {
+            generateLoad();
+            if (m_allowCorruption && m_rng.chance(1, m_outOfModelFaults.isIgnoringFsync() ? 20 : 60)) damageDisk();
+            if (m_hostileClients && m_rng.chance(1, 40)) sendMalformedRequests();
             if (m_simulator.now() >= nextFault) {
-                fault();
+                injectFault();
                 nextFault = m_simulator.now() + VirtualTime::ofMs(m_rng.between(100, 2500));
             }
-            advance(Slice);
+            advance(StepDuration);
         }
-        for (int i = 0; i < ForcedChanges && !over() && !leadersChanged(); ++i)
+        for (int i = 0; i < MaxForcedLeaderChanges && !hasFailed() && !leadersChanged(); ++i)
             forceLeaderChange();
     }
 
-    bool allVotersServe() const {
+    bool allVotersServing() const {
         const auto voters = m_simulator.membership().voters.nodes();
         return m_simulator.leader() &&
                std::all_of(voters.begin(), voters.end(), [&](NodeId n) { return m_simulator.serving(n); });
@@ -267,19 +268,19 @@ private:
     template <typename Condition>
     void loadUntil(Condition condition) {
         const VirtualTime deadline = m_simulator.now() + recoveryTimeout();
-        while (!over() && !condition() && m_simulator.now() < deadline) {
-            load();
-            advance(Slice);
+        while (!hasFailed() && !condition() && m_simulator.now() < deadline) {
+            generateLoad();
+            advance(StepDuration);
         }
     }
 
     /// Heals all nodes, then kills the leader and waits for another one. Random faults may keep one node away all the
     /// time, for example by its disk, so that the same leader always wins.
     void forceLeaderChange() {
-        liftFaults();
+        clearFaults();
         execute("restart all");
-        loadUntil([&] { return allVotersServe(); });
-        if (over() || !execute("kill leader")) return;
+        loadUntil([&] { return allVotersServing(); });
+        if (hasFailed() || !execute("kill leader")) return;
         ++m_result.totals.faults;
         loadUntil([&] { return static_cast<bool>(m_simulator.leader()); });
     }
@@ -287,7 +288,7 @@ private:
     // --- Quiet -----------------------------------------------------------------------------------------------------
 
     /// Nodes that can start. A replica whose disk is damaged beyond repair stays away for good.
-    NodeSet wholeDisks() const {
+    NodeSet startableNodes() const {
         NodeSet out;
         for (const NodeId n : m_simulator.membership().all().nodes())
             if (m_simulator.canStart(n)) out.insert(n);
@@ -302,7 +303,7 @@ private:
             return membership.isQuorum(core) &&
                    std::ranges::none_of(m_servers, [&](NodeSet servers) { return servers.intersect(core).empty(); });
         };
-        m_core = wholeDisks();
+        m_core = startableNodes();
         if (m_rng.chance(1, 2)) return;
         std::vector<NodeId> left = m_core.nodes();
         while (!left.empty()) {
@@ -345,29 +346,30 @@ private:
 
     void awaitConvergence() {
         const VirtualTime deadline = m_simulator.now() + recoveryTimeout();
-        while (!over() && !converged() && m_simulator.now() < deadline)
+        while (!hasFailed() && !converged() && m_simulator.now() < deadline)
             advance(VirtualTime::ofMs(200));
         if (converged()) return;
-        violation("liveness",
-                  fmt::format("no convergence {} after the core was healed: {}; pending requests: {}",
-                              recoveryTimeout(), m_simulator.status(), m_simulator.pendingClientRequests()));
+        reportViolation("liveness",
+                        fmt::format("no convergence {} after the core was healed: {}; pending requests: {}",
+                                    recoveryTimeout(), m_simulator.status(), m_simulator.pendingClientRequests()));
     }
 
     bool allWrote() const {
-        return std::all_of(m_clients.begin(), m_clients.end(), [](const auto& client) { return client.lastOk(); });
+        return std::all_of(m_clients.begin(), m_clients.end(),
+                           [](const auto& client) { return client.finalWriteSucceeded(); });
     }
 
     /// Ends the faults in force. Dead nodes stay dead and damaged disks stay damaged. An earlier `reset ... after N`
     /// may still break a connection.
-    void liftFaults() {
+    void clearFaults() {
         for (const char* text :
              {"heal all", "disk all ok", "slow all ok", "skew all 0ms", "drift all 1000", "thaw all"})
             execute(text);
     }
 
-    void quietPhase() {
-        if (over()) return;
-        liftFaults();
+    void runRecoveryPhase() {
+        if (hasFailed()) return;
+        clearFaults();
         drawCore();
         for (const NodeId n : m_simulator.membership().all().nodes()) {
             if (!m_core.contains(n)) {
@@ -379,15 +381,15 @@ private:
         awaitConvergence();
         // A client's last write may fail once, if its session has expired; then the next one must succeed.
         const VirtualTime deadline = m_simulator.now() + recoveryTimeout();
-        while (!over() && !allWrote() && m_simulator.now() < deadline) {
+        while (!hasFailed() && !allWrote() && m_simulator.now() < deadline) {
             for (ClientProgram& client : m_clients) {
-                if (!client.lastOk()) submit(client, client.last());
+                if (!client.finalWriteSucceeded()) submit(client, client.finalWrite());
             }
             awaitConvergence();
         }
         for (const ClientProgram& client : m_clients) {
-            if (!client.lastOk())
-                violation("liveness", "client " + client.name() + " cannot write after the core was healed");
+            if (!client.finalWriteSucceeded())
+                reportViolation("liveness", "client " + client.name() + " cannot write after the core was healed");
         }
     }
 
@@ -395,7 +397,7 @@ private:
         for (const ClientProgram& client : m_clients) {
             const auto loss = client.findLostWrite(*m_simulator.treeOf(m_simulator.leader()));
             if (!loss) continue;
-            violation("durability", loss->text);
+            reportViolation("durability", loss->text);
             m_lossStep =
                 scenario::ExpectZnode{loss->mustExist, loss->path, std::nullopt, "leader", VirtualTime::ofMs(1000)};
         }
@@ -403,35 +405,36 @@ private:
 
     void verifyRegisters() {
         const auto verdict = m_registers.verify();
-        m_result.totals.registers = verdict.judged;
+        m_result.totals.registers = verdict.checked;
         m_result.totals.undecidedRegisters = verdict.undecided;
-        if (verdict.broken.empty()) return;
-        violation("linearizability", "the history of " + verdict.broken + " is not linearizable");
+        if (verdict.firstViolated.empty()) return;
+        reportViolation("linearizability", "the history of " + verdict.firstViolated + " is not linearizable");
     }
 
-    void addLastSteps(scenario::Steps& steps) const override {
-        if (m_core == m_simulator.membership().all() && (!over() || m_lossStep))
+    void addFinalSteps(scenario::Steps& steps) const override {
+        if (m_core == m_simulator.membership().all() && (!hasFailed() || m_lossStep))
             steps.add(scenario::ExpectConverged{recoveryTimeout()});
         else
-            JudgedRun::addLastSteps(steps);
+            FuzzRun::addFinalSteps(steps);
         if (m_lossStep) steps.add(*m_lossStep);
     }
 
-    GoalWatch m_goals{m_simulator.membership()};
+    GoalTracker m_goals{m_simulator.membership()};
     OutOfModelFaults m_outOfModelFaults{m_simulator.membership()};
     std::vector<ClientProgram> m_clients;
     std::set<std::string> m_granted;
     check::RegisterHistory m_registers;
     std::optional<scenario::ExpectZnode> m_lossStep;
     // Kinds of faults that this seed uses, beside crashes, freezes and cuts.
-    const bool m_badDisks = m_rng.chance(2, 3);
-    const bool m_badMessages = m_rng.chance(1, 2);
-    const bool m_badComputers = m_rng.chance(1, 2);
-    const bool m_badClients = m_rng.chance(1, 2);
-    const bool m_rottenDisks = m_rng.chance(1, 3);
+    const bool m_diskFaults = m_rng.chance(2, 3);
+    const bool m_messageFaults = m_rng.chance(1, 2);
+    const bool m_machineFaults = m_rng.chance(1, 2);
+    const bool m_clientFaults = m_rng.chance(1, 2);
+    const bool m_allowCorruption = m_rng.chance(1, 3);
     const bool m_hostileClients = m_rng.chance(1, 4);
-    const bool m_rudeClients;
-    std::uint32_t m_hostile = 1000001;  ///< last hostile connection; odd numbers, as simulated clients have even ones
+    const bool m_misbehavingClients;
+    std::uint32_t m_lastMalformedConnection =
+        1000001;  ///< last hostile connection; odd numbers, as simulated clients have even ones
     NodeId m_leader;
     NodeSet m_core;                  ///< nodes that take part in the quiet phase
     std::vector<NodeSet> m_servers;  ///< servers that each client knows

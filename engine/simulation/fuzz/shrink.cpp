@@ -29,32 +29,32 @@ public:
     }
 
     scenario::Scenario run() {
-        if (!plays(m_items, m_scenario.config.seed)) return m_scenario;
+        if (!reproduces(m_items, m_scenario.config.seed)) return m_scenario;
         for (m_otherSeeds = 2; m_otherSeeds <= 32 && m_spent <= m_budget; m_otherSeeds *= 4)
             reduce();
-        return written();
+        return buildScenario();
     }
 
 private:
     /// Whether the commands violate the check, with the seed of m_scenario or another one. Leaving out a command
     /// changes all later latencies, so a smaller run may fail only with another seed.
     bool violates(const Items& items) {
-        if (plays(items, m_scenario.config.seed)) return true;
+        if (reproduces(items, m_scenario.config.seed)) return true;
         for (std::uint64_t seed = 1; seed <= m_otherSeeds; ++seed)
-            if (plays(items, seed)) return true;
+            if (reproduces(items, seed)) return true;
         return false;
     }
 
     /// Whether the commands violate the check with this seed. A run that stops at an assertion of the engine does not
     /// count as a violation.
     /// After a violation, m_items, m_until and the seed of m_scenario describe this run.
-    bool plays(const Items& items, std::uint64_t seed) try {
+    bool reproduces(const Items& items, std::uint64_t seed) try {
         sim::SimulatorConfig config = m_scenario.config;
         config.seed = seed;
         sim::Simulator simulator(config);
         checkerId::Suite suite(simulator.setting());
         Items done;
-        const auto spoke = [&](VirtualTime until) {
+        const auto runAndCheck = [&](VirtualTime until) {
             simulator.runUntil(until);
             trace::Batch batch = simulator.takeBatch();
             suite.observe(batch, simulator.tables());
@@ -71,40 +71,40 @@ private:
         };
         for (const Item& item : items) {
             if (item.at > m_until || m_spent > m_budget) break;
-            if (spoke(item.at)) return true;
+            if (runAndCheck(item.at)) return true;
             const auto command = command::parse(item.command);
             if (command && simulator.execute(*command, trace::CommandSource::Campaign).ok()) done.push_back(item);
         }
-        return m_spent <= m_budget && spoke(m_until);
+        return m_spent <= m_budget && runAndCheck(m_until);
     } catch (const CheckFailed&) {
         return false;
     }
 
     /// Leaves out smaller and smaller pieces, until every single command is needed.
     void reduce() {
-        for (std::size_t piece = m_items.size() / 2; m_spent <= m_budget; piece /= 2) {
-            piece = std::max<std::size_t>(piece, 1);
-            if (!leaveOut(piece) && piece == 1) return;
+        for (std::size_t chunkSize = m_items.size() / 2; m_spent <= m_budget; chunkSize /= 2) {
+            chunkSize = std::max<std::size_t>(chunkSize, 1);
+            if (!removeChunks(chunkSize) && chunkSize == 1) return;
         }
     }
 
     /// Tries to leave out each piece of `piece` commands once. Returns true if a piece was not needed.
-    bool leaveOut(std::size_t piece) {
+    bool removeChunks(std::size_t chunkSize) {
         bool any = false;
         // Begins at the end of the run, since the last commands are needed least often.
         for (std::size_t end = m_items.size(); end > 0 && m_spent <= m_budget;) {
-            const std::size_t begin = end - std::min(end, piece);
+            const std::size_t begin = end - std::min(end, chunkSize);
             Items rest = m_items;
             rest.erase(rest.begin() + static_cast<std::ptrdiff_t>(begin),
                        rest.begin() + static_cast<std::ptrdiff_t>(end));
-            const bool spared = violates(rest);
-            any = any || spared;
+            const bool removed = violates(rest);
+            any = any || removed;
             end = std::min(begin, m_items.size());
         }
         return any;
     }
 
-    scenario::Scenario written() const {
+    scenario::Scenario buildScenario() const {
         scenario::Scenario out = m_scenario;
         out.name = {out.name.text + ", shrunk"};
         out.steps = {};

@@ -1,4 +1,4 @@
-#include "engine/simulation/fuzz/storm_run.h"
+#include "engine/simulation/fuzz/fault_injection_run.h"
 
 namespace qs::campaign {
 
@@ -14,34 +14,34 @@ sim::SimulatorConfig drawStoreConfig(const SeedOptions& options, Rng& rng) {
     c.voters = options.replicas;
     c.seed = options.seed;
     c.latency = VirtualTime::ofMs(Latencies[rng.below(4)]);
-    c.eventual.entropy = VirtualTime::ofMs(rng.between(200, 1000));
+    c.eventual.antiEntropy = VirtualTime::ofMs(rng.between(200, 1000));
     c.eventual.handoff = rng.chance(3, 4);
     c.snapCount = static_cast<std::size_t>(rng.between(5, 100));
     // In every third run several servers take part in each request, up to a majority.
-    if (const auto turn = static_cast<int>(options.seed / 3 % 1000); options.seed % 3 == 0) {
+    if (const auto variation = static_cast<int>(options.seed / 3 % 1000); options.seed % 3 == 0) {
         const int majority = c.voters / 2 + 1;
-        c.eventual.rules = {1 + turn % majority, 1 + turn / majority % majority};
+        c.eventual.rules = {1 + variation % majority, 1 + variation / majority % majority};
     }
     c.eventual.rules.keepsSiblings = options.seed % 7 == 0;
     return c;
 }
 
-class StoreRun : StormRun {
+class StoreRun : FaultInjectionRun {
 public:
-    explicit StoreRun(const SeedOptions& options) : StormRun(options, 5, drawStoreConfig) {}
+    explicit StoreRun(const SeedOptions& options) : FaultInjectionRun(options, 5, drawStoreConfig) {}
 
     SeedResult run() {
         return runChecked([this] {
             for (int n = 1; n <= m_config.voters; ++n)
                 execute("client c" + std::to_string(n) + " at " + std::to_string(n));
             execute("client mover at all");
-            storm();
+            runFaultPhase();
             runRecoveryPhase();
         });
     }
 
 private:
-    void note(const trace::Record& r) override {
+    void onRecord(const trace::Record& r) override {
         const auto* kept = trace::as<trace::VersionStored>(r);
         if (kept && m_simulator.tables().zxid(kept->txn).epoch().value == r.node.value) ++m_result.totals.committed;
     }
@@ -77,35 +77,36 @@ private:
 
     /// Clocks that are wrong let an earlier write win, and break no promise.
     std::string drawFault() {
-        if (m_badComputers && m_rng.chance(1, 10)) {
+        if (m_machineFaults && m_rng.chance(1, 10)) {
             const std::string ahead = std::to_string(m_rng.between(0, 5000));
             return "skew " + anyNode() + ' ' + ahead + "ms";
         }
         if (m_rng.chance(1, 10)) return "cut " + anyNode() + "<->all";
-        return drawStormFault(StoreKinds);
+        return drawRandomFault(StoreKinds);
     }
 
     /// A short storm goes on until the seed says something.
-    void storm() {
+    void runFaultPhase() {
         const VirtualTime end{m_rng.between(MaxFaultPhase.us / 8, MaxFaultPhase.us)};
         const auto isShort = [this] { return m_result.totals.acknowledged < SeedResult::MinResponses; };
-        while (!over() && (m_simulator.now() < end || (isShort() && m_simulator.now() < MaxFaultPhase))) {
+        while (!hasFailed() && (m_simulator.now() < end || (isShort() && m_simulator.now() < MaxFaultPhase))) {
             if (m_rng.chance(1, 3)) submitRequest();
             if (m_rng.chance(1, 12) && execute(drawFault())) ++m_result.totals.faults;
-            advance(Slice);
+            advance(StepDuration);
         }
     }
 
     /// Longer than the limit of A-02, so that A-02 reports first.
     void runRecoveryPhase() {
-        if (over()) return;
+        if (hasFailed()) return;
         for (const char* text : {"heal all", "disk all ok", "slow all ok", "drift all 1000", "thaw all", "restart all"})
             execute(text);
         const TimeLimits limits = m_simulator.timeLimits();
         const VirtualTime end = m_simulator.now() + VirtualTime{12 * limits.tick.us + 30 * limits.connectTimeout.us};
-        while (!over() && m_simulator.now() < end)
+        while (!hasFailed() && m_simulator.now() < end)
             advance(VirtualTime::ofMs(100));
-        if (!m_simulator.converged()) violation("liveness", "the servers have different data: " + m_simulator.status());
+        if (!m_simulator.converged())
+            reportViolation("liveness", "the servers have different data: " + m_simulator.status());
     }
 };
 

@@ -12,29 +12,29 @@ constexpr std::uint32_t MaxGameStates = 100'000;
 
 void PaxosCoach::follow(const trace::Record& r, const trace::Tables& tables) {
     // A learner takes no part, but proposers and acceptors get messages from it.
-    const bool isPart = r.node && (m_game.has(r.node) || trace::as<trace::MessageSent>(r));
-    if (!isPart) return;
+    const bool isRelevant = r.node && (m_game.has(r.node) || trace::as<trace::MessageSent>(r));
+    if (!isRelevant) return;
     std::visit(overload{
                    [&](const trace::NodeStarted&) {
-                       m_game.restart(m_now, r.node, m_now.members[PaxosGame::indexOf(r.node)]->disk);
+                       m_game.restart(m_state, r.node, m_state.members[PaxosGame::indexOf(r.node)]->disk);
                    },
-                   [&](const trace::NodeKilled&) { m_game.stop(m_now, r.node); },
+                   [&](const trace::NodeKilled&) { m_game.stop(m_state, r.node); },
                    [&](const trace::VotesRead& e) { readVotes(r.node, e, tables); },
-                   [&](const trace::ValueOffered& e) {
-                       m_now.offered.push_back(tables.text(e.value));
-                       m_game.step(m_now, r.node, paxos::Propose{tables.text(e.value)});
+                   [&](const trace::ValueSubmitted& e) {
+                       m_state.offered.push_back(tables.text(e.value));
+                       m_game.step(m_state, r.node, paxos::Propose{tables.text(e.value)});
                    },
-                   [&](const trace::TimerFired& e) { m_game.step(m_now, r.node, paxos::TimerFired{e.timer}); },
+                   [&](const trace::TimerFired& e) { m_game.step(m_state, r.node, paxos::TimerFired{e.timer}); },
                    [&](const trace::MessageSent& e) {
                        const std::string& value = tables.text(std::get<trace::SentBallot>(e.content).value);
-                       if (m_game.has(e.to)) m_letters[r.seq] = {r.node, e.to, paxos::messageOf(e, value), r.seq};
+                       if (m_game.has(e.to)) m_envelopes[r.seq] = {r.node, e.to, paxos::messageOf(e, value), r.seq};
                    },
                    [&](const trace::MessageReceived& e) {
-                       const auto letter = m_letters.extract(e.sent);
-                       if (!letter.empty())
-                           m_game.step(m_now, r.node, paxos::Received{e.from, 0, letter.mapped().message});
+                       const auto envelope = m_envelopes.extract(e.sent);
+                       if (!envelope.empty())
+                           m_game.step(m_state, r.node, paxos::Received{e.from, 0, envelope.mapped().message});
                    },
-                   [&](const trace::MessageDropped& e) { m_letters.erase(e.sent); },
+                   [&](const trace::MessageDropped& e) { m_envelopes.erase(e.sent); },
                    [](const auto&) {},
                },
                r.event);
@@ -42,20 +42,20 @@ void PaxosCoach::follow(const trace::Record& r, const trace::Tables& tables) {
 
 /// A starting acceptor has read its disk, which may hold less than it wrote.
 void PaxosCoach::readVotes(NodeId node, const trace::VotesRead& e, const trace::Tables& tables) {
-    paxos::Durable disk = m_now.members[PaxosGame::indexOf(node)]->disk;
+    paxos::Durable disk = m_state.members[PaxosGame::indexOf(node)]->disk;
     disk.promised = e.promised;
     disk.accepted.reset();
     if (e.accepted) disk.accepted = paxos::Proposal{e.accepted, tables.text(e.value)};
     disk.isFaulty = e.isFaulty;
-    m_game.restart(m_now, node, disk);
+    m_game.restart(m_state, node, disk);
 }
 
-std::vector<PaxosMove> PaxosCoach::way(const std::stop_token& stop) const {
+std::vector<PaxosMove> PaxosCoach::solve(const std::stop_token& stop) const {
     PaxosGame game = m_game;
-    PaxosGame::State state = m_now;
-    for (const auto& [sent, letter] : m_letters)
-        state.letters.push_back(PaxosGame::sealed(letter));
-    game.beginAt(std::move(state));
+    PaxosGame::State state = m_state;
+    for (const auto& [sent, envelope] : m_envelopes)
+        state.envelopes.push_back(PaxosGame::fingerprinted(envelope));
+    game.setInitialState(std::move(state));
     state = game.initial();
     SearchResult<PaxosGame::Event> found;
     std::uint32_t states = 0;
@@ -76,16 +76,17 @@ std::vector<PaxosMove> PaxosCoach::way(const std::stop_token& stop) const {
 PaxosMove PaxosCoach::moveOf(const PaxosGame::State& state, const PaxosGame::Event& event) const {
     const auto name = [this](NodeId node) { return m_game.rules().nameOf(node); };
     if (event.kind == PaxosGame::Event::Kind::Deliver) {
-        const PaxosGame::Letter& letter = *state.letters[event.index];
-        PaxosMove out{PaxosMove::Kind::Deliver, letter.to};
-        const trace::Emitted said = describe(letter.message);
-        const auto& sent = std::get<trace::MessageSent>(said.event);
-        out.from = letter.from;
+        const PaxosGame::Envelope& envelope = *state.envelopes[event.index];
+        PaxosMove out{PaxosMove::Kind::Deliver, envelope.to};
+        const trace::EmittedEvent emitted = describe(envelope.message);
+        const auto& sent = std::get<trace::MessageSent>(emitted.event);
+        out.from = envelope.from;
         out.message = sent.kind;
         out.ballot = sent.ballot()->ballot;
-        out.sent = letter.sent;
-        out.command = "deliver " + std::string(toString(sent.kind)) + " " + name(letter.from) + "->" + name(letter.to);
-        if (letter.sent != 0) out.command += " sent=" + std::to_string(letter.sent);
+        out.sent = envelope.sent;
+        out.command =
+            "deliver " + std::string(toString(sent.kind)) + " " + name(envelope.from) + "->" + name(envelope.to);
+        if (envelope.sent != 0) out.command += " sent=" + std::to_string(envelope.sent);
         return out;
     }
     const PaxosGame::Member& member = *state.members[event.index];

@@ -31,7 +31,7 @@ struct PaxosMove {
 class PaxosCoach {
 public:
     /// Requires: each node has one role. A proposer begins its next ballot as soon as one is rejected (backoff=none).
-    explicit PaxosCoach(const PaxosRules& rules) : m_game(rules), m_now(m_game.start()) {}
+    explicit PaxosCoach(const PaxosRules& rules) : m_game(rules), m_state(m_game.start()) {}
 
     /// Takes in the next record of the run. Disks are assumed to be quick: what a node writes is durable before
     /// anything else happens to it.
@@ -39,16 +39,16 @@ public:
 
     /// A shortest way from the present state to two chosen values. Empty: two are chosen, or the search has found no
     /// way among 100,000 states. That takes up to two seconds; `stop` ends it, and the way is then empty.
-    std::vector<PaxosMove> way(const std::stop_token& stop = {}) const;
+    std::vector<PaxosMove> solve(const std::stop_token& stop = {}) const;
 
 private:
     void readVotes(NodeId node, const trace::VotesRead& e, const trace::Tables& tables);
     PaxosMove moveOf(const PaxosGame::State& state, const PaxosGame::Event& event) const;
 
     PaxosGame m_game;
-    PaxosGame::State m_now;  ///< without letters
+    PaxosGame::State m_state;  ///< without letters
     /// Messages under way, by the seq of their MessageSent record.
-    std::map<std::uint64_t, PaxosGame::Letter> m_letters;
+    std::map<std::uint64_t, PaxosGame::Envelope> m_envelopes;
 };
 
 }  // namespace qs::explorer

@@ -5,7 +5,7 @@
 #include <tuple>
 
 #include "engine/base/overload.h"
-#include "engine/simulation/model_check/explore_paxos.h"
+#include "engine/simulation/model_check/paxos_model.h"
 #include "engine/simulation/model_check/paxos_step.h"
 
 namespace qs::explorer {
@@ -26,18 +26,18 @@ Ballot ballotOf(const paxos::Message& message) {
 }
 
 /// Order of letters. It makes a search come to the lower ballot first, and to each kind of message after the other.
-auto orderOf(const std::shared_ptr<const PaxosGame::Letter>& letter) {
-    return std::tuple(ballotOf(letter->message), letter->message.index(), letter->from, letter->to);
+auto orderOf(const std::shared_ptr<const PaxosGame::Envelope>& envelope) {
+    return std::tuple(ballotOf(envelope->message), envelope->message.index(), envelope->from, envelope->to);
 }
 
 }  // namespace
 
-PaxosGame::PaxosGame(const PaxosRules& rules) : m_rules(rules), m_begin(start()) {
+PaxosGame::PaxosGame(const PaxosRules& rules) : m_rules(rules), m_initial(start()) {
     QS_CHECK(rules.proposers.intersect(rules.acceptors).empty());
-    m_quorum = static_cast<std::uint32_t>(quorumOf(rules));
+    m_quorum = static_cast<std::uint32_t>(minQuorumSize(rules));
 }
 
-std::shared_ptr<const PaxosGame::Member> PaxosGame::sealed(Member member) {
+std::shared_ptr<const PaxosGame::Member> PaxosGame::fingerprinted(Member member) {
     StateEncoding words;
     words.add(member.isRunning);
     if (const auto& proposer = member.node.proposer()) proposer->appendState(words);
@@ -50,11 +50,11 @@ std::shared_ptr<const PaxosGame::Member> PaxosGame::sealed(Member member) {
     return std::make_shared<const Member>(std::move(member));
 }
 
-std::shared_ptr<const PaxosGame::Letter> PaxosGame::sealed(Letter letter) {
+std::shared_ptr<const PaxosGame::Envelope> PaxosGame::fingerprinted(Envelope envelope) {
     StateEncoding words;
-    appendState(letter.message, words);
-    letter.fingerprint = fingerprintOf(words);
-    return std::make_shared<const Letter>(std::move(letter));
+    appendState(envelope.message, words);
+    envelope.fingerprint = fingerprintOf(words);
+    return std::make_shared<const Envelope>(std::move(envelope));
 }
 
 PaxosGame::State PaxosGame::start() const {
@@ -66,32 +66,32 @@ PaxosGame::State PaxosGame::start() const {
     return out;
 }
 
-void PaxosGame::beginAt(State state) {
-    tidy(state);
-    m_begin = std::move(state);
+void PaxosGame::setInitialState(State state) {
+    normalize(state);
+    m_initial = std::move(state);
 }
 
 PaxosGame::Outcome PaxosGame::outcomeOf(const Member& member, const paxos::Input& input) const {
     Member next = member;
     const NodeId self = next.node.config().self;
     Outcome out;
-    for (paxos::Send& send : steppedOnDisk(next.node, next.disk, input))
-        if (has(send.to)) out.letters.push_back(sealed(Letter{self, send.to, std::move(send.message)}));
-    out.member = sealed(std::move(next));
+    for (paxos::Send& send : stepAndPersist(next.node, next.disk, input))
+        if (has(send.to)) out.envelopes.push_back(fingerprinted(Envelope{self, send.to, std::move(send.message)}));
+    out.member = fingerprinted(std::move(next));
     return out;
 }
 
-const PaxosGame::Outcome& PaxosGame::delivered(const Member& member, const Letter& letter) {
+const PaxosGame::Outcome& PaxosGame::delivered(const Member& member, const Envelope& envelope) {
     StateEncoding key;
-    key.add(letter.from);
+    key.add(envelope.from);
     append(member.identity, key);
-    append(letter.fingerprint, key);
+    append(envelope.fingerprint, key);
     const auto [known, isNew] = m_outcomes.try_emplace(fingerprintOf(key));
-    if (isNew) known->second = outcomeOf(member, paxos::Received{letter.from, 0, letter.message});
+    if (isNew) known->second = outcomeOf(member, paxos::Received{envelope.from, 0, envelope.message});
     return known->second;
 }
 
-void PaxosGame::put(State& state, const std::shared_ptr<const Member>& member) const {
+void PaxosGame::setMember(State& state, const std::shared_ptr<const Member>& member) const {
     const NodeId node = member->node.config().self;
     state.members[indexOf(node)] = member;
     const auto& accepted = member->disk.accepted;
@@ -104,7 +104,7 @@ void PaxosGame::put(State& state, const std::shared_ptr<const Member>& member) c
 }
 
 void PaxosGame::step(State& state, NodeId node, const paxos::Input& input) const {
-    put(state, outcomeOf(*state.members[indexOf(node)], input).member);
+    setMember(state, outcomeOf(*state.members[indexOf(node)], input).member);
 }
 
 void PaxosGame::restart(State& state, NodeId node, const paxos::Durable& disk) const {
@@ -112,13 +112,13 @@ void PaxosGame::restart(State& state, NodeId node, const paxos::Durable& disk) c
     config.self = node;
     config.rules = m_rules;
     config.backoff = Backoff::None;
-    state.members[indexOf(node)] = sealed({paxos::Node(config, disk), disk});
+    state.members[indexOf(node)] = fingerprinted({paxos::Node(config, disk), disk});
 }
 
 void PaxosGame::stop(State& state, NodeId node) const {
     Member next = *state.members[indexOf(node)];
     next.isRunning = false;
-    state.members[indexOf(node)] = sealed(std::move(next));
+    state.members[indexOf(node)] = fingerprinted(std::move(next));
 }
 
 paxos::Value PaxosGame::nextValue(const State& state) {
@@ -135,7 +135,7 @@ const paxos::Proposer* PaxosGame::proposerOf(Ballot ballot, const State& state) 
 }
 
 /// Whether the message can still change what is chosen.
-bool PaxosGame::canMatter(const Letter& letter, const State& state) {
+bool PaxosGame::canMatter(const Envelope& envelope, const State& state) {
     const auto isIn = [&](Ballot ballot, PaxosPhase phase) {
         const paxos::Proposer* proposer = proposerOf(ballot, state);
         return proposer && proposer->phase() == phase;
@@ -147,7 +147,7 @@ bool PaxosGame::canMatter(const Letter& letter, const State& state) {
                               return isIn(m.ballot, PaxosPhase::Prepare) || isIn(m.ballot, PaxosPhase::Accept);
                           },
                           [&](const paxos::Accept& m) {
-                              const Member& acceptor = *state.members[indexOf(letter.to)];
+                              const Member& acceptor = *state.members[indexOf(envelope.to)];
                               const Ballot ballot = m.proposal.ballot;
                               const bool isLate = acceptor.disk.accepted && acceptor.disk.accepted->ballot >= ballot;
                               const bool canVote = !isLate && acceptor.disk.promised <= ballot;
@@ -156,13 +156,13 @@ bool PaxosGame::canMatter(const Letter& letter, const State& state) {
                           },
                           [](const auto&) { return false; },
                       },
-                      letter.message);
+                      envelope.message);
 }
 
 /// Removes the letters that can change nothing, so that states that differ in them alone are one. Sorts the others.
-void PaxosGame::tidy(State& state) {
-    std::erase_if(state.letters, [&](const auto& letter) { return !canMatter(*letter, state); });
-    std::ranges::stable_sort(state.letters, {}, orderOf);
+void PaxosGame::normalize(State& state) {
+    std::erase_if(state.envelopes, [&](const auto& envelope) { return !canMatter(*envelope, state); });
+    std::ranges::stable_sort(state.envelopes, {}, orderOf);
 }
 
 /// Whether all proposers are busy with one and the same value. A restart makes a proposer take another.
@@ -172,16 +172,16 @@ bool PaxosGame::isStuck(const State& state) {
         const auto& proposer = member->node.proposer();
         if (!proposer) continue;
         if (!member->isRunning || proposer->phase() == PaxosPhase::Idle) return false;
-        if (aim && *aim != proposer->aim()) return false;
-        aim = proposer->aim();
+        if (aim && *aim != proposer->intendedValue()) return false;
+        aim = proposer->intendedValue();
     }
     return true;
 }
 
 /// Whether a message of the proposer's ballot is under way, in either direction.
-bool PaxosGame::isUnderWay(NodeId proposer, const State& state) {
-    return std::ranges::any_of(state.letters,
-                               [&](const auto& letter) { return letter->from == proposer || letter->to == proposer; });
+bool PaxosGame::hasMessagesInFlight(NodeId proposer, const State& state) {
+    return std::ranges::any_of(
+        state.envelopes, [&](const auto& envelope) { return envelope->from == proposer || envelope->to == proposer; });
 }
 
 // --- Events --------------------------------------------------------------------------------------------------------
@@ -190,8 +190,8 @@ void PaxosGame::enabled(const State& state, std::vector<Event>& out) const {
     const auto add = [&](Event::Kind kind, std::size_t index) {
         out.push_back({kind, static_cast<std::uint8_t>(index)});
     };
-    for (std::size_t i = 0; i < std::min<std::size_t>(state.letters.size(), UINT8_MAX); ++i)
-        if (state.members[indexOf(state.letters[i]->to)]->isRunning) add(Event::Kind::Deliver, i);
+    for (std::size_t i = 0; i < std::min<std::size_t>(state.envelopes.size(), UINT8_MAX); ++i)
+        if (state.members[indexOf(state.envelopes[i]->to)]->isRunning) add(Event::Kind::Deliver, i);
     for (std::size_t i = 0; i < state.members.size(); ++i) {
         const Member& member = *state.members[i];
         if (!member.isRunning) {
@@ -202,7 +202,7 @@ void PaxosGame::enabled(const State& state, std::vector<Event>& out) const {
             add(Event::Kind::Propose, i);
         } else {
             if (isStuck(state)) add(Event::Kind::Restart, i);
-            if (!isUnderWay(member.node.config().self, state)) add(Event::Kind::Repeat, i);
+            if (!hasMessagesInFlight(member.node.config().self, state)) add(Event::Kind::Repeat, i);
         }
     }
 }
@@ -210,25 +210,25 @@ void PaxosGame::enabled(const State& state, std::vector<Event>& out) const {
 PaxosGame::State PaxosGame::apply(const State& state, const Event& event) {
     State out = state;
     const auto follow = [&](const Outcome& outcome) {
-        put(out, outcome.member);
-        out.letters.insert(out.letters.end(), outcome.letters.begin(), outcome.letters.end());
+        setMember(out, outcome.member);
+        out.envelopes.insert(out.envelopes.end(), outcome.envelopes.begin(), outcome.envelopes.end());
     };
     if (event.kind == Event::Kind::Deliver) {
-        const Letter& letter = *state.letters[event.index];
-        out.letters.erase(out.letters.begin() + event.index);
-        follow(delivered(*state.members[indexOf(letter.to)], letter));
+        const Envelope& envelope = *state.envelopes[event.index];
+        out.envelopes.erase(out.envelopes.begin() + event.index);
+        follow(delivered(*state.members[indexOf(envelope.to)], envelope));
     } else {
         const Member& member = *state.members[event.index];
         if (event.kind == Event::Kind::Restart) {
             restart(out, member.node.config().self, member.disk);
         } else if (event.kind == Event::Kind::Repeat) {
-            follow(outcomeOf(member, paxos::TimerFired{TimerKind::Repeat}));
+            follow(outcomeOf(member, paxos::TimerFired{TimerKind::Retransmit}));
         } else {
             out.offered.push_back(nextValue(state));
             follow(outcomeOf(member, paxos::Propose{out.offered.back()}));
         }
     }
-    tidy(out);
+    normalize(out);
     return out;
 }
 
@@ -247,8 +247,8 @@ Fingerprint PaxosGame::fingerprint(const State& state) const {
             if (const auto& proposer = other->node.proposer()) words.add(proposer->responders().contains(acceptor));
         for (const Vote& vote : state.votes)
             words.add(vote.acceptors.contains(acceptor));
-        for (const auto& letter : state.letters)
-            if (letter->from == acceptor || letter->to == acceptor) words.add(letter->fingerprint.high);
+        for (const auto& envelope : state.envelopes)
+            if (envelope->from == acceptor || envelope->to == acceptor) words.add(envelope->fingerprint.high);
         acceptors.push_back(fingerprintOf(words));
     }
     std::ranges::sort(acceptors);
@@ -261,46 +261,48 @@ Fingerprint PaxosGame::fingerprint(const State& state) const {
 }
 
 std::uint32_t PaxosGame::minStepsToViolation(const State& state) const {
-    struct Way {
+    struct Candidate {
         std::uint32_t moves;
         std::optional<paxos::Value> value;  ///< value that it gets chosen; nullopt: still open
     };
-    const auto missing = [this](std::size_t there) {
-        return m_quorum - std::min(m_quorum, static_cast<std::uint32_t>(there));
+    const auto missing = [this](std::size_t present) {
+        return m_quorum - std::min(m_quorum, static_cast<std::uint32_t>(present));
     };
     // A further ballot takes a proposal or a rejection, and a quorum each of PREPARE, PROMISE and ACCEPT.
-    const Way further{1 + 3 * m_quorum, std::nullopt};
-    std::vector<Way> ways{further, further};
+    const Candidate further{1 + 3 * m_quorum, std::nullopt};
+    std::vector<Candidate> candidates{further, further};
     for (const Vote& vote : state.votes)
-        ways.push_back({missing(static_cast<std::size_t>(vote.acceptors.size())), vote.proposal.value});
-    for (const auto& letter : state.letters)  // that of an abandoned ballot, too, can still be accepted
-        if (const auto* accept = std::get_if<paxos::Accept>(&letter->message))
-            ways.push_back({m_quorum, accept->proposal.value});
+        candidates.push_back({missing(static_cast<std::size_t>(vote.acceptors.size())), vote.proposal.value});
+    for (const auto& envelope : state.envelopes)  // that of an abandoned ballot, too, can still be accepted
+        if (const auto* accept = std::get_if<paxos::Accept>(&envelope->message))
+            candidates.push_back({m_quorum, accept->proposal.value});
     for (const auto& member : state.members) {
         const auto& proposer = member->node.proposer();
         if (!proposer || !member->isRunning) continue;
-        if (proposer->phase() == PaxosPhase::Accept) ways.push_back({m_quorum, proposer->aim()});
+        if (proposer->phase() == PaxosPhase::Accept) candidates.push_back({m_quorum, proposer->intendedValue()});
         if (proposer->phase() != PaxosPhase::Prepare) continue;
         const auto answered = static_cast<std::size_t>(proposer->responders().size());
-        const auto promises = static_cast<std::size_t>(std::ranges::count_if(state.letters, [&](const auto& letter) {
-            return letter->to == member->node.config().self && std::holds_alternative<paxos::Promise>(letter->message);
-        }));
-        ways.push_back({missing(answered + promises) + missing(answered) + m_quorum, std::nullopt});
+        const auto promises =
+            static_cast<std::size_t>(std::ranges::count_if(state.envelopes, [&](const auto& envelope) {
+                return envelope->to == member->node.config().self &&
+                       std::holds_alternative<paxos::Promise>(envelope->message);
+            }));
+        candidates.push_back({missing(answered + promises) + missing(answered) + m_quorum, std::nullopt});
     }
     std::uint32_t best = UINT32_MAX;
-    for (auto one = ways.begin(); one != ways.end(); ++one)
-        for (auto other = ways.begin(); other != one; ++other)
+    for (auto one = candidates.begin(); one != candidates.end(); ++one)
+        for (auto other = candidates.begin(); other != one; ++other)
             if (!one->value || !other->value || *one->value != *other->value)
                 best = std::min(best, one->moves + other->moves);
     return best;
 }
 
-std::optional<Broken> PaxosGame::violated(const State& state) const {
+std::optional<InvariantViolation> PaxosGame::violated(const State& state) const {
     std::set<paxos::Value> chosen;
     for (const Vote& vote : state.votes)
         if (m_rules.isQuorum(vote.acceptors)) chosen.insert(vote.proposal.value);
     if (chosen.size() < 2) return std::nullopt;
-    return Broken{"P-01", *chosen.begin() + " and " + *chosen.rbegin() + " were both chosen"};
+    return InvariantViolation{"P-01", *chosen.begin() + " and " + *chosen.rbegin() + " were both chosen"};
 }
 
 }  // namespace qs::explorer

@@ -2,7 +2,7 @@
 
 namespace qs::explorer {
 
-std::vector<paxos::Send> steppedOnDisk(paxos::Node& node, paxos::Durable& disk, const paxos::Input& input) {
+std::vector<paxos::Send> stepAndPersist(paxos::Node& node, paxos::Durable& disk, const paxos::Input& input) {
     std::vector<paxos::Send> out;
     paxos::Effects effects;
     node.step(input, effects);
@@ -21,7 +21,7 @@ std::vector<paxos::Send> steppedOnDisk(paxos::Node& node, paxos::Durable& disk, 
     return out;
 }
 
-int quorumOf(const PaxosRules& rules) {
+int minQuorumSize(const PaxosRules& rules) {
     NodeSet some;
     for (const NodeId node : rules.acceptors.nodes()) {
         some.insert(node);

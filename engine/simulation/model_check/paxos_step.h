@@ -10,9 +10,9 @@ namespace qs::explorer {
 
 /// Hands the input to the node, writes what it orders to `disk`, and returns the messages that it sends to others.
 /// Requires: the node plays a single role.
-std::vector<paxos::Send> steppedOnDisk(paxos::Node& node, paxos::Durable& disk, const paxos::Input& input);
+std::vector<paxos::Send> stepAndPersist(paxos::Node& node, paxos::Durable& disk, const paxos::Input& input);
 
 /// Returns the size of the smallest quorum of acceptors.
-int quorumOf(const PaxosRules& rules);
+int minQuorumSize(const PaxosRules& rules);
 
 }  // namespace qs::explorer

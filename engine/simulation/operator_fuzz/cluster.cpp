@@ -24,7 +24,7 @@ FileServer::Settings randomSettings(Rng& rng) {
 
 }  // namespace
 
-ScratchFolder::ScratchFolder() {
+TemporaryDirectory::TemporaryDirectory() {
     const fs::path memory = "/dev/shm";
     const fs::path parent = ::access(memory.c_str(), W_OK) == 0 ? memory : fs::temp_directory_path();
     std::string name = (parent / "quorumscope-operators-XXXXXX").string();
@@ -32,12 +32,12 @@ ScratchFolder::ScratchFolder() {
     m_path = name;
 }
 
-ScratchFolder::~ScratchFolder() {
+TemporaryDirectory::~TemporaryDirectory() {
     std::error_code ignored;
     fs::remove_all(m_path, ignored);
 }
 
-Cluster::Cluster(Rng& rng, FileServer::Observer& observer, OperatorsSeed& result, bool keepLog)
+Cluster::Cluster(Rng& rng, FileServer::Observer& observer, OperatorSeedResult& result, bool keepLog)
     : m_rng(rng),
       m_result(result),
       m_keepLog(keepLog),
@@ -81,7 +81,7 @@ void Cluster::isolate(NodeId id) {
 }
 
 void Cluster::losePower() {
-    record(Act::PowerFailed, "power failed on all servers");
+    record(OperatorEvent::PowerFailed, "power failed on all servers");
     for (auto& [id, s] : m_servers)
         s.losePower();
 }
@@ -95,8 +95,8 @@ void Cluster::log(const std::string& text) {
     if (m_keepLog) m_result.log.push_back(toString(m_scheduler.now()) + "  " + text);
 }
 
-void Cluster::record(Act act, const std::string& text) {
-    ++m_result.acts[static_cast<std::size_t>(act)];
+void Cluster::record(OperatorEvent event, const std::string& text) {
+    ++m_result.eventCounts[static_cast<std::size_t>(event)];
     log(text);
 }
 

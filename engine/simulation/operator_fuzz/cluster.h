@@ -2,17 +2,17 @@
 #pragma once
 
 #include "engine/simulation/operator_fuzz/file_server.h"
-#include "engine/simulation/operator_fuzz/operators.h"
+#include "engine/simulation/operator_fuzz/operator_fuzz.h"
 
 namespace qs::campaign {
 
 /// A temporary directory, in memory if possible. The destructor removes it with its contents.
-class ScratchFolder {
+class TemporaryDirectory {
 public:
-    ScratchFolder();
-    ~ScratchFolder();
-    ScratchFolder(const ScratchFolder&) = delete;
-    ScratchFolder& operator=(const ScratchFolder&) = delete;
+    TemporaryDirectory();
+    ~TemporaryDirectory();
+    TemporaryDirectory(const TemporaryDirectory&) = delete;
+    TemporaryDirectory& operator=(const TemporaryDirectory&) = delete;
     const std::filesystem::path& path() const { return m_path; }
 
 private:
@@ -23,7 +23,7 @@ class Cluster {
 public:
     /// Draws the settings from `rng`, which also makes all later random choices. All servers are down at first.
     /// Actions are counted in `result`, and logged there if `keepLog` is set.
-    Cluster(Rng& rng, FileServer::Observer& observer, OperatorsSeed& result, bool keepLog);
+    Cluster(Rng& rng, FileServer::Observer& observer, OperatorSeedResult& result, bool keepLog);
 
     Scheduler& scheduler() { return m_scheduler; }
     PeerNetwork& network() { return m_network; }
@@ -49,15 +49,15 @@ public:
 
     void log(const std::string& text);
     /// Counts and logs an action.
-    void record(Act act, const std::string& text);
+    void record(OperatorEvent event, const std::string& text);
     /// Removes the name of the temporary directory, which differs between runs, from a message.
     std::string withRelativePaths(std::string text) const;
 
 private:
     Rng& m_rng;
-    OperatorsSeed& m_result;
+    OperatorSeedResult& m_result;
     const bool m_keepLog;
-    const ScratchFolder m_folder;
+    const TemporaryDirectory m_folder;
     const FileServer::Settings m_settings;
     Scheduler m_scheduler;
     PeerNetwork m_network;

@@ -6,11 +6,11 @@
 #include "engine/base/format.h"
 #include "engine/base/overload.h"
 #include "engine/protocols/common/outbox.h"
-#include "engine/server/files/before_alone.h"
 #include "engine/server/files/ensemble_files.h"
+#include "engine/server/files/pre_standalone_backup.h"
 #include "engine/server/files/start_state.h"
 #include "engine/server/files/whole_file.h"
-#include "engine/server/net/election_links.h"
+#include "engine/server/net/election_connection_manager.h"
 #include "engine/server/net/replica_timers.h"
 #include "engine/server/storage/memory_files.h"
 #include "engine/server/wire/peer_packets.h"
@@ -49,17 +49,17 @@ struct FileServer::Process {
     };
     /// The election connections, and the objects that they refer to.
     struct Election {
-        wire::Speaker speaker;
+        wire::SenderInfo speaker;
         host::Members members;
         std::unique_ptr<host::Transport> port;
         host::LinkFaults faults = {};  ///< always empty, because PeerNetwork injects the faults
-        std::unique_ptr<host::ElectionLinks> links = {};
+        std::unique_ptr<host::ElectionConnectionManager> links = {};
     };
 
     /// Executes the first `count` file operations.
     void write(const storage::Steps& steps, std::size_t count = SIZE_MAX) {
         for (std::size_t i = 0; i < std::min(count, steps.size()); ++i) {
-            const std::string problem = files.carryOut(steps[i].op);
+            const std::string problem = files.execute(steps[i].op);
             QS_CHECK(problem.empty());
         }
     }
@@ -153,12 +153,12 @@ void FileServer::setFallbackConfigReadOnly(bool readOnly) {
 
 void FileServer::saveConfiguration(const zab::EnsembleChanged& ensemble) {
     Process& p = *m_process;
-    p.election->members.follow(ensemble.inForce->list, ensemble.proposed ? &ensemble.proposed->list : nullptr);
-    p.election->links->heedEnsemble(ensemble.inForce);
-    m_observer.onConfiguration(*ensemble.inForce);
+    p.election->members.update(ensemble.active->list, ensemble.proposed ? &ensemble.proposed->list : nullptr);
+    p.election->links->updateEnsemble(ensemble.active);
+    m_observer.onConfiguration(*ensemble.active);
     if (ensemble.proposed) m_observer.onConfiguration(*ensemble.proposed);
     if (host::saveEnsemble(p.config, m_id, ensemble).empty()) return;
-    if (!host::keepEnsemble(p.config, *ensemble.inForce).empty()) return exitAfterStep(std::nullopt);
+    if (!host::saveEnsembleFallback(p.config, *ensemble.active).empty()) return exitAfterStep(std::nullopt);
     m_observer.onConfigSavedInDataDir(*this);
 }
 
@@ -169,8 +169,8 @@ void FileServer::start(Mode mode) {
     ++m_starts;
     const bool standalone = mode == Mode::Standalone;
     const std::string file = (m_folder / (standalone ? "alone.cfg" : "zoo.cfg")).string();
-    const auto readText = [](const std::string& path) -> Result<std::string> { return host::textOf(path); };
-    const auto config = config::parseZooConfig(host::textOf(file), file, readText);
+    const auto readText = [](const std::string& path) -> Result<std::string> { return host::readFileOrEmpty(path); };
+    const auto config = config::parseZooConfig(host::readFileOrEmpty(file), file, readText);
     if (!config) return m_observer.onStartFailed(*this, config.error().message());
     if (!fs::exists(disk())) m_diskEntryIsSynced = false;
     RecordingFileSystem fileSystem;
@@ -180,15 +180,16 @@ void FileServer::start(Mode mode) {
     if (m_fallbackConfigIsReadOnly) fs::create_directory(disk() / "zoo.cfg.kept.tmp");
 
     node::ReplicaConfig replica = host::replicaConfig(*config, standalone ? NodeId{1} : m_id, WallMs);
-    replica.zab.committedWindow = m_settings.window;
+    replica.zab.commitLogCount = m_settings.window;
     replica.zab.maxNotificationInterval = VoteInterval;
     if (!standalone) replica.zab.newEnsembleId = m_scheduler.rng().next() | 1U;
-    const storage::Keep keep = mode == Mode::WholeLog ? storage::Keep{} : storage::Keep{m_settings.window};
+    const storage::HistoryLimit keep =
+        mode == Mode::WholeLog ? storage::HistoryLimit{} : storage::HistoryLimit{m_settings.window};
     host::DataDirectory files = std::move(opened).value();
     auto recovered = host::readDisk(*config, files, keep);
     if (!recovered) return m_observer.onStartFailed(*this, recovered.error().message());
     storage::Recovered found = std::move(recovered).value();
-    const std::string problem = host::settleDisk(*config, files, found);
+    const std::string problem = host::prepareDisk(*config, files, found);
     if (!problem.empty()) return m_observer.onStartFailed(*this, problem);
 
     const auto wakeAt = [this](TimerKind kind, VirtualTime time) {
@@ -212,18 +213,18 @@ void FileServer::openElectionPort(const zab::EnsemblePtr& ensemble) {
         Process::Election{{m_id, ensemble->text}, host::Members(m_id, list), m_network.electionPort(m_id)};
     Process::Election& e = *m_process->election;
     const zab::EnsemblePtr& proposed = peer().core().proposedEnsemble();
-    e.members.follow(peer().core().ensemble()->list, proposed ? &proposed->list : nullptr);
-    host::ElectionLinks::Reports reports;
+    e.members.update(peer().core().ensemble()->list, proposed ? &proposed->list : nullptr);
+    host::ElectionConnectionManager::Callbacks reports;
     reports.received = [this](NodeId from, const codec::ElectionNotification& n) {
         if (const auto vote = wire::decodeVote(n)) feed(zab::Input{zab::Received{from, 0, *vote}});
     };
     reports.unreachable = [this](NodeId other) { feed(zab::Input{zab::Unreachable{other}}); };
     reports.connected = [](NodeId, auto) {};
     reports.sent = [](NodeId, const zab::Notification&, bool) { return std::uint64_t{0}; };
-    reports.left = [](std::uint64_t) {};
-    reports.lost = [](std::uint64_t, trace::DropReason) {};
-    e.links =
-        std::make_unique<host::ElectionLinks>(*e.port, m_process->config, e.speaker, e.members, e.faults, reports);
+    reports.released = [](std::uint64_t) {};
+    reports.dropped = [](std::uint64_t, trace::DropReason) {};
+    e.links = std::make_unique<host::ElectionConnectionManager>(*e.port, m_process->config, e.speaker, e.members,
+                                                                e.faults, reports);
     QS_CHECK(e.links->listen().empty());
 }
 
@@ -257,8 +258,8 @@ void FileServer::execute(node::Effects& effects) {
             p.outbox.onClosed(e.peer, e.connection);
             m_network.close(e.connection, m_id);
         },
-        [&](const zab::Emit& e) { m_observer.onEvent(*this, e.what); },
-        [&](const zab::StartAgain& e) { exitAfterStep(e.with); },
+        [&](const zab::Emit& e) { m_observer.onEvent(*this, e.event); },
+        [&](const zab::RestartReplica& e) { exitAfterStep(e.source); },
         [&](const zab::EnsembleChanged& e) { saveConfiguration(e); },
         [&](const node::ClientSend& e) { onReply(e.bytes); },
         [&](const node::ClientClose&) { p.client = {}; },
@@ -276,15 +277,15 @@ void FileServer::transmit(const zab::Send& message) {
 }
 
 /// Ends the process after the current step. If `restart` is set, starts a new process with that history.
-void FileServer::exitAfterStep(std::optional<zab::StartAgain::With> restart) {
+void FileServer::exitAfterStep(std::optional<zab::RestartReplica::Source> restart) {
     if (std::exchange(m_process->isExiting, true)) return;
     later({}, [this, restart] {
         const config::ZooConfig config = m_process->config;
         crash();
         m_observer.onExited(*this, restart);
         if (!restart) return;
-        if (*restart == zab::StartAgain::With::WholeHistory) return start(Mode::WholeLog);
-        const std::string problem = host::BeforeAlone(config.dataDir, config.dataLogDir).takeBack();
+        if (*restart == zab::RestartReplica::Source::WholeHistory) return start(Mode::WholeLog);
+        const std::string problem = host::PreStandaloneBackup(config.dataDir, config.dataLogDir).restore();
         if (!problem.empty()) return m_observer.onStartFailed(*this, problem);
         start();
     });
@@ -350,12 +351,12 @@ void FileServer::losePendingSteps() {
     storage::MemoryFiles model;
     const std::vector<std::string> names = m_process->files.names().value();
     for (const std::string& name : names) {
-        model.carryOut(storage::Create{name});
-        model.overwrite(name, host::textOf(disk() / name));
+        model.execute(storage::Create{name});
+        model.overwrite(name, host::readFileOrEmpty(disk() / name));
     }
-    model.carryOut(storage::SyncDirectory{});
+    model.execute(storage::SyncDirectory{});
     for (std::size_t i = 0; i < done; ++i)
-        model.carryOut(steps[i].op);
+        model.execute(steps[i].op);
     m_process->write(steps, done);
     const storage::Files written = model.read();
     model.losePower(m_scheduler.rng());

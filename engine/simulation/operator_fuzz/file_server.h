@@ -28,12 +28,12 @@ public:
     class Observer {
     public:
         virtual ~Observer() = default;
-        virtual void onEvent(const FileServer& server, const trace::Emitted& emitted) = 0;
+        virtual void onEvent(const FileServer& server, const trace::EmittedEvent& emitted) = 0;
         /// The server's client received a successful reply to the creation of `path`.
         virtual void onAcknowledged(const FileServer& server, const std::string& path, Zxid zxid) = 0;
         virtual void onStartFailed(const FileServer& server, const std::string& error) = 0;
         /// The process exited to restart with another history, or (nullopt) because it cannot save its configuration.
-        virtual void onExited(const FileServer& server, std::optional<zab::StartAgain::With> restart) = 0;
+        virtual void onExited(const FileServer& server, std::optional<zab::RestartReplica::Source> restart) = 0;
         virtual void onConfiguration(const zab::Ensemble& ensemble) = 0;
         /// The server saved its configuration in the data directory, because zoo.cfg is read-only.
         virtual void onConfigSavedInDataDir(const FileServer& server) = 0;
@@ -88,7 +88,7 @@ private:
     void transmit(const zab::Send& message);
     void onReply(const std::string& bytes);
     void saveConfiguration(const zab::EnsembleChanged& ensemble);
-    void exitAfterStep(std::optional<zab::StartAgain::With> restart);
+    void exitAfterStep(std::optional<zab::RestartReplica::Source> restart);
     void terminate();
     void scheduleWrite();
     storage::Steps pendingSteps();

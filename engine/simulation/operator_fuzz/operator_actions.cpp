@@ -7,7 +7,7 @@
 #include "engine/server/files/start_state.h"
 #include "engine/server/files/whole_file.h"
 #include "engine/server/storage/names.h"
-#include "engine/simulation/operator_fuzz/made_disk.h"
+#include "engine/simulation/operator_fuzz/synthetic_data_dir.h"
 #include "engine/zookeeper/codec/txn_log.h"
 
 namespace qs::campaign {
@@ -52,13 +52,13 @@ bool OperatorActions::isIdle() {
 
 void OperatorActions::await(std::function<bool()> ready, std::function<void()> then) {
     const VirtualTime until = m_cluster.scheduler().now() + VirtualTime::ofMs(5000);
-    const auto look = std::make_shared<std::function<void()>>();
-    *look = [this, until, ready = std::move(ready), then = std::move(then), again = std::weak_ptr(look)] {
+    const auto poll = std::make_shared<std::function<void()>>();
+    *poll = [this, until, ready = std::move(ready), then = std::move(then), again = std::weak_ptr(poll)] {
         if (ready()) return then();
         if (m_cluster.scheduler().now() > until) return finish();
-        m_cluster.scheduler().later(VirtualTime::ofMs(3), [look = again.lock()] { (*look)(); });
+        m_cluster.scheduler().later(VirtualTime::ofMs(3), [poll = again.lock()] { (*poll)(); });
     };
-    m_cluster.scheduler().later({}, [look] { (*look)(); });
+    m_cluster.scheduler().later({}, [poll] { (*poll)(); });
 }
 
 void OperatorActions::whenIdle(std::function<void()> then) {
@@ -90,9 +90,9 @@ void OperatorActions::startStandalone(NodeId id, int times, std::function<void()
 }
 
 void OperatorActions::runStandalone() {
-    const bool dark = m_rng.chance(1, 3);
+    const bool ensembleDown = m_rng.chance(1, 3);
     const NodeId id = m_cluster.randomServer();
-    if (dark) {
+    if (ensembleDown) {
         m_cluster.losePower();
         m_suppressesFaults = true;
         for (const auto& [other, s] : m_cluster.servers())
@@ -101,11 +101,11 @@ void OperatorActions::runStandalone() {
     m_cluster.reserved().insert(id);
     m_cluster.at(id).crash();
     m_cluster.log(fmt::format("server {} started standalone", id));
-    startStandalone(id, static_cast<int>(m_rng.between(1, 3)), [this, id, dark] {
-        m_cluster.record(dark ? Act::RanAloneInTheDark : Act::RanAlone,
+    startStandalone(id, static_cast<int>(m_rng.between(1, 3)), [this, id, ensembleDown] {
+        m_cluster.record(ensembleDown ? OperatorEvent::RanStandaloneDuringOutage : OperatorEvent::RanStandalone,
                          fmt::format("server {} rejoined the ensemble", id));
         finish();
-        if (dark) return m_cluster.startAll(m_rng.chance(1, 2) ? 10 : 2000);
+        if (ensembleDown) return m_cluster.startAll(m_rng.chance(1, 2) ? 10 : 2000);
         m_cluster.startSoon(id, 500);
     });
 }
@@ -116,12 +116,12 @@ void OperatorActions::runStandalone() {
 /// together with a foreign disk.
 bool OperatorActions::othersHaveEnsembleId(NodeId id) {
     return std::ranges::all_of(m_cluster.servers(), [id](const auto& each) {
-        return each.first == id || host::textOf(each.second.disk() / storage::EnsembleIdName).ends_with(" 1");
+        return each.first == id || host::readFileOrEmpty(each.second.disk() / storage::EnsembleIdName).ends_with(" 1");
     });
 }
 
 /// Returns true if a quorum without this server is serving.
-bool OperatorActions::othersServe(NodeId id) {
+bool OperatorActions::othersAreServing(NodeId id) {
     const FileServer* leader = m_cluster.leader();
     NodeSet others;
     for (const auto& [other, s] : m_cluster.servers())
@@ -131,30 +131,31 @@ bool OperatorActions::othersServe(NodeId id) {
 
 void OperatorActions::insertForeignDisk(bool hasEnsembleId) {
     const NodeId id = m_cluster.randomServer();
-    if (isQuorumAlone(id) || !(hasEnsembleId ? othersHaveEnsembleId(id) : othersServe(id))) return finish();
+    if (isQuorumAlone(id) || !(hasEnsembleId ? othersHaveEnsembleId(id) : othersAreServing(id))) return finish();
     const FileServer* leader = m_cluster.leader();
     const std::uint32_t now = leader ? leader->peer().epoch().value : 3;
-    MadeDisk other;
+    SyntheticDataDir other;
     other.name = "other" + std::to_string(++m_foreignDisks) + "-";
     other.epochs = static_cast<int>(m_rng.between(1, 3));
-    other.txnsAnEpoch = static_cast<int>(m_rng.between(4, 60));
+    other.txnsPerEpoch = static_cast<int>(m_rng.between(4, 60));
     if (hasEnsembleId) other.ensemble = m_rng.next() | 1U;
     const bool earlier = hasEnsembleId && m_rng.chance(1, 2);
-    other.first = Epoch{earlier ? 1 : now + static_cast<std::uint32_t>(m_rng.between(1, 4))};
+    other.firstEpoch = Epoch{earlier ? 1 : now + static_cast<std::uint32_t>(m_rng.between(1, 4))};
     const fs::path disk = m_cluster.at(id).disk();
     const fs::path own = disk.parent_path() / "own";
     m_cluster.reserved().insert(id);
     m_cluster.at(id).crash();
     fs::rename(disk, own);
-    makeDisk(disk, other);
-    m_cluster.record(Act::Stranger,
-                     fmt::format("server {} got a disk from another ensemble, starting at epoch {}", id, other.first));
+    writeSyntheticDataDir(disk, other);
+    m_cluster.record(
+        OperatorEvent::ForeignDiskInserted,
+        fmt::format("server {} got a disk from another ensemble, starting at epoch {}", id, other.firstEpoch));
     m_cluster.at(id).start();
     m_cluster.after(100, 4000, [this, id, disk, own] {
         m_cluster.at(id).crash();
         fs::remove_all(disk);
         fs::rename(own, disk);
-        m_cluster.record(Act::OwnDiskBack, fmt::format("server {} got its original disk back", id));
+        m_cluster.record(OperatorEvent::OriginalDiskRestored, fmt::format("server {} got its original disk back", id));
         finish();
         m_cluster.startSoon(id, 500);
     });
@@ -182,7 +183,8 @@ void OperatorActions::exchangeDisks() {
         fs::rename(first, between);
         fs::rename(second, first);
         fs::rename(between, second);
-        m_cluster.record(Act::Exchange, "servers " + toString(a) + " and " + toString(b) + " swapped disks");
+        m_cluster.record(OperatorEvent::DisksSwapped,
+                         "servers " + toString(a) + " and " + toString(b) + " swapped disks");
     }
     finish();
     m_cluster.startAll(2000);
@@ -217,7 +219,7 @@ void OperatorActions::restoreBackup() {
         fs::remove_all(disk);
         fs::rename(copy, disk);
         m_backups.erase(id);
-        m_cluster.record(Act::Backup, fmt::format("server {} was restored from a backup", id));
+        m_cluster.record(OperatorEvent::BackupRestored, fmt::format("server {} was restored from a backup", id));
         finish();
         m_cluster.startSoon(id, 500);
     });
@@ -225,14 +227,14 @@ void OperatorActions::restoreBackup() {
 
 namespace {
 
-struct End {
+struct HistoryEnd {
     Zxid last;
     std::uint64_t digest = 0;
-    bool operator==(const End&) const = default;
+    bool operator==(const HistoryEnd&) const = default;
 };
 
 /// Copies `disk` to `place` without the file `without`, and returns the end of the history that is recovered from it.
-Result<End> endOf(const fs::path& disk, const std::string& without, const fs::path& scratch) {
+Result<HistoryEnd> endOf(const fs::path& disk, const std::string& without, const fs::path& scratch) {
     config::ZooConfig config;
     config.forceSync = false;
     config.preAllocBytes = 0;
@@ -250,13 +252,13 @@ Result<End> endOf(const fs::path& disk, const std::string& without, const fs::pa
     tree::Tree tree = history.base().tree;
     for (std::size_t i = 0; i < history.log().size(); ++i)
         tree.apply(*history.log()[i]);
-    return End{history.lastZxid(), tree.digest()};
+    return HistoryEnd{history.lastZxid(), tree.digest()};
 }
 
 /// Returns true if the log identifies the preceding transaction. After a crash or a power failure, a new log may have a
 /// missing or partial header.
 bool namesPreviousTxn(const fs::path& log) {
-    const std::string bytes = host::textOf(log);
+    const std::string bytes = host::readFileOrEmpty(log);
     const auto content = codec::readLog(bytes, true);
     return !content || !content->records.empty() ||
            (content->validBytes > 0 && bytes[codec::LogHeaderBytes - 1] != '\0');
@@ -272,7 +274,7 @@ void OperatorActions::removeLog() {
     std::vector<std::pair<Zxid, std::string>> logs;
     for (const auto& entry : fs::directory_iterator(s.disk())) {
         const std::string name = entry.path().filename().string();
-        const auto first = storage::zxidOf(name, storage::LogPrefix);
+        const auto first = storage::zxidFromName(name, storage::LogPrefix);
         if (first && namesPreviousTxn(entry.path())) logs.emplace_back(*first, name);
     }
     std::ranges::sort(logs);
@@ -281,11 +283,11 @@ void OperatorActions::removeLog() {
         const auto rest = endOf(s.disk(), gone, copy);
         const std::string outcome =
             rest ? "recovered up to " + toString(rest->last) : m_cluster.withRelativePaths(rest.error().message());
-        m_cluster.record(Act::LogRemoved, fmt::format("server {} is missing {}: {}", s.id(), gone, outcome));
-        m_history.exercised(Promise::Noticed);
+        m_cluster.record(OperatorEvent::LogRemoved, fmt::format("server {} is missing {}: {}", s.id(), gone, outcome));
+        m_history.markExercised(OperatorInvariant::MissingLogDetection);
         if (rest && !(endOf(s.disk(), {}, copy).value() == *rest))
-            m_history.broken(Promise::Noticed,
-                             fmt::format("without {}, server {} recovered a different history", gone, s.id()));
+            m_history.reportViolation(OperatorInvariant::MissingLogDetection,
+                                      fmt::format("without {}, server {} recovered a different history", gone, s.id()));
     }
     finish();
     m_cluster.startSoon(s.id(), 500);
@@ -328,39 +330,40 @@ void OperatorActions::reconfigure() {
 void OperatorActions::reconfigureAndRevert() {
     whenIdle([this] {
         const NodeId pivot = m_cluster.leader()->id();
-        const Membership here = m_cluster.at(pivot).peer().core().membership();
-        Membership there;
+        const Membership original = m_cluster.at(pivot).peer().core().membership();
+        Membership interim;
         for (auto& [id, s] : m_cluster.servers()) {
             if (m_rng.chance(1, 6)) {
                 s.makeConfigReadOnly();
                 s.setFallbackConfigReadOnly(true);
             }
-            if (!here.voters.contains(id)) there.voters.insert(id);
+            if (!original.voters.contains(id)) interim.voters.insert(id);
         }
-        there.voters.insert(m_rng.chance(2, 3) ? pivot : m_cluster.randomServer());
-        requestMembership(there);
-        const auto mayReturn = [this, here, there] {
+        interim.voters.insert(m_rng.chance(2, 3) ? pivot : m_cluster.randomServer());
+        requestMembership(interim);
+        const auto canRevert = [this, original, interim] {
             const FileServer* leader = m_cluster.leader();
-            if (!leader || !leader->peer().proposes() || !(leader->peer().core().membership() == there)) return false;
+            if (!leader || !leader->peer().canPropose() || !(leader->peer().core().membership() == interim))
+                return false;
             NodeSet synced = leader->peer().asLeader()->syncedFollowers();
             synced.insert(leader->id());
-            return here.isQuorum(synced);
+            return original.isQuorum(synced);
         };
-        const auto isOnItsWay = [this] {
+        const auto isProposed = [this] {
             const FileServer* leader = m_cluster.leader();
             return leader && leader->peer().core().proposedEnsemble();
         };
-        const auto fail = [this, here, there] {
-            m_cluster.record(Act::ThereAndBack, "reverting to an earlier configuration");
+        const auto fail = [this, original, interim] {
+            m_cluster.record(OperatorEvent::RevertInterrupted, "reverting to an earlier configuration");
             m_cluster.losePower();
             m_cluster.network().heal();
-            restartSeparately(here.voters.intersect(there.voters));
+            restartSeparately(original.voters.intersect(interim.voters));
         };
-        await(mayReturn, [this, here, there, pivot, isOnItsWay, fail] {
-            requestMembership(here);
-            await(isOnItsWay, [this, here, there, pivot, fail] {
+        await(canRevert, [this, original, interim, pivot, isProposed, fail] {
+            requestMembership(original);
+            await(isProposed, [this, original, interim, pivot, fail] {
                 if (m_rng.chance(1, 2)) {
-                    for (const NodeId id : there.voters.without(here.voters).nodes())
+                    for (const NodeId id : interim.voters.without(original.voters).nodes())
                         m_cluster.network().cut(pivot, id);
                 }
                 m_cluster.after(1, 40, fail);
@@ -400,7 +403,7 @@ void OperatorActions::sendOversizedTxn() {
             m_cluster.at(id).send(request);
         }
         m_cluster.at(id).send(tree::CloseSessionRequest{});
-        m_cluster.record(Act::LongTxn, "closed a session with many ephemeral znodes");
+        m_cluster.record(OperatorEvent::OversizedTxn, "closed a session with many ephemeral znodes");
     } else {
         for (int i = 0; i < 10; ++i)
             m_cluster.at(id).send(codec::AuthRequest{0, "digest", tree::Data("user" + std::to_string(i) + ":secret")});
@@ -408,7 +411,7 @@ void OperatorActions::sendOversizedTxn() {
         for (int i = 0; i < 10; ++i)
             request.parts.push_back(tree::CreateRequest{m_cluster.uniquePath("m"), {}, {{tree::AllPerms, "auth", ""}}});
         m_cluster.at(id).send(request);
-        m_cluster.record(Act::LongTxn, "sent a multi that expands to large ACLs");
+        m_cluster.record(OperatorEvent::OversizedTxn, "sent a multi that expands to large ACLs");
     }
     m_cluster.after(20, 300, [this] { finish(); });
 }
@@ -436,7 +439,8 @@ void OperatorActions::onSynchronizing(NodeId leader) {
     if (leader != m_leaderToIsolate) return;
     cancelIsolation();
     m_cluster.scheduler().later({}, [this, leader] {
-        m_cluster.record(Act::LedInVain, fmt::format("server {} was isolated while syncing its learners", leader));
+        m_cluster.record(OperatorEvent::LeaderIsolatedDuringSync,
+                         fmt::format("server {} was isolated while syncing its learners", leader));
         m_cluster.isolate(leader);
     });
 }

@@ -46,7 +46,7 @@ private:
     void whenIdle(std::function<void()> then);
     bool isIdle();
     bool othersHaveEnsembleId(NodeId id);
-    bool othersServe(NodeId id);
+    bool othersAreServing(NodeId id);
     bool areInterchangeable(NodeId a, NodeId b) const;
     bool isQuorumAlone(NodeId id) const;
     void requestMembership(const Membership& members);

@@ -69,7 +69,7 @@ void PeerNetwork::reset(std::uint32_t connection) {
 }
 
 void PeerNetwork::disconnect(NodeId server) {
-    m_votes.end(server);
+    m_votes.closeAll(server);
     for (const auto& [connection, c] : std::map(m_connections))  // A copy, because close() erases connections.
         close(connection, server);
 }

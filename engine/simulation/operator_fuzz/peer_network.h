@@ -1,5 +1,5 @@
 // The simulated network between FileServers. Quorum connections carry whole packets in order. Election connections
-// carry bytes, so that the server's own host::ElectionLinks can run on them.
+// carry bytes, so that the server's own host::ElectionConnectionManager can run on them.
 #pragma once
 
 #include <set>
@@ -27,7 +27,7 @@ public:
     void send(NodeId from, const zab::Send& send);
     /// Closes one end of a quorum connection. The other end first receives the packets in flight.
     void close(std::uint32_t connection, NodeId by);
-    /// Closes all ports and connections of a process. Call this before destroying its ElectionLinks.
+    /// Closes all ports and connections of a process. Call this before destroying its ElectionConnectionManager.
     void disconnect(NodeId server);
     /// Breaks all connections between two servers, and refuses new ones until heal().
     void cut(NodeId a, NodeId b);

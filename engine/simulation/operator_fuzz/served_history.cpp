@@ -6,26 +6,29 @@
 
 namespace qs::campaign {
 
-void ServedHistory::broken(Promise promise, const std::string& how) {
-    if (m_violated || (!m_judged.empty() && m_judged != Promises[static_cast<std::size_t>(promise)].id)) return;
-    m_violated = promise;
-    m_how = how;
+void ServedHistory::reportViolation(OperatorInvariant invariant, const std::string& message) {
+    if (m_violated ||
+        (!m_onlyInvariant.empty() && m_onlyInvariant != OperatorInvariants[static_cast<std::size_t>(invariant)].id))
+        return;
+    m_violated = invariant;
+    m_violationMessage = message;
 }
 
-void ServedHistory::serve(Zxid zxid, const Served& served) {
-    const auto [it, isNew] = m_served.emplace(zxid, served);
+void ServedHistory::checkAgreement(Zxid zxid, const AppliedTxn& txn) {
+    const auto [it, isNew] = m_txn.emplace(zxid, txn);
     if (isNew) return;
-    if (it->second.by != served.by) exercised(Promise::Agreed);
-    if (it->second == served) return;
-    const bool sameTxn = it->second.content == served.content;
-    broken(Promise::Agreed,
-           fmt::format("{} {} on servers {} and {}", sameTxn ? "different trees after" : "different transactions at",
-                       zxid, it->second.by, served.by));
+    if (it->second.by != txn.by) markExercised(OperatorInvariant::Agreement);
+    if (it->second == txn) return;
+    const bool sameTxn = it->second.content == txn.content;
+    reportViolation(
+        OperatorInvariant::Agreement,
+        fmt::format("{} {} on servers {} and {}", sameTxn ? "different trees after" : "different transactions at", zxid,
+                    it->second.by, txn.by));
 }
 
-void ServedHistory::owe(const tree::Txn& txn) {
+void ServedHistory::recordCommitted(const tree::Txn& txn) {
     const auto create = [&](const tree::CreateTxn& body) {
-        if (body.kind == tree::ZnodeKind::Persistent) m_owed.emplace(body.path, txn.zxid);
+        if (body.kind == tree::ZnodeKind::Persistent) m_committedPaths.emplace(body.path, txn.zxid);
     };
     if (const auto* one = std::get_if<tree::CreateTxn>(&txn.body)) create(*one);
     const auto* multi = std::get_if<tree::MultiTxn>(&txn.body);
@@ -35,53 +38,53 @@ void ServedHistory::owe(const tree::Txn& txn) {
 }
 
 /// All that a leader holds when its epoch is established counts as committed.
-void ServedHistory::oweAllOf(const tree::Tree& tree) {
+void ServedHistory::recordAllCommitted(const tree::Tree& tree) {
     tree.forEach([&](std::string_view path, const tree::Znode& znode) {
         if (znode.kind == tree::ZnodeKind::Persistent && !path.starts_with("/zookeeper") && path != "/")
-            m_owed.emplace(path, znode.czxid);
+            m_committedPaths.emplace(path, znode.czxid);
     });
 }
 
-bool ServedHistory::holdsAll(const FileServer& s, Promise promise) {
+bool ServedHistory::checkHasAllWrites(const FileServer& s, OperatorInvariant invariant) {
     const tree::Tree& tree = s.peer().core().tree();
-    if (!m_owed.empty()) exercised(promise);
+    if (!m_committedPaths.empty()) markExercised(invariant);
     std::size_t lost = 0;
     std::string first;
-    for (const auto& [path, zxid] : m_owed) {
+    for (const auto& [path, zxid] : m_committedPaths) {
         const tree::Znode* znode = tree.find(path);
         if (znode && znode->czxid == zxid) continue;
         if (++lost == 1) first = path + " at " + toString(zxid);
     }
     if (lost == 0) return true;
-    broken(promise, fmt::format("server {} is missing {} of {} committed writes, starting with {}", s.id(), lost,
-                                m_owed.size(), first));
+    reportViolation(invariant, fmt::format("server {} is missing {} of {} committed writes, starting with {}", s.id(),
+                                           lost, m_committedPaths.size(), first));
     return false;
 }
 
-void ServedHistory::observe(const FileServer& s, const trace::Emitted& emitted) {
+void ServedHistory::observe(const FileServer& s, const trace::EmittedEvent& emitted) {
     const trace::Event& event = emitted.event;
     Member& member = m_members[s.id()];
     if (const auto* applied = std::get_if<trace::Applied>(&event)) {
-        const Served served{tree::contentHash(*emitted.txn), applied->digest, s.id()};
-        m_hash = mixHash(m_hash ^ served.content, applied->digest + s.id().value);
+        const AppliedTxn txn{tree::contentHash(*emitted.txn), applied->digest, s.id()};
+        m_hash = mixHash(m_hash ^ txn.content, applied->digest + s.id().value);
         if (member.serves) {
-            serve(applied->zxid, served);
+            checkAgreement(applied->zxid, txn);
         } else {
-            member.applied.emplace_back(applied->zxid, served);
+            member.applied.emplace_back(applied->zxid, txn);
         }
     } else if (std::holds_alternative<trace::TreeReset>(event)) {
         member = {};
     } else if (std::holds_alternative<trace::ServingStarted>(event)) {
         member.serves = true;
-        for (const auto& [zxid, served] : std::exchange(member.applied, {}))
-            serve(zxid, served);
+        for (const auto& [zxid, txn] : std::exchange(member.applied, {}))
+            checkAgreement(zxid, txn);
     } else if (std::holds_alternative<trace::ServingStopped>(event)) {
         member.serves = false;
     } else if (std::holds_alternative<trace::Committed>(event)) {
         ++m_committed;
-        owe(*emitted.txn);
+        recordCommitted(*emitted.txn);
     } else if (std::holds_alternative<trace::EpochEstablished>(event)) {
-        if (holdsAll(s, Promise::LeaderCompleteness)) oweAllOf(s.peer().core().tree());
+        if (checkHasAllWrites(s, OperatorInvariant::LeaderCompleteness)) recordAllCommitted(s.peer().core().tree());
     }
 }
 

@@ -10,12 +10,19 @@
 namespace qs::campaign {
 
 /// The promises that the campaign judges. Promises has their words, in the same order.
-enum class Promise : std::uint8_t { LeaderCompleteness, Agreed, Whole, Serves, Starts, Noticed };
+enum class OperatorInvariant : std::uint8_t {
+    LeaderCompleteness,
+    Agreement,
+    Convergence,
+    Liveness,
+    Startup,
+    MissingLogDetection
+};
 struct InvariantInfo {
     const char* id;
     const char* description;
 };
-inline constexpr std::array<InvariantInfo, 6> Promises{{
+inline constexpr std::array<InvariantInfo, 6> OperatorInvariants{{
     {"O-01", "every new leader has all committed writes"},
     {"O-02", "all serving servers have the same transaction and tree at each zxid"},
     {"O-03", "every member eventually has all committed writes"},
@@ -26,22 +33,22 @@ inline constexpr std::array<InvariantInfo, 6> Promises{{
 
 class ServedHistory {
 public:
-    using Counts = std::array<std::uint64_t, Promises.size()>;
+    using Counts = std::array<std::uint64_t, OperatorInvariants.size()>;
 
     /// `judged`: id of the only promise that can be broken; empty: all.
-    explicit ServedHistory(std::string judged) : m_judged(std::move(judged)) {}
+    explicit ServedHistory(std::string onlyInvariant) : m_onlyInvariant(std::move(onlyInvariant)) {}
 
     /// Takes in an event of a server that is a member.
-    void observe(const FileServer& s, const trace::Emitted& emitted);
-    void acknowledged(const std::string& path, Zxid zxid) { m_owed.emplace(path, zxid); }
+    void observe(const FileServer& s, const trace::EmittedEvent& emitted);
+    void onAcknowledged(const std::string& path, Zxid zxid) { m_committedPaths.emplace(path, zxid); }
     /// Whether the server's tree holds all committed writes. If not, the promise is broken.
-    bool holdsAll(const FileServer& s, Promise promise);
-    void broken(Promise promise, const std::string& how);
-    void exercised(Promise promise) { ++m_exercised[static_cast<std::size_t>(promise)]; }
+    bool checkHasAllWrites(const FileServer& s, OperatorInvariant invariant);
+    void reportViolation(OperatorInvariant invariant, const std::string& message);
+    void markExercised(OperatorInvariant invariant) { ++m_exercised[static_cast<std::size_t>(invariant)]; }
 
     /// The first broken promise; nullopt: none.
-    const std::optional<Promise>& violated() const { return m_violated; }
-    const std::string& how() const { return m_how; }
+    const std::optional<OperatorInvariant>& violated() const { return m_violated; }
+    const std::string& violationMessage() const { return m_violationMessage; }
     /// Number of times that each promise was put to the test.
     const Counts& exercisedCounts() const { return m_exercised; }
     std::size_t committed() const { return m_committed; }
@@ -49,30 +56,30 @@ public:
     std::uint64_t hash() const { return m_hash; }
 
 private:
-    struct Served {
+    struct AppliedTxn {
         std::uint64_t content = 0;  ///< hash of the transaction
         std::uint64_t digest = 0;   ///< digest of the tree after it
         NodeId by;                  ///< server that was seen first with it
-        bool operator==(const Served& o) const { return content == o.content && digest == o.digest; }
+        bool operator==(const AppliedTxn& o) const { return content == o.content && digest == o.digest; }
     };
     struct Member {
         bool serves = false;
-        std::vector<std::pair<Zxid, Served>> applied;  ///< since the last reset, until the server serves
+        std::vector<std::pair<Zxid, AppliedTxn>> applied;  ///< since the last reset, until the server serves
     };
-    const std::string m_judged;
+    const std::string m_onlyInvariant;
 
-    void serve(Zxid zxid, const Served& served);
-    void owe(const tree::Txn& txn);
-    void oweAllOf(const tree::Tree& tree);
+    void checkAgreement(Zxid zxid, const AppliedTxn& txn);
+    void recordCommitted(const tree::Txn& txn);
+    void recordAllCommitted(const tree::Tree& tree);
 
-    std::map<std::string, Zxid> m_owed;  ///< committed persistent znodes, none of which is ever deleted
-    std::map<Zxid, Served> m_served;
+    std::map<std::string, Zxid> m_committedPaths;  ///< committed persistent znodes, none of which is ever deleted
+    std::map<Zxid, AppliedTxn> m_txn;
     std::map<NodeId, Member> m_members;
     std::size_t m_committed = 0;
     std::uint64_t m_hash = 0;
     Counts m_exercised{};
-    std::optional<Promise> m_violated;
-    std::string m_how;
+    std::optional<OperatorInvariant> m_violated;
+    std::string m_violationMessage;
 };
 
 }  // namespace qs::campaign

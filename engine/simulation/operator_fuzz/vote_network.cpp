@@ -18,15 +18,15 @@ public:
         m_onBytes = std::move(onBytes);
         m_onEnd = std::move(onEnd);
     }
-    void whenWritten(std::function<void()> f) override { m_onWritten = std::move(f); }
-    void write(std::string_view bytes) override { m_gathered += bytes; }
+    void setDrainedCallback(std::function<void()> f) override { m_onWritten = std::move(f); }
+    void write(std::string_view bytes) override { m_buffer += bytes; }
     void flush() override {
         if (m_closed) return;
-        if (!m_gathered.empty()) send(std::exchange(m_gathered, {}));
+        if (!m_buffer.empty()) send(std::exchange(m_buffer, {}));
         if (m_finishing) return close();
         if (m_onWritten) m_onWritten();
     }
-    std::size_t unsent() const override { return m_gathered.size(); }
+    std::size_t unsent() const override { return m_buffer.size(); }
     /// The network has faults of its own, so that hold() and delay() are not needed.
     void hold(bool) override {}
     void delay(std::chrono::microseconds) override {}
@@ -42,9 +42,9 @@ public:
         m_finishing = true;
         m_onBytes = nullptr;
         m_onEnd = nullptr;
-        if (m_gathered.empty()) close();
+        if (m_buffer.empty()) close();
     }
-    void breakOff() {
+    void abort() {
         const OnEnd onEnd = std::move(m_onEnd);
         m_other.reset();
         close();
@@ -53,7 +53,7 @@ public:
 
     const std::string& address() const override { return m_address; }
     std::uint16_t port() const override { return m_port; }
-    std::uint16_t ownPort() const override { return m_ownPort; }
+    std::uint16_t localPort() const override { return m_ownPort; }
 
     const NodeId self;
     const NodeId peer;
@@ -61,14 +61,14 @@ public:
 private:
     /// `bytes`: empty stands for the end of the connection.
     void send(std::string bytes) {
-        m_arrives = std::max(m_arrives, m_scheduler.now() + m_scheduler.networkLatency());
-        m_scheduler.later(m_arrives - m_scheduler.now(), [to = m_other, bytes = std::move(bytes)] {
+        m_lastArrival = std::max(m_lastArrival, m_scheduler.now() + m_scheduler.networkLatency());
+        m_scheduler.later(m_lastArrival - m_scheduler.now(), [to = m_other, bytes = std::move(bytes)] {
             if (const auto end = to.lock()) end->receive(bytes);
         });
     }
     void receive(const std::string& bytes) {
         if (m_closed) return;
-        if (bytes.empty()) return breakOff();
+        if (bytes.empty()) return abort();
         const OnBytes onBytes = m_onBytes;  // a copy: the call may replace m_onBytes
         if (onBytes) onBytes(bytes);
     }
@@ -78,8 +78,8 @@ private:
     std::string m_address = "h";
     std::uint16_t m_ownPort;
     std::uint16_t m_port;
-    std::string m_gathered;
-    VirtualTime m_arrives;  ///< arrival of the last bytes sent
+    std::string m_buffer;
+    VirtualTime m_lastArrival;  ///< arrival of the last bytes sent
     OnBytes m_onBytes;
     OnEnd m_onEnd;
     std::function<void()> m_onWritten;
@@ -127,17 +127,17 @@ void VoteNetwork::connect(NodeId from, std::uint16_t port, const Transport::OnCo
     if (it == m_listening.end() || m_isCut(from, it->second.server)) return onDone(nullptr);
     const Listening to = it->second;
     const std::uint16_t own = ++m_lastPort;
-    const auto dialled = std::make_shared<End>(m_scheduler, from, to.server, own, port);
+    const auto dialed = std::make_shared<End>(m_scheduler, from, to.server, own, port);
     const auto accepted = std::make_shared<End>(m_scheduler, to.server, from, port, own);
-    dialled->join(accepted);
-    accepted->join(dialled);
+    dialed->join(accepted);
+    accepted->join(dialed);
     std::erase_if(m_ends, [](const auto& each) { return each.expired(); });
-    m_ends.insert(m_ends.end(), {dialled, accepted});
+    m_ends.insert(m_ends.end(), {dialed, accepted});
     to.onAccept(accepted);
-    onDone(dialled);
+    onDone(dialed);
 }
 
-void VoteNetwork::end(NodeId server) {
+void VoteNetwork::closeAll(NodeId server) {
     std::erase_if(m_listening, [server](const auto& each) { return each.second.server == server; });
     for (const auto& each : m_ends)
         if (const auto end = each.lock(); end && end->self == server) end->close();
@@ -146,8 +146,7 @@ void VoteNetwork::end(NodeId server) {
 void VoteNetwork::breakLinks(NodeId a, NodeId b) {
     const auto ends = m_ends;  // a copy: an end that is told may dial again
     for (const auto& each : ends)
-        if (const auto end = each.lock(); end && std::minmax(end->self, end->peer) == std::minmax(a, b))
-            end->breakOff();
+        if (const auto end = each.lock(); end && std::minmax(end->self, end->peer) == std::minmax(a, b)) end->abort();
 }
 
 }  // namespace qs::campaign

@@ -1,4 +1,5 @@
-// The election ports of simulated servers: host::ElectionLinks runs on them in virtual time as it does on sockets.
+// The election ports of simulated servers: host::ElectionConnectionManager runs on them in virtual time as it does on
+// sockets.
 #pragma once
 
 #include <functional>
@@ -18,8 +19,9 @@ public:
 
     /// The network as a new process of the server sees it. Requires: the server's last process has ended.
     std::unique_ptr<host::Transport> portOf(NodeId server);
-    /// Ends a process: its port closes, and so do its connections. To be called before its ElectionLinks are destroyed.
-    void end(NodeId server);
+    /// Ends a process: its port closes, and so do its connections. To be called before its ElectionConnectionManager
+    /// are destroyed.
+    void closeAll(NodeId server);
     /// Breaks the connections between two servers. Both ends learn of it at once.
     void breakLinks(NodeId a, NodeId b);
 

@@ -19,11 +19,11 @@ std::optional<NodeId> nodeOf(std::string_view text) {
 }
 
 /// Calls `take` with each part of a text such as "a,b,c". Stops and returns false when `take` returns false.
-template <class Take>
-bool eachPart(std::string_view text, char separator, Take take) {
+template <class Visitor>
+bool forEachPart(std::string_view text, char separator, Visitor visit) {
     for (;;) {
         const auto end = text.find(separator);
-        if (!take(text.substr(0, end))) return false;
+        if (!visit(text.substr(0, end))) return false;
         if (end == std::string_view::npos) return true;
         text.remove_prefix(end + 1);
     }
@@ -61,8 +61,8 @@ private:
                 number("commitLogCount", c.committedWindow, bounds::Transactions) ||
                 number("startCounter", c.startCounter, bounds::StartCounter) ||
                 number("firstSequence", c.firstSequence, bounds::FirstSequence) ||
-                limited("tick", c.tick, bounds::Tick) ||
-                limited("finalizeWait", c.finalizeWait, bounds::FinalizeWait) ||
+                boundedDuration("tick", c.tick, bounds::Tick) ||
+                boundedDuration("finalizeWait", c.finalizeWait, bounds::FinalizeWait) ||
                 flag("readonly", "on", "off", c.readOnly) || zabVariant() ||
                 list("weights", "weights=1:2,3:0", parseWeights, c.weights) ||
                 list("groups", "groups=1,2|3,4,5", parseGroups, c.groups);
@@ -72,7 +72,7 @@ private:
                               "snapCount=, commitLogCount=, startCounter=, firstSequence=, finalizeWait=, readonly=, "
                               "variant=, weights= or groups=");
         }
-        const std::string problem = c.membership().problem().english;
+        const std::string problem = c.membership().validate().english;
         if (!problem.empty()) m_in.failHere("invalid weights or groups: " + problem);
     }
 
@@ -86,7 +86,7 @@ private:
             const bool known =
                 number("proposers", proposers, bounds::Roles) || number("acceptors", acceptors, bounds::Roles) ||
                 number("learners", learners, bounds::Learners) || number("replicas", replicas, bounds::Voters) ||
-                limited("retry", c.paxos.retry, bounds::Period) ||
+                boundedDuration("retry", c.paxos.retry, bounds::Period) ||
                 word("backoff", "none, fixed or random", parseBackoff, c.paxos.backoff) ||
                 word("variant", "none, ignore-accepted, forgetful or half", parseVariant, c.variant);
             if (known) continue;
@@ -99,13 +99,13 @@ private:
         if (replicas > 0 && (proposers > 0 || acceptors > 0 || learners >= 0))
             return m_in.failHere(
                 "replicas= gives each node every role and cannot be combined with proposers=, acceptors= or learners=");
-        const int usual = c.variant == ProtocolVariant::Half ? 4 : 3;
-        c.paxos.rules = replicas > 0
-                            ? PaxosRules::together(replicas)
-                            : PaxosRules::apart(proposers > 0 ? proposers : 2, acceptors > 0 ? acceptors : usual,
-                                                learners >= 0 ? learners : 1);
+        const int defaultAcceptors = c.variant == ProtocolVariant::HalfQuorum ? 4 : 3;
+        c.paxos.rules = replicas > 0 ? PaxosRules::withCombinedRoles(replicas)
+                                     : PaxosRules::withSeparateRoles(proposers > 0 ? proposers : 2,
+                                                                     acceptors > 0 ? acceptors : defaultAcceptors,
+                                                                     learners >= 0 ? learners : 1);
         c.paxos.rules.variant = c.variant;
-        if (c.variant == ProtocolVariant::Half && c.paxos.rules.acceptors.size() % 2 != 0)
+        if (c.variant == ProtocolVariant::HalfQuorum && c.paxos.rules.acceptors.size() % 2 != 0)
             m_in.failHere("variant=half needs an even number of acceptors");
     }
 
@@ -114,29 +114,31 @@ private:
         StoreRules& rules = c.eventual.rules;
         bool keepsNewest = !rules.keepsSiblings;
         while (nextSetting()) {
-            const bool known =
-                number("replicas", c.voters, bounds::Voters) || number("r", rules.reads, bounds::Voters) ||
-                number("w", rules.writes, bounds::Voters) || number("snapCount", c.snapCount, bounds::Transactions) ||
-                limited("antiEntropy", c.eventual.entropy, bounds::Period) ||
-                limited("grace", c.eventual.grace, bounds::Grace) || flag("handoff", "on", "off", c.eventual.handoff) ||
-                flag("conflicts", "newest", "siblings", keepsNewest);
+            const bool known = number("replicas", c.voters, bounds::Voters) ||
+                               number("r", rules.readQuorum, bounds::Voters) ||
+                               number("w", rules.writeQuorum, bounds::Voters) ||
+                               number("snapCount", c.snapCount, bounds::Transactions) ||
+                               boundedDuration("antiEntropy", c.eventual.antiEntropy, bounds::Period) ||
+                               boundedDuration("grace", c.eventual.grace, bounds::Grace) ||
+                               flag("handoff", "on", "off", c.eventual.handoff) ||
+                               flag("conflicts", "newest", "siblings", keepsNewest);
             if (known) continue;
             m_in.failExpected(
                 m_token,
                 "replicas=, r=, w=, conflicts=, antiEntropy=, grace=, handoff=, seed=, latency=, fsync= or snapCount=");
         }
         rules.keepsSiblings = !keepsNewest;
-        if (std::max(rules.reads, rules.writes) > c.voters)
+        if (std::max(rules.readQuorum, rules.writeQuorum) > c.voters)
             m_in.failHere("r and w cannot exceed the number of replicas");
     }
 
     std::string value(std::string_view key) const { return m_token.text.substr(key.size() + 1); }
 
     template <class T, class B>
-    bool number(std::string_view key, T& out, const sim::Bounds<B>& may) {
+    bool number(std::string_view key, T& out, const sim::Bounds<B>& range) {
         if (!LineReader::hasKey(m_token, key)) return false;
-        const auto min = static_cast<std::uint64_t>(may.min);
-        out = static_cast<T>(m_in.numberIn(m_token, key, min, static_cast<std::uint64_t>(may.max)));
+        const auto min = static_cast<std::uint64_t>(range.min);
+        out = static_cast<T>(m_in.numberIn(m_token, key, min, static_cast<std::uint64_t>(range.max)));
         return true;
     }
     bool time(std::string_view key, VirtualTime& out) {
@@ -144,13 +146,13 @@ private:
         out = m_in.durationIn(m_token, key);
         return true;
     }
-    bool limited(std::string_view key, VirtualTime& out, const sim::Bounds<VirtualTime>& may) {
+    bool boundedDuration(std::string_view key, VirtualTime& out, const sim::Bounds<VirtualTime>& range) {
         if (!LineReader::hasKey(m_token, key)) return false;
         const auto found = parseDuration(value(key));
-        if (!found || !may.contain(*found))
+        if (!found || !range.contains(*found))
             m_in.failValue(m_token, key,
-                           "a duration from " + formatDuration(may.min) + " to " + formatDuration(may.max));
-        out = found.value_or(may.min);
+                           "a duration from " + formatDuration(range.min) + " to " + formatDuration(range.max));
+        out = found.value_or(range.min);
         return true;
     }
     bool zabVariant() {
@@ -192,7 +194,7 @@ private:
 
 std::optional<Weights> parseWeights(std::string_view text) {
     Weights out;
-    const bool good = eachPart(text, ',', [&](std::string_view part) {
+    const bool good = forEachPart(text, ',', [&](std::string_view part) {
         const auto colon = part.find(':');
         if (colon == std::string_view::npos) return false;
         const auto node = nodeOf(part.substr(0, colon));
@@ -211,9 +213,9 @@ std::string formatWeights(const Weights& weights) {
 
 std::optional<Groups> parseGroups(std::string_view text) {
     Groups out;
-    const bool good = eachPart(text, '|', [&](std::string_view group) {
+    const bool good = forEachPart(text, '|', [&](std::string_view group) {
         out.emplace_back();
-        return eachPart(group, ',', [&](std::string_view part) {
+        return forEachPart(group, ',', [&](std::string_view part) {
             const auto node = nodeOf(part);
             if (node) out.back().insert(*node);
             return node.has_value();
@@ -242,14 +244,14 @@ Result<sim::SimulatorConfig> parseEnsembleLine(std::string_view line) {
     const std::vector<Parameter> noParameters;
     LineReader in(line, 1, noNames, noParameters);
     sim::SimulatorConfig out;
-    if (!in.take("ensemble")) in.failHere("expected ensemble");
+    if (!in.consume("ensemble")) in.failHere("expected ensemble");
     readEnsemble(in, out);
     if (in.error()) return *in.error();
     return out;
 }
 
-std::string ensembleLine(const sim::SimulatorConfig& c) {
-    static const sim::SimulatorConfig usual;
+std::string formatEnsembleLine(const sim::SimulatorConfig& c) {
+    static const sim::SimulatorConfig defaults;
     const std::string shared =
         fmt::format("seed={} latency={} fsync={}", c.seed, formatDuration(c.latency), formatDuration(c.fsync));
     std::string out = fmt::format("ensemble {} ", c.protocol);
@@ -265,22 +267,22 @@ std::string ensembleLine(const sim::SimulatorConfig& c) {
     }
     if (c.protocol == Protocol::Eventual) {
         const StoreRules& rules = c.eventual.rules;
-        out += fmt::format("replicas={} {} antiEntropy={}", c.voters, shared, formatDuration(c.eventual.entropy));
+        out += fmt::format("replicas={} {} antiEntropy={}", c.voters, shared, formatDuration(c.eventual.antiEntropy));
         if (c.eventual.grace.us > 0) out += " grace=" + formatDuration(c.eventual.grace);
         if (!c.eventual.handoff) out += " handoff=off";
         if (rules.keepsSiblings) out += " conflicts=siblings";
-        if (!rules.isAlone()) out += fmt::format(" r={} w={}", rules.reads, rules.writes);
-        if (c.snapCount != usual.snapCount) out += fmt::format(" snapCount={}", c.snapCount);
+        if (!rules.isAlwaysAvailable()) out += fmt::format(" r={} w={}", rules.readQuorum, rules.writeQuorum);
+        if (c.snapCount != defaults.snapCount) out += fmt::format(" snapCount={}", c.snapCount);
         return out;
     }
     out += fmt::format("replicas={} observers={} {} tick={} initLimit={} syncLimit={} snapCount={}", c.voters,
                        c.observers, shared, formatDuration(c.tick), c.initLimit, c.syncLimit, c.snapCount);
-    if (c.committedWindow != usual.committedWindow) out += fmt::format(" commitLogCount={}", c.committedWindow);
-    if (c.startCounter != usual.startCounter) out += fmt::format(" startCounter={}", c.startCounter);
-    if (c.firstSequence != usual.firstSequence) out += fmt::format(" firstSequence={}", c.firstSequence);
-    if (c.finalizeWait != usual.finalizeWait) out += " finalizeWait=" + formatDuration(c.finalizeWait);
+    if (c.committedWindow != defaults.committedWindow) out += fmt::format(" commitLogCount={}", c.committedWindow);
+    if (c.startCounter != defaults.startCounter) out += fmt::format(" startCounter={}", c.startCounter);
+    if (c.firstSequence != defaults.firstSequence) out += fmt::format(" firstSequence={}", c.firstSequence);
+    if (c.finalizeWait != defaults.finalizeWait) out += " finalizeWait=" + formatDuration(c.finalizeWait);
     if (c.readOnly) out += " readonly=on";
-    if (c.variant != usual.variant) out += fmt::format(" variant={}", c.variant);
+    if (c.variant != defaults.variant) out += fmt::format(" variant={}", c.variant);
     if (!c.weights.empty()) out += " weights=" + formatWeights(c.weights);
     if (!c.groups.empty()) out += " groups=" + formatGroups(c.groups);
     return out;

@@ -27,6 +27,6 @@ void readEnsemble(LineReader& in, sim::SimulatorConfig& config);
 /// Reads a whole `ensemble` line. Errors: the place is "line:column", and the text says what was expected there.
 Result<sim::SimulatorConfig> parseEnsembleLine(std::string_view line);
 /// Writes a whole `ensemble` line without a line end. Rare settings appear only if they differ from the default.
-std::string ensembleLine(const sim::SimulatorConfig& config);
+std::string formatEnsembleLine(const sim::SimulatorConfig& config);
 
 }  // namespace qs::scenario

@@ -10,7 +10,7 @@ namespace qs::scenario {
 namespace {
 
 /// Returns `text` in quotes. Unlike command::quote() it keeps letters outside ASCII.
-std::string sentence(const std::string& text) {
+std::string quoteText(const std::string& text) {
     std::string out = "\"";
     for (const char c : text) {
         const std::string quoted = command::quote({&c, 1});
@@ -47,8 +47,8 @@ std::string text(const ExpectLeader& s) {
 std::string lines(const Ask& s, const std::string& indent) {
     std::string out = "ask " + quoted(s.question);
     for (const Choice& each : s.choices) {
-        out += "\n" + indent + (each.isRight() ? "right " : "wrong ") + quoted(each.label);
-        if (!each.isRight()) out += " because " + quoted(each.because);
+        out += "\n" + indent + (each.isCorrect() ? "right " : "wrong ") + quoted(each.label);
+        if (!each.isCorrect()) out += " because " + quoted(each.feedback);
     }
     return out;
 }
@@ -99,10 +99,10 @@ std::string text(const Action& action, const std::string& indent) {
             [](const ExpectEpoch& s) { return "expect epoch " + std::to_string(s.epoch) + within(s.within); },
             [](const ExpectChosen& s) {
                 return s.value.empty() ? "expect nothing chosen"
-                                       : "expect chosen " + sentence(s.value) + within(s.within);
+                                       : "expect chosen " + quoteText(s.value) + within(s.within);
             },
             [](const ExpectLearned& s) {
-                return "expect learned " + sentence(s.value) + " on " + s.node + within(s.within);
+                return "expect learned " + quoteText(s.value) + " on " + s.node + within(s.within);
             },
             [](const ExpectBallots& s) { return "expect ballots >= " + std::to_string(s.min) + within(s.within); },
             [](const ExpectViolation& s) { return "expect violation " + s.check + within(s.within); },
@@ -121,7 +121,7 @@ std::string format(const Action& action) {
 }
 
 std::string quoted(const BilingualText& bilingual) {
-    return sentence(bilingual.text) + (bilingual.chinese.empty() ? "" : " zh_CN " + sentence(bilingual.chinese));
+    return quoteText(bilingual.text) + (bilingual.chinese.empty() ? "" : " zh_CN " + quoteText(bilingual.chinese));
 }
 
 std::string format(const Scenario& s) {
@@ -129,7 +129,7 @@ std::string format(const Scenario& s) {
     if (!s.question.text.empty()) out += "question " + quoted(s.question) + "\n";
     for (const Parameter& p : s.parameters)
         out += "param" + option(p.name.c_str(), p.value) + "\n";
-    out += ensembleLine(s.config) + "\n";
+    out += formatEnsembleLine(s.config) + "\n";
     std::size_t begun = 0;
     const auto beginBranches = [&](std::size_t upTo) {  // writes branch lines, also for branches without a step
         for (; begun < upTo; ++begun)

@@ -17,7 +17,7 @@ bool isExpectation(const Action& action) {
 }
 
 /// Reads the steps one after the other, and says what is wrong with the first that does not fit.
-class Form {
+class LessonValidator {
 public:
     const char* problem(const Action& action) {
         if (const auto* ask = std::get_if<Ask>(&action)) return onAsk(*ask);
@@ -26,10 +26,11 @@ public:
                 return "a page can have only one `task`, which must follow its `ask`";
             return task->commands.empty() ? "expected the task's commands, indented below it" : nullptr;
         }
-        m_isShown = m_isShown || isExpectation(action);
+        m_hasExpectation = m_hasExpectation || isExpectation(action);
         if (!isOneOf<Explain>(action)) return nullptr;
         if (!std::exchange(m_open, false)) return "`explain` must follow an `ask`";
-        return m_isShown ? nullptr : "expected an `expect` between `ask` and `explain` to demonstrate the answer";
+        return m_hasExpectation ? nullptr
+                                : "expected an `expect` between `ask` and `explain` to demonstrate the answer";
     }
     bool isOpen() const { return m_open; }
 
@@ -38,30 +39,30 @@ private:
         if (m_open) return "the previous question has no `explain`";
         m_open = true;
         m_hasTask = false;
-        m_isShown = false;
-        const auto right = std::ranges::count_if(ask.choices, &Choice::isRight);
+        m_hasExpectation = false;
+        const auto right = std::ranges::count_if(ask.choices, &Choice::isCorrect);
         const bool good = right == 1 && ask.choices.size() >= 2 && ask.choices.size() <= MaxChoices;
         return good ? nullptr : "expected 2 to 4 choices indented below the question, exactly one of them `right`";
     }
 
     bool m_open = false;  ///< a question was asked, and not explained yet
     bool m_hasTask = false;
-    bool m_isShown = false;
+    bool m_hasExpectation = false;
 };
 
 }  // namespace
 
-std::optional<Error> lessonProblem(const Scenario& scenario) {
-    Form form;
+std::optional<Error> validateLesson(const Scenario& scenario) {
+    LessonValidator validator;
     const auto at = [&](const Step& step, const char* text) { return Error{std::to_string(step.line) + ":1", text}; };
     const Step* last = nullptr;
     for (const Step& step : scenario.steps) {
-        if (const char* problem = form.problem(step.action)) return at(step, problem);
+        if (const char* problem = validator.problem(step.action)) return at(step, problem);
         if (!isOneOf<Ask>(step.action)) continue;
         last = &step;
         if (!scenario.branches.empty()) return at(step, "a lesson cannot have branches");
     }
-    if (form.isOpen()) return at(*last, "this question has no `explain`");
+    if (validator.isOpen()) return at(*last, "this question has no `explain`");
     return std::nullopt;
 }
 

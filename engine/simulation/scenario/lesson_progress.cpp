@@ -29,7 +29,7 @@ std::optional<Error> LessonProgress::resolveTask(const Task& task, const command
             m_task.clear();
             return Error{text, command.error().message()};
         }
-        m_task.push_back(withNumbers(*command, simulator));
+        m_task.push_back(resolveSelectors(*command, simulator));
     }
     return std::nullopt;
 }
@@ -41,7 +41,7 @@ bool LessonProgress::waitAt(Stage stage) {
 
 bool LessonProgress::waitForTask(const sim::Simulator& simulator) {
     m_position.task.clear();
-    for (const command::Command& command : missing(simulator))
+    for (const command::Command& command : remainingCommands(simulator))
         m_position.task.push_back(command::format(command));
     return !m_position.task.empty() && waitAt(Stage::Task);
 }
@@ -52,23 +52,23 @@ void LessonProgress::onCommand(const command::Command& command) {
 }
 
 bool LessonProgress::allows(const command::Command& command, Remaining steps) {
-    if (m_position.stage == Stage::Explained) {
-        m_strayed = m_strayed || isFault(command);
+    if (m_position.stage == Stage::Explanation) {
+        m_hasUnexpectedFault = m_hasUnexpectedFault || isFault(command);
         return true;
     }
     const bool isTaskUnknown = m_task.empty() && firstOf<Task>(steps) < firstOf<Explain>(steps);
-    return isTaskUnknown || !strays(command, m_task);
+    return isTaskUnknown || !isUnrelatedFault(command, m_task);
 }
 
 bool LessonProgress::leavePage(Remaining steps) {
-    if (!m_strayed || firstOf<Explain>(steps) == steps.end()) return true;
+    if (!m_hasUnexpectedFault || firstOf<Explain>(steps) == steps.end()) return true;
     ++m_position.page;  // The student can replay the lesson up to this page.
     return false;
 }
 
 void LessonProgress::onFailure(Remaining steps) {
     if (m_firstPage != 0)
-        m_position = {m_position.page, firstOf<Explain>(steps) != steps.end() ? Stage::Failed : Stage::Over};
+        m_position = {m_position.page, firstOf<Explain>(steps) != steps.end() ? Stage::Failed : Stage::Finished};
 }
 
 }  // namespace qs::scenario

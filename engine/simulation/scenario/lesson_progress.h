@@ -22,11 +22,11 @@ public:
     const LessonPosition& lessonPosition() const { return m_position; }
 
     void beginPage();
-    /// Resolves the task's commands with withNumbers(), once per page. Fails if a name in them is not bound yet.
+    /// Resolves the task's commands with resolveSelectors(), once per page. Fails if a name in them is not bound yet.
     std::optional<Error> resolveTask(const Task& task, const command::Bindings& names, const sim::Simulator& simulator);
     /// Returns the commands of the task that are not done yet.
-    std::vector<command::Command> missing(const sim::Simulator& simulator) const {
-        return m_taskTracker.missing(m_task, simulator);
+    std::vector<command::Command> remainingCommands(const sim::Simulator& simulator) const {
+        return m_taskTracker.remaining(m_task, simulator);
     }
     /// Enters the stage and returns true if there is a student.
     bool waitAt(Stage stage);
@@ -34,7 +34,7 @@ public:
     bool waitForTask(const sim::Simulator& simulator);
     void resume() { m_position = {m_position.page}; }
 
-    /// Must be called for every executed command, as withNumbers() returned it before the execution.
+    /// Must be called for every executed command, as resolveSelectors() returned it before the execution.
     void onCommand(const command::Command& command);
     /// Returns false if the student's command is a fault that would invalidate the explanation of this page.
     bool allows(const command::Command& command, Remaining steps);
@@ -46,7 +46,7 @@ private:
     std::size_t m_firstPage = 0;  ///< 0 if there is no student.
     LessonPosition m_position;
     std::vector<command::Command> m_task;  ///< Empty until resolveTask() has succeeded on this page.
-    bool m_strayed = false;                ///< The student injected a fault after an explanation.
+    bool m_hasUnexpectedFault = false;     ///< The student injected a fault after an explanation.
     TaskTracker m_taskTracker;
 };
 

@@ -33,7 +33,7 @@ bool isNameChar(char c) {
 
 /// Names a node or a role of the selection that the ensemble never has, whatever happens to it; empty: there is none.
 std::string missingNode(const sim::SimulatorConfig& ensemble, const command::Selection& nodes) {
-    command::Standing whole{ensemble.membership(), {}, {}, {}};
+    command::NodeRoles whole{ensemble.membership(), {}, {}, {}};
     const NodeSet& voters = whole.membership.voters;
     whole.leader = voters.nodes().front();
     whole.following = voters;
@@ -65,7 +65,7 @@ LineReader::LineReader(std::string_view line, int number, const command::Binding
       m_ensemble(ensemble),
       m_endColumn(static_cast<int>(line.size()) + 1),
       m_expansion(expansion) {
-    if (const auto bad = firstBadUtf8(line)) {
+    if (const auto bad = findInvalidUtf8(line)) {
         failAt(static_cast<int>(*bad) + 1, "invalid UTF-8");
         return;
     }
@@ -146,13 +146,13 @@ Token LineReader::peek() const {
     return atEnd() ? Token{"", m_endColumn, false} : m_tokens[m_at];
 }
 
-bool LineReader::take(std::string_view word) {
+bool LineReader::consume(std::string_view word) {
     if (atEnd() || m_tokens[m_at].quoted || m_tokens[m_at].text != word) return false;
     ++m_at;
     return true;
 }
 
-std::optional<Token> LineReader::takeOut(std::string_view key) {
+std::optional<Token> LineReader::extract(std::string_view key) {
     if (atEnd()) return std::nullopt;
     const auto rest = m_tokens.begin() + static_cast<std::ptrdiff_t>(m_at);
     const auto found = std::find_if(rest, m_tokens.end(), [&](const Token& t) { return hasKey(t, key); });
@@ -176,21 +176,21 @@ std::uint64_t LineReader::number(const std::string& expected, std::uint64_t low,
     return n.value_or(low);
 }
 
-void LineReader::expectKnown(command::KeywordKind kind, const Token& word) {
+void LineReader::expectSupported(command::KeywordKind kind, const Token& word) {
     if (!m_ensemble) return;
     const auto foreign =
         command::findUnsupportedKeyword(m_ensemble->protocol, kind, word.text.substr(0, word.text.find('=')));
-    if (foreign) fail(word, foreign->problem.english);
+    if (foreign) fail(word, foreign->error.english);
 }
 
 /// Fails at the foreign word, which stands in one of the words from the index `from` on, perhaps as a part of it.
-void LineReader::expectKnown(const std::optional<command::UnsupportedKeyword>& foreign, std::size_t from) {
+void LineReader::expectSupported(const std::optional<command::UnsupportedKeyword>& foreign, std::size_t from) {
     if (!foreign) return;
     const auto begin = m_tokens.begin() + static_cast<std::ptrdiff_t>(from);
     const auto at = std::find_if(begin, m_tokens.end(), [&](const Token& t) {
         return !t.quoted && t.text.find(foreign->keyword) != std::string::npos;
     });
-    fail(at == m_tokens.end() ? *begin : *at, foreign->problem.english);
+    fail(at == m_tokens.end() ? *begin : *at, foreign->error.english);
 }
 
 std::string LineReader::nodes() {
@@ -200,11 +200,11 @@ std::string LineReader::nodes() {
     const auto more = [&](const std::string& expected) {
         selector += (selector.empty() ? "" : " ") + command::quoteIfNeeded(next(expected).text);
     };
-    const bool any = take("any");
+    const bool any = consume("any");
     if (any) selector = "any";
     const auto isSet = [&](const Token& t) { return command::parseSelection(t.text, m_names).ok(); };
     if (!any || (!atEnd() && !peek().quoted && peek().text != "not" && isSet(peek()))) more("a node");
-    if (take("not")) {
+    if (consume("not")) {
         selector += " not";
         more("the nodes to exclude");
     }
@@ -213,7 +213,7 @@ std::string LineReader::nodes() {
     if (!parsed) {
         failExpected(first, "nodes (1 to 63, leader, followers, all, any or a bound name)");
     } else if (m_ensemble) {
-        expectKnown(command::findUnsupportedKeyword(m_ensemble->protocol, *parsed), from);
+        expectSupported(command::findUnsupportedKeyword(m_ensemble->protocol, *parsed), from);
         if (const std::string problem = missingNode(*m_ensemble, *parsed); !problem.empty()) fail(first, problem);
     }
     return selector;
@@ -223,7 +223,7 @@ MessageKind LineReader::messageKind() {
     const Token t = next("a message type such as PROPOSAL");
     const auto kind = parseMessageKind(t.text);
     if (!kind || *kind == MessageKind::End) failExpected(t, "a message type such as PROPOSAL");
-    expectKnown(command::KeywordKind::Message, t);
+    expectSupported(command::KeywordKind::Message, t);
     return kind.value_or(MessageKind::Proposal);
 }
 
@@ -244,7 +244,7 @@ std::string LineReader::client() {
 std::string LineReader::result() {
     constexpr const char* Expected = "ok, ConnectionLoss, refused or an error name such as NoNode";
     const Token t = next(Expected);
-    if (t.text != "ConnectionLoss" && t.text != "refused" && !tree::errorNamed(t.text)) failExpected(t, Expected);
+    if (t.text != "ConnectionLoss" && t.text != "refused" && !tree::parseErrorCode(t.text)) failExpected(t, Expected);
     return t.text;
 }
 
@@ -271,7 +271,7 @@ std::string LineReader::commandText() {
         const bool beyond = column > static_cast<int>(text.size());
         failAt(beyond ? m_endColumn : m_tokens[first + word].column, parsed.error().text.english);
     } else if (m_ensemble) {
-        expectKnown(command::findUnsupportedKeyword(m_ensemble->protocol, *parsed), first);
+        expectSupported(command::findUnsupportedKeyword(m_ensemble->protocol, *parsed), first);
     }
     return text;
 }

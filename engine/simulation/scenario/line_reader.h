@@ -54,9 +54,9 @@ public:
     command::Token peek() const;
     void back() { --m_at; }
     /// Consumes the next word if it is `word`, without quotes.
-    bool take(std::string_view word);
+    bool consume(std::string_view word);
     /// Takes the word KEY=VALUE out of the rest of the line, wherever it stands there; nullopt: there is none.
-    std::optional<command::Token> takeOut(std::string_view key);
+    std::optional<command::Token> extract(std::string_view key);
 
     VirtualTime duration();
     std::uint64_t number(const std::string& expected, std::uint64_t low, std::uint64_t high);
@@ -73,7 +73,7 @@ public:
     /// known only during the run.
     std::string commandText();
     /// Fails at `word` if the protocol does not know it. Of a word KEY=VALUE only the key counts.
-    void expectKnown(command::KeywordKind kind, const command::Token& word);
+    void expectSupported(command::KeywordKind kind, const command::Token& word);
     template <class T, std::size_t N>
     T keyword(const Words<T, N>& keywords) {
         const command::Token t = next(choices(keywords));
@@ -96,7 +96,7 @@ public:
 private:
     void replaceParameters(command::Token& token, const std::vector<Parameter>& parameters);
     void failAt(int column, std::string text);
-    void expectKnown(const std::optional<command::UnsupportedKeyword>& foreign, std::size_t from);
+    void expectSupported(const std::optional<command::UnsupportedKeyword>& foreign, std::size_t from);
 
     int m_number;
     const command::Bindings& m_names;

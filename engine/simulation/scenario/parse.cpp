@@ -24,26 +24,27 @@ constexpr std::string_view ByteOrderMark = "\xef\xbb\xbf";
 
 }  // namespace
 
-class Reading::Parser {
+class IncrementalParser::Parser {
 public:
-    Parser(std::string_view text, std::string file, Settings settings, bool ofAll)
-        : m_text(text), m_settings(std::move(settings)), m_ofAll(ofAll) {
+    Parser(std::string_view text, std::string file, Settings settings, bool anyProtocol)
+        : m_text(text), m_settings(std::move(settings)), m_anyProtocol(anyProtocol) {
         m_out.file = std::move(file);
         if (text.size() > MaxScenarioBytes) {
-            m_error = Error{m_out.file, say<Phrase::ScenarioTooLong>(MaxScenarioBytes >> 20U)};
+            m_error = Error{m_out.file, makeText<Phrase::ScenarioTooLong>(MaxScenarioBytes >> 20U)};
         } else if (text.starts_with(ByteOrderMark)) {
             m_text.remove_prefix(ByteOrderMark.size());
         }
     }
 
-    bool goOn(std::size_t bytes) {
+    bool parseMore(std::size_t bytes) {
         const std::size_t rest = m_text.size() - std::min(m_text.size(), bytes);
         while (!m_error && m_text.size() > rest) {
             const auto end = m_text.find('\n');
             const std::string_view text = m_text.substr(0, end);
-            LineReader line(text, ++m_line, m_names, m_out.parameters, m_ofAll ? nullptr : &m_out.config, m_expansion);
+            LineReader line(text, ++m_line, m_names, m_out.parameters, m_anyProtocol ? nullptr : &m_out.config,
+                            m_expansion);
             m_text.remove_prefix(end == std::string_view::npos ? m_text.size() : end + 1);
-            // futures() copies the whole scenario once for each branch.
+            // expandBranches() copies the whole scenario once for each branch.
             const std::size_t size = text.size() + (line.expansion() - m_expansion);
             m_size += size;
             line.expand(line.peek(), size * m_out.branches.size());
@@ -62,7 +63,7 @@ public:
         for (const auto& [name, value] : m_settings) {
             if (!isParameter(name)) return Error{m_out.file, "cannot set unknown parameter " + command::quote(name)};
         }
-        if (const auto problem = lessonProblem(m_out)) return inFile(*problem);
+        if (const auto problem = validateLesson(m_out)) return inFile(*problem);
         return std::move(m_out);
     }
 
@@ -80,7 +81,7 @@ private:
             m_branch = 0;
             if (m_indent > 1) return in.failHere("an indented line must be inside an `on` or `branch` block");
         }
-        if (!partOfLesson(in)) statement(in, in.next("a step"));
+        if (!parseLessonLine(in)) statement(in, in.next("a step"));
         in.expectEnd();
     }
 
@@ -95,11 +96,11 @@ private:
         if (verb.text == "ensemble") return ensemble(in, verb);
         if (verb.text == "param") return parameter(in);
         if (verb.text == "branch") return branch(in, verb);
-        if (verb.text == "wait" && in.take("client")) return add(in, WaitClient{in.client(), within(in)});
+        if (verb.text == "wait" && in.consume("client")) return add(in, WaitClient{in.client(), within(in)});
         if (verb.text == "wait") return add(in, Delay{false, in.duration()});
-        if (verb.text == "say") return add(in, Say{sentence(in, "quoted text")});
-        if (verb.text == "ask" || verb.text == "task") return openLesson(in, verb.text == "ask");
-        if (verb.text == "explain") return add(in, Explain{sentence(in, "quoted text")});
+        if (verb.text == "say") return add(in, Say{nonEmptyText(in, "quoted text")});
+        if (verb.text == "ask" || verb.text == "task") return beginLessonBlock(in, verb.text == "ask");
+        if (verb.text == "explain") return add(in, Explain{nonEmptyText(in, "quoted text")});
         if (verb.text == "step") {
             return add(in, HandleEvents{in.atEnd() ? 1 : in.number("a number of events", 1, MaxEvents)});
         }
@@ -124,23 +125,23 @@ private:
     }
 
     /// Reads a choice of the `ask`, or a command of the `task`, whose block the line stands in. False: there is none.
-    bool partOfLesson(LineReader& in) {
+    bool parseLessonLine(LineReader& in) {
         if (m_out.steps.empty() || static_cast<int>(m_blocks.size()) <= m_out.steps.back().depth) return false;
-        Action& owner = m_out.steps.own().back().action;
+        Action& owner = m_out.steps.detach().back().action;
         if (auto* task = std::get_if<Task>(&owner)) {
             task->commands.push_back(in.commandText());
             return true;
         }
         auto* ask = std::get_if<Ask>(&owner);
         if (!ask) return false;
-        const bool right = in.take("right");
-        if (!right && !in.take("wrong")) {
+        const bool right = in.consume("right");
+        if (!right && !in.consume("wrong")) {
             in.failHere("expected a choice: right TEXT, or wrong TEXT because TEXT");
             return true;
         }
-        Choice choice{sentence(in, "an answer in quotes")};
-        if (!right && !in.take("because")) in.failHere("expected `because` and an explanation");
-        if (!right) choice.because = sentence(in, "a reason in quotes");
+        Choice choice{nonEmptyText(in, "an answer in quotes")};
+        if (!right && !in.consume("because")) in.failHere("expected `because` and an explanation");
+        if (!right) choice.feedback = nonEmptyText(in, "a reason in quotes");
         ask->choices.push_back(std::move(choice));
         return true;
     }
@@ -150,21 +151,21 @@ private:
             m_out.steps.push_back({m_line, static_cast<int>(m_blocks.size()), std::move(action), m_branch});
     }
 
-    void openLesson(LineReader& in, bool asks) {
-        const BilingualText text = sentence(in, asks ? "a question in quotes" : "a task in quotes");
-        add(in, asks ? Action(Ask{text, {}}) : Action(Task{text, {}}));
+    void beginLessonBlock(LineReader& in, bool isQuestion) {
+        const BilingualText text = nonEmptyText(in, isQuestion ? "a question in quotes" : "a task in quotes");
+        add(in, isQuestion ? Action(Ask{text, {}}) : Action(Task{text, {}}));
         m_blocks.push_back(m_indent);
     }
 
     /// Reads a text and, after the word zh_CN, its translation.
     static BilingualText bilingualText(LineReader& in, const std::string& expected) {
         BilingualText out{in.next(expected).text};
-        if (in.take("zh_CN")) out.chinese = in.next(expected).text;
+        if (in.consume("zh_CN")) out.chinese = in.next(expected).text;
         return out;
     }
 
     /// The same for a text that must not be empty.
-    static BilingualText sentence(LineReader& in, const std::string& expected) {
+    static BilingualText nonEmptyText(LineReader& in, const std::string& expected) {
         const Token first = in.peek();
         BilingualText out = bilingualText(in, expected);
         if (out.text.empty()) in.fail(first, "expected " + expected + ", found an empty string");
@@ -225,29 +226,30 @@ private:
 
     // --- Steps that wait -------------------------------------------------------------------------------------------
 
-    static VirtualTime within(LineReader& in) { return in.take("within") ? in.duration() : DefaultTimeout; }
+    static VirtualTime within(LineReader& in) { return in.consume("within") ? in.duration() : DefaultTimeout; }
 
     void on(LineReader& in) {
         On out;
         out.node = in.nodes();
-        in.expectKnown(command::KeywordKind::Event, in.peek());
+        in.expectSupported(command::KeywordKind::Event, in.peek());
         out.what = in.keyword(EventKeywords);
         const bool sent = out.what == On::What::Sent;
         if (sent || out.what == On::What::Received) {
             if (in.nextIsMessageKind()) out.kind = in.messageKind();
-            if (in.take(sent ? "to" : "from")) out.peer = in.nodes();
+            if (in.consume(sent ? "to" : "from")) out.peer = in.nodes();
         }
         const Token detail = in.peek();
-        if (out.what <= On::What::Sent) aboutTxn(in, out);
-        if (sent && out.kind && !out.path.empty() && !isAboutTxn(*out.kind))
+        if (out.what <= On::What::Sent) parseTxnFilter(in, out);
+        if (sent && out.kind && !out.path.empty() && !refersToTxn(*out.kind))
             in.fail(detail, fmt::format("{} messages cannot be matched by path", *out.kind));
         out.within = within(in);
         add(in, out);
         m_blocks.push_back(m_indent);
     }
 
-    static void aboutTxn(LineReader& in, On& out) {
-        if (in.nextHasKey("path") || in.nextHasKey("zxid")) in.expectKnown(command::KeywordKind::Content, in.peek());
+    static void parseTxnFilter(LineReader& in, On& out) {
+        if (in.nextHasKey("path") || in.nextHasKey("zxid"))
+            in.expectSupported(command::KeywordKind::Content, in.peek());
         if (in.nextHasKey("path")) out.path = in.valueOf("path");
         if (in.nextHasKey("zxid")) {
             const Token t = in.peek();
@@ -261,9 +263,10 @@ private:
             std::vector<trace::CheckerStatus> checks;
             std::string agreement;
         };
-        static const std::map<Protocol, Known> all{{Protocol::Zab, {check::checksOf(Protocol::Zab), "Z-03"}},
-                                                   {Protocol::Paxos, {check::checksOf(Protocol::Paxos), "P-01"}},
-                                                   {Protocol::Eventual, {check::checksOf(Protocol::Eventual), "A-02"}}};
+        static const std::map<Protocol, Known> all{
+            {Protocol::Zab, {check::initialStatuses(Protocol::Zab), "Z-03"}},
+            {Protocol::Paxos, {check::initialStatuses(Protocol::Paxos), "P-01"}},
+            {Protocol::Eventual, {check::initialStatuses(Protocol::Eventual), "A-02"}}};
         const Protocol protocol = m_out.config.protocol;
         const Known& known = all.at(protocol);
         const Token t = in.next("a check ID such as Z-01");
@@ -286,7 +289,7 @@ private:
     void expect(LineReader& in) {
         const Token what = in.next("a condition");
         const bool isNegative = what.text == "no" || what.text == "nothing";
-        in.expectKnown(command::KeywordKind::Expectation, isNegative ? in.peek() : what);
+        in.expectSupported(command::KeywordKind::Expectation, isNegative ? in.peek() : what);
         if (what.text == "leader" || what.text == "no") return expectLeader(in, what.text == "no");
         if (what.text == "chosen" || what.text == "nothing" || what.text == "learned" || what.text == "ballots")
             return expectPaxos(in, what.text);
@@ -300,7 +303,7 @@ private:
         if (what.text == "violation") return add(in, ExpectViolation{checkId(in), within(in)});
         if (what.text == "role") {
             const std::string node = in.nodes();
-            in.expectKnown(command::KeywordKind::Role, in.peek());
+            in.expectSupported(command::KeywordKind::Role, in.peek());
             add(in, ExpectRole{node, in.keyword(RoleKeywords), within(in)});
         } else if (what.text == "fired") {
             add(in, ExpectFired{in.valueOf("path"), static_cast<int>(in.number("a count", 0, MaxRepeats)), within(in)});
@@ -315,15 +318,15 @@ private:
 
     void expectPaxos(LineReader& in, const std::string& what) {
         if (what == "nothing") {
-            if (!in.take("chosen")) return in.failHere("expected chosen");
+            if (!in.consume("chosen")) return in.failHere("expected chosen");
             add(in, ExpectChosen{});  // fails at once if a value is chosen, so it has no time limit
         } else if (what == "ballots") {
-            if (!in.take(">=")) return in.failHere("expected >=");
+            if (!in.consume(">=")) return in.failHere("expected >=");
             add(in, ExpectBallots{in.number("a number of ballots", 1, MaxEvents), within(in)});
         } else {
             const std::string value = in.next("a value").text;
             if (what == "chosen") return add(in, ExpectChosen{value, within(in)});
-            if (!in.take("on")) return in.failHere("expected on NODE");
+            if (!in.consume("on")) return in.failHere("expected on NODE");
             add(in, ExpectLearned{value, in.nodes(), within(in)});
         }
     }
@@ -331,10 +334,10 @@ private:
     void expectLeader(LineReader& in, bool none) {
         ExpectLeader e;
         e.none = none;
-        if (none && !in.take("leader")) return in.failHere("expected leader");
-        if (!none && in.take("not")) e.except = in.nodes();
+        if (none && !in.consume("leader")) return in.failHere("expected leader");
+        if (!none && in.consume("not")) e.except = in.nodes();
         e.within = within(in);
-        if (!none && in.take("as")) {
+        if (!none && in.consume("as")) {
             e.as = in.name();
             m_names.insert_or_assign(e.as, NodeId{1});
         }
@@ -356,7 +359,7 @@ private:
         e.present = present;
         e.path = in.valueOf("path");
         if (present && in.nextHasKey("data")) e.data = in.valueOf("data");
-        if (!in.take("on")) return in.failHere("expected on NODE");
+        if (!in.consume("on")) return in.failHere("expected on NODE");
         e.node = in.nodes();
         e.within = within(in);
         add(in, e);
@@ -364,7 +367,7 @@ private:
 
     std::string_view m_text;  ///< the lines that are still to be read
     const Settings m_settings;
-    const bool m_ofAll;
+    const bool m_anyProtocol;
     std::optional<Error> m_error;
     int m_line = 0;               ///< number of the last line that was read
     std::size_t m_size = 0;       ///< Bytes read so far, including the values of parameters.
@@ -377,33 +380,33 @@ private:
     Scenario m_out;
 };
 
-Reading::Reading(std::string_view text, std::string file, Settings settings, bool ofAll)
-    : m_parser(std::make_unique<Parser>(text, std::move(file), std::move(settings), ofAll)) {}
-Reading::~Reading() = default;
-bool Reading::goOn(std::size_t bytes) {
-    return m_parser->goOn(bytes);
+IncrementalParser::IncrementalParser(std::string_view text, std::string file, Settings settings, bool anyProtocol)
+    : m_parser(std::make_unique<Parser>(text, std::move(file), std::move(settings), anyProtocol)) {}
+IncrementalParser::~IncrementalParser() = default;
+bool IncrementalParser::parseMore(std::size_t bytes) {
+    return m_parser->parseMore(bytes);
 }
-Result<Scenario> Reading::finish() {
+Result<Scenario> IncrementalParser::finish() {
     return m_parser->finish();
 }
 
-Result<Scenario> parse(std::string_view text, const std::string& file, const Settings& settings, bool ofAll) {
-    Reading reading(text, file, settings, ofAll);
-    reading.goOn(text.size());
-    return reading.finish();
+Result<Scenario> parse(std::string_view text, const std::string& file, const Settings& settings, bool anyProtocol) {
+    IncrementalParser incremental(text, file, settings, anyProtocol);
+    incremental.parseMore(text.size());
+    return incremental.finish();
 }
 
-std::vector<Scenario> futures(const Scenario& scenario) {
+std::vector<Scenario> expandBranches(const Scenario& scenario) {
     if (scenario.branches.empty()) return {scenario};
     std::vector<Scenario> out;
     for (std::size_t i = 0; i < scenario.branches.size(); ++i) {
         Scenario& one = out.emplace_back(scenario);
         const BilingualText& branch = scenario.branches[i];
-        if (!one.name.chinese.empty()) one.name.chinese += "：" + branch.forChinese();
+        if (!one.name.chinese.empty()) one.name.chinese += "：" + branch.chineseOrDefault();
         one.name.text += (one.name.text.empty() ? "" : ": ") + branch.text;
         one.branches.clear();
-        std::erase_if(one.steps.own(), [&](const Step& s) { return s.branch != 0 && s.branch != i + 1; });
-        for (Step& s : one.steps.own())
+        std::erase_if(one.steps.detach(), [&](const Step& s) { return s.branch != 0 && s.branch != i + 1; });
+        for (Step& s : one.steps.detach())
             s.branch = 0;
     }
     return out;

@@ -48,7 +48,7 @@ std::string junitSuite(const Scenario& scenario, const Report& report) {
             const auto* commandStep = std::get_if<Do>(&action);
             fail(format(commandStep ? Do{withoutPassword(commandStep->text), commandStep->times} : action),
                  report.failure->message());
-        } else if (StepEvaluator::decides(action)) {
+        } else if (StepEvaluator::canEvaluate(action)) {
             if (i >= report.done) ++skipped;
             add(format(action), i >= report.done ? "<skipped/>" : "");
         }
@@ -66,14 +66,14 @@ std::string junitSuite(const Scenario& scenario, const Report& report) {
 std::string withoutPassword(const std::string& command) {
     const auto parsed = command::parse(command);
     const auto* request = parsed ? std::get_if<command::ClientRequest>(&*parsed) : nullptr;
-    return request && request->verb == command::ClientVerb::Auth ? command::recordText(*parsed) : command;
+    return request && request->verb == command::ClientVerb::Auth ? command::formatRedacted(*parsed) : command;
 }
 
 std::string statusText(const trace::CheckerStatus& c) {
     return c.violations > 0 ? "VIOLATED" : c.premiseTrue == 0 ? "not exercised" : "holds";
 }
 
-std::string lampLine(const trace::CheckerStatus& c) {
+std::string formatCheckStatus(const trace::CheckerStatus& c) {
     return fmt::format("{} {}: {} (premise true {})", c.id, c.name, statusText(c), c.premiseTrue);
 }
 
@@ -82,16 +82,16 @@ std::string toText(const Scenario& scenario, const Report& report) {
     // The reason comes first, because test programs show the first line of what they caught.
     if (report.failure) out += printable(report.failure->message()) + "\n";
     for (const trace::CheckerStatus& check : report.checks)
-        if (!report.failure || check.violations > 0) out += lampLine(check) + "\n";
+        if (!report.failure || check.violations > 0) out += formatCheckStatus(check) + "\n";
     const std::string name = printable(scenario.name.text);
     const char* verdict = report.exitCode() == 0 ? "ok" : report.violations > 0 ? "violated" : "failed";
     return fmt::format("{}{}: {}{}{}{}\n", out, verdict, name, name.empty() ? "" : ", ", report.end,
                        report.isRealTime ? "" : " of virtual time");
 }
 
-std::string inJunit(const std::vector<Played>& runs) {
+std::string toJunitXml(const std::vector<ScenarioResult>& runs) {
     std::string suites;
-    for (const Played& run : runs)
+    for (const ScenarioResult& run : runs)
         suites += junitSuite(run.scenario, run.report);
     if (runs.size() > 1) suites = "<testsuites>\n" + suites + "</testsuites>\n";
     return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n" + suites;

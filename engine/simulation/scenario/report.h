@@ -26,17 +26,17 @@ std::string withoutPassword(const std::string& command);
 /// "holds", "VIOLATED" or "not exercised".
 std::string statusText(const trace::CheckerStatus& check);
 /// One line for a check: "Z-03 Agreement: holds (premise true 12)".
-std::string lampLine(const trace::CheckerStatus& check);
+std::string formatCheckStatus(const trace::CheckerStatus& check);
 /// A line for the failure, one for each check, and the verdict. After a failure only broken checks have a line.
 std::string toText(const Scenario& scenario, const Report& report);
 
 /// A scenario without branches that was played, and how it has ended.
-struct Played {
+struct ScenarioResult {
     Scenario scenario;
     Report report;
 };
 /// For each run a test suite, with a test case for each step that waits or judges, for a command that failed, and for
 /// each check that found a violation. Requires: there is one run at least.
-std::string inJunit(const std::vector<Played>& runs);
+std::string toJunitXml(const std::vector<ScenarioResult>& runs);
 
 }  // namespace qs::scenario

@@ -22,13 +22,17 @@ client::NamedResponse withoutPayload(client::NamedResponse response) {
 
 }  // namespace
 
-ExecutedCommand placed(const sim::Simulator& simulator, const command::Command& command, trace::CommandSource source) {
+ExecutedCommand makeExecutedCommand(const sim::Simulator& simulator, const command::Command& command,
+                                    trace::CommandSource source) {
     const auto next = simulator.nextEventAt();
     return {simulator.now(), simulator.eventsHandled(), next && *next <= simulator.now(), source, command};
 }
 
-Runner::Runner(Scenario scenario, Keeps keeps)
-    : m_scenario(std::move(scenario)), m_simulator(m_scenario.config), m_suite(m_simulator.setting()), m_keeps(keeps) {
+Runner::Runner(Scenario scenario, TranscriptMode transcriptMode)
+    : m_scenario(std::move(scenario)),
+      m_simulator(m_scenario.config),
+      m_suite(m_simulator.setting()),
+      m_transcriptMode(transcriptMode) {
     collect();
 }
 
@@ -37,8 +41,8 @@ Report Runner::report() const {
 }
 
 trace::Batch Runner::takeBatch() {
-    m_pending.upTo = m_simulator.now();
-    m_pending.checks = m_suite.statuses();
+    m_pending.endTime = m_simulator.now();
+    m_pending.checkers = m_suite.statuses();
     return std::exchange(m_pending, {});
 }
 
@@ -47,14 +51,14 @@ trace::Batch Runner::takeBatch() {
 void Runner::collect() {
     trace::Batch batch = m_simulator.takeBatch();
     m_suite.observe(batch, m_simulator.tables());
-    m_evaluator.take(batch.records, m_simulator.tables());
+    m_evaluator.observe(batch.records, m_simulator.tables());
     auto responses = m_simulator.takeClientResponses();
     for (const client::NamedResponse& response : responses) {
         m_responseBytes += client::payloadBytes(response);
         m_responses.push_back(m_responseBytes > MaxResponseBytes ? withoutPayload(response) : response);
     }
-    m_evaluator.take(std::move(responses));
-    if (m_keeps == Keeps::Transcript) m_transcript.add(batch, m_simulator.tables());
+    m_evaluator.observe(std::move(responses));
+    if (m_transcriptMode == TranscriptMode::Full) m_transcript.add(batch, m_simulator.tables());
     if (!batch.records.empty()) m_lastSeq = batch.records.back().seq;
     const auto move = [](auto& from, auto& to) {
         to.insert(to.end(), std::make_move_iterator(from.begin()), std::make_move_iterator(from.end()));
@@ -92,20 +96,20 @@ std::optional<std::string> Runner::exceededLimit() const {
     if (m_evaluator.observed().totalPending() > MaxPendingRequests)
         return message(MaxPendingRequests, "pending requests");
     if (m_evaluator.observed().holdsTooMuchData())
-        return message(Observed::MaxResponseBytes >> 20U, "MiB in responses that no step has checked");
+        return message(RunObserver::MaxResponseBytes >> 20U, "MiB in responses that no step has checked");
     return std::nullopt;
 }
 
 void Runner::stepSimulator() {
-    noteNodesBefore();
+    resolveNodesBefore();
     m_simulator.step();
     collect();
 }
 
 void Runner::runUntil(VirtualTime until) {
-    for (takeSteps(); !finished() && !stands(); takeSteps())
+    for (runSteps(); !finished() && !isPaused(); runSteps())
         if (!waitForEvent(deadlineOf(m_scenario.steps[m_next].action), until)) break;
-    if (m_failure || stands() || until.isNever() || m_simulator.now() >= until) return;
+    if (m_failure || isPaused() || until.isNever() || m_simulator.now() >= until) return;
     while (m_simulator.nextEventAt() && *m_simulator.nextEventAt() <= until) {
         if (exceededLimit()) return;
         stepSimulator();
@@ -113,26 +117,26 @@ void Runner::runUntil(VirtualTime until) {
     m_simulator.runUntil(until);
 }
 
-void Runner::waitForReaders(bool on) {
-    m_waitsForReaders = on;
-    if (!on) m_unread.reset();
+void Runner::setPauseOnNarration(bool on) {
+    m_pauseOnNarration = on;
+    if (!on) m_unreadNarration.reset();
 }
 
-const BilingualText* Runner::unread() const {
-    return m_unread ? &std::get<Say>(m_scenario.steps[*m_unread].action).text : nullptr;
+const BilingualText* Runner::unreadNarration() const {
+    return m_unreadNarration ? &std::get<Say>(m_scenario.steps[*m_unreadNarration].action).text : nullptr;
 }
 
-bool Runner::stands() const {
+bool Runner::isPaused() const {
     if (finished()) return false;
     if (lessonPosition().stage != LessonPosition::Stage::Playing) return true;
-    if (!m_unread) return false;
+    if (!m_unreadNarration) return false;
     const Action& next = m_scenario.steps[m_next].action;
     return std::holds_alternative<Say>(next) || std::holds_alternative<Do>(next);
 }
 
 /// Takes steps until one has to wait.
-void Runner::takeSteps() {
-    while (!finished() && !stands()) {
+void Runner::runSteps() {
+    while (!finished() && !isPaused()) {
         const Action& action = m_scenario.steps[m_next].action;
         if (!m_started) {
             m_stepStart = m_simulator.now();
@@ -140,10 +144,10 @@ void Runner::takeSteps() {
         }
         m_started = true;
         if (std::visit([this](const auto& s) { return attempt(s); }, action) == Progress::Waiting || m_failure) return;
-        if (m_waitsForReaders && std::holds_alternative<Say>(action)) m_unread = m_next;
+        if (m_pauseOnNarration && std::holds_alternative<Say>(action)) m_unreadNarration = m_next;
         finishStep();
     }
-    if (remaining().empty()) m_lesson.waitAt(LessonPosition::Stage::Over);
+    if (remaining().empty()) m_lesson.waitAt(LessonPosition::Stage::Finished);
 }
 
 void Runner::finishStep() {
@@ -154,14 +158,14 @@ void Runner::finishStep() {
 }
 
 bool Runner::step() {
-    if (stands()) return false;
+    if (isPaused()) return false;
     if (!finished() && !m_started) {
-        takeSteps();
+        runSteps();
         return true;
     }
     if (!finished()) {
         const bool moved = waitForEvent(deadlineOf(m_scenario.steps[m_next].action), VirtualTime::never());
-        takeSteps();
+        runSteps();
         return moved;
     }
     if (!m_simulator.nextEventAt()) return false;
@@ -170,7 +174,7 @@ bool Runner::step() {
 }
 
 std::optional<VirtualTime> Runner::nextAt() const {
-    if (stands()) return std::nullopt;
+    if (isPaused()) return std::nullopt;
     const auto next = m_simulator.nextEventAt();
     if (finished()) return next;
     if (!m_started) return m_simulator.now();
@@ -190,7 +194,7 @@ bool Runner::waitForEvent(VirtualTime deadline, VirtualTime until) {
     }
     m_simulator.runUntil(deadline);
     const Action& action = m_scenario.steps[m_next].action;
-    if (!std::holds_alternative<Delay>(action)) fail(m_evaluator.missing(action, SimulatorProbe(m_simulator)));
+    if (!std::holds_alternative<Delay>(action)) fail(m_evaluator.timeoutMessage(action, SimulatorProbe(m_simulator)));
     return true;
 }
 
@@ -211,16 +215,16 @@ Runner::Progress Runner::fail(std::string text) {
     m_failure = Error{location, std::move(text)};
     m_lesson.onFailure(remaining());
     m_transcript.stepDone();
-    tell({m_failure->message()});
+    narrate({m_failure->message()});
     m_transcript.line(m_simulator.now(), "FAILED: " + m_failure->text.english);
     return Progress::Done;
 }
 
 /// Shows the words to the audience.
-void Runner::tell(const BilingualText& text) {
-    m_pending.sayings.push_back({m_simulator.now(), m_lastSeq, text});
-    m_commands.push_back(placed(m_simulator, command::HealAll{}, m_source));
-    m_commands.back().saying = text;
+void Runner::narrate(const BilingualText& text) {
+    m_pending.narrations.push_back({m_simulator.now(), m_lastSeq, text});
+    m_commands.push_back(makeExecutedCommand(m_simulator, command::HealAll{}, m_source));
+    m_commands.back().narration = text;
 }
 
 // --- Steps ---------------------------------------------------------------------------------------------------------
@@ -246,9 +250,9 @@ bool Runner::execute(const std::string& text) {
     const auto command = command::parse(text, m_evaluator.names());
     if (!command) fail(text + ": " + command.error().message());
     if (!command) return false;
-    m_commands.push_back(placed(m_simulator, *command, m_source));
-    noteNodesBefore();
-    const command::Command meant = withNumbers(*command, m_simulator);
+    m_commands.push_back(makeExecutedCommand(m_simulator, *command, m_source));
+    resolveNodesBefore();
+    const command::Command resolved = resolveSelectors(*command, m_simulator);
     const auto response = m_simulator.execute(*command, m_source);
     collect();
     if (!response) {
@@ -256,14 +260,14 @@ bool Runner::execute(const std::string& text) {
         fail(withoutPassword(text) + ": " + response.error().message());
         return false;
     }
-    note(meant);
+    onCommandExecuted(resolved);
     return !m_failure;
 }
 
 Runner::Progress Runner::attempt(const HandleEvents& s) {
     if (s.events == 0) {
-        noteNodesBefore();
-        m_commands.push_back(placed(m_simulator, command::HealAll{}, m_source));
+        resolveNodesBefore();
+        m_commands.push_back(makeExecutedCommand(m_simulator, command::HealAll{}, m_source));
         m_commands.back().settles = true;
         if (!m_simulator.settle()) m_commands.pop_back();
         collect();
@@ -279,7 +283,7 @@ Runner::Progress Runner::attempt(const By& s) {
 }
 
 Runner::Progress Runner::attempt(const Say& s) {
-    tell(s.text);
+    narrate(s.text);
     m_transcript.line(m_simulator.now(), "narration: " + s.text.text);
     return Progress::Done;
 }
@@ -293,21 +297,21 @@ Runner::Progress Runner::attempt(const S&) {
 }
 
 /// Must be called before each event and each command. Finds the first `on` step that the event or command can complete.
-void Runner::noteNodesBefore() {
+void Runner::resolveNodesBefore() {
     const On* on = nullptr;
     for (std::size_t i = m_next; i < m_scenario.steps.size() && !on; ++i) {
         const Action& action = m_scenario.steps[i].action;
         on = std::get_if<On>(&action);
         if (i != m_next && !std::holds_alternative<By>(action) && !std::holds_alternative<Say>(action)) break;
     }
-    m_evaluator.noteNodesBefore(on, SimulatorProbe(m_simulator));
+    m_evaluator.resolveNodesBefore(on, SimulatorProbe(m_simulator));
 }
 
 /// Records what later steps need to know about an executed command.
-void Runner::note(const command::Command& done) {
+void Runner::onCommandExecuted(const command::Command& done) {
     if (const auto* request = std::get_if<command::ClientRequest>(&done)) m_evaluator.onRequestSent(request->client);
-    const auto* act = std::get_if<command::ClientAct>(&done);
-    if (act && act->what == command::ClientAct::What::Kill) m_evaluator.killed(act->client);
+    const auto* act = std::get_if<command::ClientAction>(&done);
+    if (act && act->kind == command::ClientAction::Kind::Kill) m_evaluator.onClientKilled(act->client);
     m_lesson.onCommand(done);
 }
 
@@ -319,7 +323,7 @@ Runner::Progress Runner::attempt(const Ask& s) {
     if (const auto* task = remaining().size() > 1 ? std::get_if<Task>(&remaining()[1].action) : nullptr)
         m_lesson.resolveTask(*task, m_evaluator.names(), m_simulator);
     m_transcript.line(m_simulator.now(), "question: " + s.question.text);
-    m_transcript.line(m_simulator.now(), "answer: " + std::ranges::find_if(s.choices, &Choice::isRight)->label.text);
+    m_transcript.line(m_simulator.now(), "answer: " + std::ranges::find_if(s.choices, &Choice::isCorrect)->label.text);
     return m_lesson.waitAt(LessonPosition::Stage::Question) ? Progress::Waiting : Progress::Done;
 }
 
@@ -328,16 +332,17 @@ Runner::Progress Runner::attempt(const Task& s) {
     if (const auto error = m_lesson.resolveTask(s, m_evaluator.names(), m_simulator)) return fail(error->message());
     if (m_lesson.hasStudent()) return m_lesson.waitForTask(m_simulator) ? Progress::Waiting : Progress::Done;
     const bool done = std::ranges::all_of(s.commands, [this](const std::string& text) { return execute(text); });
-    if (done && !m_lesson.missing(m_simulator).empty()) return fail("the task's own commands do not complete it");
+    if (done && !m_lesson.remainingCommands(m_simulator).empty())
+        return fail("the task's own commands do not complete it");
     return Progress::Done;
 }
 
 Runner::Progress Runner::attempt(const Explain& s) {
     m_transcript.line(m_simulator.now(), "explanation: " + s.text.text);
-    return m_lesson.waitAt(LessonPosition::Stage::Explained) ? Progress::Waiting : Progress::Done;
+    return m_lesson.waitAt(LessonPosition::Stage::Explanation) ? Progress::Waiting : Progress::Done;
 }
 
-void Runner::teach(std::size_t page) {
+void Runner::startLesson(std::size_t page) {
     m_lesson.setFirstPage(page);
     skipToQuestion();
 }
@@ -351,9 +356,9 @@ void Runner::skipToQuestion() {
     m_traceLimit = std::move(outer);
 }
 
-void Runner::goOn() {
+void Runner::continueLesson() {
     const LessonPosition::Stage before = lessonPosition().stage;
-    if (before != LessonPosition::Stage::Question && before != LessonPosition::Stage::Explained) return;
+    if (before != LessonPosition::Stage::Question && before != LessonPosition::Stage::Explanation) return;
     finishStep();
     if (before == LessonPosition::Stage::Question) return;
     if (m_lesson.leavePage(remaining())) return skipToQuestion();
@@ -367,11 +372,12 @@ void Runner::doTask() {
 }
 
 void Runner::onUserCommand(const command::Command& command) {
-    const std::size_t missingBefore = m_lesson.hasStudent() ? m_lesson.missing(m_simulator).size() : 0;
-    note(command);
+    const std::size_t missingBefore = m_lesson.hasStudent() ? m_lesson.remainingCommands(m_simulator).size() : 0;
+    onCommandExecuted(command);
     if (!m_lesson.hasStudent() || finished()) return;
     const auto* request = std::get_if<command::ClientRequest>(&command);
-    if (request && m_lesson.missing(m_simulator).size() == missingBefore) m_evaluator.setAside(request->client);
+    if (request && m_lesson.remainingCommands(m_simulator).size() == missingBefore)
+        m_evaluator.ignoreLastRequest(request->client);
     if (!m_lesson.allows(command, remaining())) {
         fail(command::format(command) + ": this command is not part of the current task");
     } else if (lessonPosition().stage == LessonPosition::Stage::Task && !m_lesson.waitForTask(m_simulator)) {

@@ -21,23 +21,24 @@ namespace qs::scenario {
 /// commands reproduce the run.
 struct ExecutedCommand {
     VirtualTime at;
-    std::uint64_t events = 0;  ///< events handled before the command
-    bool amidst = false;       ///< other events due at the time `at` had not been handled yet
+    std::uint64_t events = 0;            ///< events handled before the command
+    bool hasSimultaneousEvents = false;  ///< other events due at the time `at` had not been handled yet
     trace::CommandSource source = trace::CommandSource::Scenario;
     command::Command command;
-    bool settles = false;       ///< the Lab settled (sim::Simulator::settle()); `command` does not count
-    BilingualText saying = {};  ///< text for the audience; `command` does not count. Empty: a command
+    bool settles = false;          ///< the Lab settled (sim::Simulator::settle()); `command` does not count
+    BilingualText narration = {};  ///< text for the audience; `command` does not count. Empty: a command
 };
 /// The ExecutedCommand for a command that is about to be executed on `lab`.
-ExecutedCommand placed(const sim::Simulator& simulator, const command::Command& command, trace::CommandSource source);
+ExecutedCommand makeExecutedCommand(const sim::Simulator& simulator, const command::Command& command,
+                                    trace::CommandSource source);
 
 class Runner {
 public:
     /// Content of the transcript. Sayings: the lines of the scenario itself. Transcript: also violations and notable
     /// trace records.
-    enum class Keeps { Transcript, Sayings };
+    enum class TranscriptMode { Full, Narration };
 
-    explicit Runner(Scenario scenario, Keeps keeps = Keeps::Transcript);
+    explicit Runner(Scenario scenario, TranscriptMode transcriptMode = TranscriptMode::Full);
 
     /// Fails the current step as soon as the trace has grown by more than `records` from now on. Callers that keep the
     /// whole trace in memory need this. `purpose` completes the error message, for example "for a screenshot".
@@ -59,24 +60,24 @@ public:
     bool step();
     /// Time at which step() does its next work; nullopt: nothing is left to do.
     std::optional<VirtualTime> nextAt() const;
-    /// On: the runner stands after each text, before the next step that says or does something, until read() is called.
-    /// It then handles no event, and time stands. Off, as at the start: texts hold nothing up.
-    void waitForReaders(bool on);
+    /// On: the runner stands after each text, before the next step that says or does something, until markRead() is
+    /// called. It then handles no event, and time stands. Off, as at the start: texts hold nothing up.
+    void setPauseOnNarration(bool on);
     /// The text for which the runner stands or will stand; null: there is none.
-    const BilingualText* unread() const;
-    void read() { m_unread.reset(); }
-    /// Whether the next step waits for read(). Only then does nextAt() leave out what is pending.
-    bool stands() const;
+    const BilingualText* unreadNarration() const;
+    void markRead() { m_unreadNarration.reset(); }
+    /// Whether the next step waits for markRead(). Only then does nextAt() leave out what is pending.
+    bool isPaused() const;
     /// Gives the lesson a pupil: plays up to the question of this page, and waits from there on at each question, task
     /// and explanation. While it waits, time stands. Requires: the run has not begun, and 1 <= page <= number of pages.
-    void teach(std::size_t page);
+    void startLesson(std::size_t page);
     const LessonPosition& lessonPosition() const { return m_lesson.lessonPosition(); }
     /// The pupil has made a guess, or has read the explanation. What stands before the next question is played at once.
-    void goOn();
+    void continueLesson();
     /// Does what is missing of the task for the pupil. A command that is impossible ends the lesson.
     void doTask();
-    /// To be called after each command that was executed on simulator() directly, as withNumbers() returned it before.
-    /// It may do the task. A fault that is no part of it ends the lesson, as its explanation could be false.
+    /// To be called after each command that was executed on simulator() directly, as resolveSelectors() returned it
+    /// before. It may do the task. A fault that is no part of it ends the lesson, as its explanation could be false.
     void onUserCommand(const command::Command& command);
     /// Runs the scenario to its end.
     void run() { runUntil(VirtualTime::never()); }
@@ -89,7 +90,7 @@ public:
     sim::Simulator& simulator() { return m_simulator; }
     /// Hands over the ensemble and its checks, which can go on without the scenario. The runner must not be used
     /// afterwards.
-    std::pair<sim::Simulator, check::Suite> letGo() && { return {std::move(m_simulator), std::move(m_suite)}; }
+    std::pair<sim::Simulator, check::Suite> release() && { return {std::move(m_simulator), std::move(m_suite)}; }
     const Scenario& scenario() const { return m_scenario; }
     /// Commands that the scenario has executed since the last call, and its texts, with the reason of a failure.
     std::vector<ExecutedCommand> takeCommands() { return std::exchange(m_commands, {}); }
@@ -118,16 +119,16 @@ private:
     }
     void skipToQuestion();
     bool waitForEvent(VirtualTime deadline, VirtualTime until);
-    void takeSteps();
+    void runSteps();
     void stepSimulator();
     /// Ends the run with a failure of the current step. Always returns Progress::Done.
     Progress fail(std::string text);
-    void tell(const BilingualText& text);
+    void narrate(const BilingualText& text);
     VirtualTime deadlineOf(const Action& action) const;
     bool execute(const std::string& text);
-    void note(const command::Command& done);
+    void onCommandExecuted(const command::Command& done);
     void finishStep();
-    void noteNodesBefore();
+    void resolveNodesBefore();
 
     Progress attempt(const Delay& s);
     Progress attempt(const Do& s);
@@ -145,14 +146,14 @@ private:
     sim::Simulator m_simulator;
     check::Suite m_suite;
     StepEvaluator m_evaluator;
-    Keeps m_keeps;
+    TranscriptMode m_transcriptMode;
     Transcript m_transcript;
     std::size_t m_next = 0;
-    bool m_waitsForReaders = false;
-    std::optional<std::size_t> m_unread;  ///< the Say step whose text is unread()
-    VirtualTime m_stepStart;              ///< time at which the current step was first tried
-    std::uint64_t m_stepStartEvents = 0;  ///< events handled before the current step was first tried
-    bool m_started = false;               ///< the current step was tried at least once
+    bool m_pauseOnNarration = false;
+    std::optional<std::size_t> m_unreadNarration;  ///< the Say step whose text is unreadNarration()
+    VirtualTime m_stepStart;                       ///< time at which the current step was first tried
+    std::uint64_t m_stepStartEvents = 0;           ///< events handled before the current step was first tried
+    bool m_started = false;                        ///< the current step was tried at least once
     trace::CommandSource m_source = trace::CommandSource::Scenario;
     std::vector<ExecutedCommand> m_commands;
     std::vector<client::NamedResponse> m_responses;

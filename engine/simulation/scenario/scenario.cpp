@@ -10,14 +10,14 @@ bool Step::operator==(const Step& other) const {
 Steps::Steps(std::vector<Step> steps) : m_steps(std::make_shared<std::vector<Step>>(std::move(steps))) {}
 
 void Steps::push_back(Step step) {
-    own().push_back(std::move(step));
+    detach().push_back(std::move(step));
 }
 
 void Steps::add(Action action) {
     push_back({0, 0, std::move(action)});
 }
 
-std::vector<Step>& Steps::own() {
+std::vector<Step>& Steps::detach() {
     if (m_steps.use_count() != 1) m_steps = std::make_shared<std::vector<Step>>(all());
     return *m_steps;
 }

@@ -64,8 +64,8 @@ struct Explain {
     bool operator==(const Explain&) const = default;
 };
 /// Whether `on NODES sent` can find a message of the kind by a path: it carries a transaction, or the zxid of one.
-constexpr bool isAboutTxn(MessageKind kind) {
-    return tellsPath(kind) || kind == MessageKind::Ack || kind == MessageKind::Commit;
+constexpr bool refersToTxn(MessageKind kind) {
+    return carriesPath(kind) || kind == MessageKind::Ack || kind == MessageKind::Commit;
 }
 /// `on NODES EVENT`: waits until the event happens at one of these nodes.
 struct On {
@@ -106,7 +106,7 @@ struct ExpectLeader {
     std::string as;  ///< name to bind to the leader; empty: none
     bool operator==(const ExpectLeader&) const = default;
 };
-/// Waits until a transaction about the path (tree::isAbout()) has been committed.
+/// Waits until a transaction about the path (tree::affectsPath()) has been committed.
 struct ExpectCommitted {
     std::string path;
     VirtualTime within;
@@ -245,7 +245,7 @@ public:
     /// Appends a top-level step that has no line in a file.
     void add(Action action);
     /// The steps, to be changed; copies made before keep what they have.
-    std::vector<Step>& own();
+    std::vector<Step>& detach();
     bool operator==(const Steps& other) const;
 
 private:
@@ -277,18 +277,18 @@ struct Scenario {
 inline constexpr std::size_t MaxScenarioBytes = std::size_t{1} << 28U;
 
 /// Errors: the place is "file:line:column", with the name `file`, or `file` alone if no line is at fault; the text says
-/// what was expected there. `ofAll`: takes the words of every protocol (command/protocol_words.h), since the text is
-/// for several ensembles.
+/// what was expected there. `anyProtocol`: takes the words of every protocol (command/protocol_words.h), since the text
+/// is for several ensembles.
 Result<Scenario> parse(std::string_view text, const std::string& file, const Settings& settings = {},
-                       bool ofAll = false);
+                       bool anyProtocol = false);
 /// parse() in portions, for a caller that shows its progress or may give up.
-class Reading {
+class IncrementalParser {
 public:
     /// Requires: `text` outlives this object.
-    Reading(std::string_view text, std::string file, Settings settings = {}, bool ofAll = false);
-    ~Reading();
+    IncrementalParser(std::string_view text, std::string file, Settings settings = {}, bool anyProtocol = false);
+    ~IncrementalParser();
     /// Reads lines of about `bytes` together. Returns whether there is more to read.
-    bool goOn(std::size_t bytes);
+    bool parseMore(std::size_t bytes);
     /// The scenario, or the first error. To be called once, when there is no more to read.
     Result<Scenario> finish();
 
@@ -304,10 +304,10 @@ std::string format(const Action& action);
 std::vector<LessonPage> lessonPages(const Scenario& scenario);
 /// The first mistake in how the questions, tasks and explanations of a lesson stand; nullopt: there is none.
 /// Its place is "line:column".
-std::optional<Error> lessonProblem(const Scenario& scenario);
+std::optional<Error> validateLesson(const Scenario& scenario);
 /// TEXT of the grammar: the words in quotes, with their translation if there is one.
 std::string quoted(const BilingualText& bilingual);
 /// One scenario for each branch, to run from the start; the scenario itself if it has no branches.
-std::vector<Scenario> futures(const Scenario& scenario);
+std::vector<Scenario> expandBranches(const Scenario& scenario);
 
 }  // namespace qs::scenario

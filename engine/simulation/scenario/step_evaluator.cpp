@@ -29,18 +29,18 @@ std::string responseText(const client::NamedResponse& a) {
 
 }  // namespace
 
-void StepEvaluator::take(const std::vector<trace::Record>& records, const trace::Tables& tables) {
-    m_observed.take(records, tables);
-    m_fresh = records;
+void StepEvaluator::observe(const std::vector<trace::Record>& records, const trace::Tables& tables) {
+    m_observed.observe(records, tables);
+    m_latestRecords = records;
 }
 
-std::vector<NodeId> StepEvaluator::nodesOf(const std::string& selector, const Witness& witness) const {
+std::vector<NodeId> StepEvaluator::nodesOf(const std::string& selector, const EnsembleProbe& probe) const {
     const auto selection = command::parseSelection(selector, m_names);
-    return selection ? witness.nodes(*selection) : std::vector<NodeId>();
+    return selection ? probe.nodes(*selection) : std::vector<NodeId>();
 }
 
-void StepEvaluator::noteNodesBefore(const On* on, const Witness& witness) {
-    m_nodesBefore = on ? nodesOf(on->node, witness) : std::vector<NodeId>();
+void StepEvaluator::resolveNodesBefore(const On* on, const EnsembleProbe& probe) {
+    m_nodesBefore = on ? nodesOf(on->node, probe) : std::vector<NodeId>();
 }
 
 std::uint64_t StepEvaluator::violations(const std::vector<trace::CheckerStatus>& checks) const {
@@ -52,21 +52,21 @@ std::uint64_t StepEvaluator::violations(const std::vector<trace::CheckerStatus>&
 }
 
 /// One look at a step.
-class StepEvaluator::Trial {
+class StepEvaluator::Evaluation {
 public:
-    Trial(StepEvaluator& evaluator, const Witness& witness, const std::vector<trace::CheckerStatus>& checks)
-        : m_evaluator(evaluator), m_witness(witness), m_checks(checks) {}
+    Evaluation(StepEvaluator& evaluator, const EnsembleProbe& probe, const std::vector<trace::CheckerStatus>& checks)
+        : m_evaluator(evaluator), m_probe(probe), m_checks(checks) {}
 
-    Result<bool> operator()(const WaitClient& s) { return m_witness.hasClient(s.client); }
+    Result<bool> operator()(const WaitClient& s) { return m_probe.hasClient(s.client); }
     Result<bool> operator()(const ActionStep auto&) {
         QS_CHECK(false);
         return true;
     }
 
     /// Whether the transaction is about the path; an empty path stands for any.
-    bool isAbout(const std::string& path, trace::TxnRef ref) const {
-        const tree::TxnPtr& txn = m_witness.tables().txn(ref);
-        return path.empty() || (txn && tree::isAbout(txn->body, path));
+    bool affectsPath(const std::string& path, trace::TxnRef ref) const {
+        const tree::TxnPtr& txn = m_probe.tables().txn(ref);
+        return path.empty() || (txn && tree::affectsPath(txn->body, path));
     }
 
     bool matches(const On& s, const trace::Record& r) const {
@@ -74,7 +74,7 @@ public:
         nodes.insert(nodes.end(), m_evaluator.m_nodesBefore.begin(), m_evaluator.m_nodesBefore.end());
         const auto about = [&](On::What what, NodeId node, trace::TxnRef txn) {
             if (s.what != what || !txn || std::find(nodes.begin(), nodes.end(), node) == nodes.end()) return false;
-            return isAbout(s.path, txn) && (!s.zxid || m_witness.tables().zxid(txn) == *s.zxid);
+            return affectsPath(s.path, txn) && (!s.zxid || m_probe.tables().zxid(txn) == *s.zxid);
         };
         if (s.what > On::What::Applied) return matchesOther(s, r, nodes);
         if (const auto* e = trace::as<trace::Proposed>(r)) return about(On::What::Proposed, r.node, e->txn);
@@ -83,12 +83,12 @@ public:
         if (const auto* e = trace::as<trace::Applied>(r)) return about(On::What::Applied, r.node, e->txn);
         if (const auto* e = trace::as<trace::Persisted>(r)) {
             if (e->what != trace::DurableKind::Txn) return false;
-            const bool isOwnAck = r.node == m_witness.leader() && about(On::What::Acked, r.node, e->txn);
+            const bool isOwnAck = r.node == m_probe.leader() && about(On::What::Acked, r.node, e->txn);
             return isOwnAck || about(On::What::Durable, r.node, e->txn);
         }
         // A leader forgets a proposal once it is committed, and writes no ProposalAcked for an ACK that comes later.
         if (const auto* e = trace::as<trace::MessageReceived>(r)) {
-            const Observed& observed = m_evaluator.m_observed;
+            const RunObserver& observed = m_evaluator.m_observed;
             return e->kind == MessageKind::Ack &&
                    about(On::What::Acked, e->from, observed.proposed(observed.ack(e->sent)));
         }
@@ -110,8 +110,8 @@ public:
             if (s.what != Sent || (s.kind && *s.kind != e->kind) || !isPeer(e->to)) return false;
             if (s.zxid && *s.zxid != e->zxid()) return false;
             if (s.path.empty()) return true;
-            const bool namesTxn = isAboutTxn(e->kind) && !tellsPath(e->kind);
-            return isAbout(s.path, namesTxn ? m_evaluator.m_observed.proposed(e->zxid()) : e->txn());
+            const bool namesTxn = refersToTxn(e->kind) && !carriesPath(e->kind);
+            return affectsPath(s.path, namesTxn ? m_evaluator.m_observed.proposed(e->zxid()) : e->txn());
         }
         if (const auto* e = trace::as<trace::MessageReceived>(r))
             return s.what == Received && (!s.kind || *s.kind == e->kind) && isPeer(e->from);
@@ -120,7 +120,7 @@ public:
         if (trace::as<trace::EpochEstablished>(r)) return s.what == Established;
         if (trace::as<trace::ServingStarted>(r)) return s.what == Serving;
         if (trace::as<trace::NodeKilled>(r)) return s.what == Died;
-        if (trace::as<trace::SnapshotBegun>(r)) return s.what == Snapshot;
+        if (trace::as<trace::SnapshotStarted>(r)) return s.what == Snapshot;
         if (trace::as<trace::BallotPromised>(r)) return s.what == Promised;
         if (trace::as<trace::ValueAccepted>(r)) return s.what == Accepted;
         if (trace::as<trace::ValueChosen>(r)) return s.what == Chosen;
@@ -128,37 +128,38 @@ public:
         return false;
     }
 
-    static std::string onlyAccepts(const std::string& node) {
+    static std::string notALearnerMessage(const std::string& node) {
         return node + " is only an acceptor and does not learn the chosen value";
     }
 
     /// The reason for which none of the step's nodes can ever do what it waits for, as their roles in Paxos do not;
     /// empty: one can.
-    std::string whyNever(const On& s) const {
+    std::string roleMismatch(const On& s) const {
         using enum On::What;
         const bool learns = s.what == Learned;
         if (!learns && s.what != Promised && s.what != Accepted && s.what != Chosen) return {};
-        const PaxosRules& rules = m_witness.paxos();
+        const PaxosRules& rules = m_probe.paxos();
         const NodeSet able = learns ? rules.proposers.unite(rules.learners) : rules.acceptors;
         const std::vector<NodeId> nodes = nodesOf(s.node);
         if (nodes.empty() || std::ranges::any_of(nodes, [&](NodeId n) { return able.contains(n); })) return {};
         const std::string name = rules.nameOf(nodes.front());
-        return learns ? onlyAccepts(name) : name + " is not an acceptor";
+        return learns ? notALearnerMessage(name) : name + " is not an acceptor";
     }
 
     Result<bool> operator()(const On& s) {
-        if (std::string why = whyNever(s); !why.empty()) return failed(std::move(why));
-        if (std::ranges::none_of(m_evaluator.m_fresh, [&](const auto& r) { return matches(s, r); })) return false;
-        m_evaluator.m_fresh.clear();  // one event completes only one `on` step
+        if (std::string why = roleMismatch(s); !why.empty()) return failed(std::move(why));
+        if (std::ranges::none_of(m_evaluator.m_latestRecords, [&](const auto& r) { return matches(s, r); }))
+            return false;
+        m_evaluator.m_latestRecords.clear();  // one event completes only one `on` step
         return true;
     }
 
     // --- Expectations ----------------------------------------------------------------------------------------------
 
     Result<bool> operator()(const ExpectLeader& s) {
-        const NodeId leader = m_witness.leader();
+        const NodeId leader = m_probe.leader();
         if (s.none) return !leader;
-        if (!leader || !m_witness.serving(leader)) return false;
+        if (!leader || !m_probe.serving(leader)) return false;
         if (!s.except.empty()) {
             const auto excluded = nodesOf(s.except);
             if (excluded.empty()) return failed("not " + s.except + ": no such nodes");
@@ -198,15 +199,15 @@ public:
 
     Result<bool> operator()(const ExpectRole& s) {
         return holdsForAll(s.node, [&](NodeId n) {
-            const bool settled = s.role == trace::Role::Looking || s.role == trace::Role::Down || m_witness.serving(n);
-            return m_witness.role(n) == s.role && settled;
+            const bool settled = s.role == trace::Role::Looking || s.role == trace::Role::Down || m_probe.serving(n);
+            return m_probe.role(n) == s.role && settled;
         });
     }
 
     Result<bool> operator()(const ExpectZnode& s) {
         return holdsForAll(s.node, [&](NodeId n) {
-            const tree::Tree* tree = m_witness.treeOf(n);  // null on a node of Paxos
-            if (!tree || !m_witness.serving(n)) return false;
+            const tree::Tree* tree = m_probe.treeOf(n);  // null on a node of Paxos
+            if (!tree || !m_probe.serving(n)) return false;
             const tree::Znode* znode = tree->find(s.path);
             if (!s.present) return znode == nullptr;
             return znode && (!s.data || (znode->data ? *znode->data : "") == *s.data);
@@ -219,11 +220,11 @@ public:
 
     Result<bool> operator()(const ExpectFired& s) { return m_evaluator.m_observed.fired(s.path) == s.times; }
 
-    Result<bool> operator()(const ExpectConverged&) { return m_witness.converged(); }
+    Result<bool> operator()(const ExpectConverged&) { return m_probe.converged(); }
 
     Result<bool> operator()(const ExpectEpoch& s) {
-        const NodeId leader = m_witness.leader();
-        return leader && m_witness.serving(leader) && m_evaluator.m_observed.epoch(leader) == Epoch{s.epoch};
+        const NodeId leader = m_probe.leader();
+        return leader && m_probe.serving(leader) && m_evaluator.m_observed.epoch(leader) == Epoch{s.epoch};
     }
 
     Result<bool> operator()(const ExpectChosen& s) {
@@ -233,11 +234,11 @@ public:
     }
 
     Result<bool> operator()(const ExpectLearned& s) {
-        const PaxosRules& rules = m_witness.paxos();
+        const PaxosRules& rules = m_probe.paxos();
         for (const NodeId n : nodesOf(s.node))
             if (!rules.proposers.contains(n) && !rules.learners.contains(n))
-                return failed(onlyAccepts(rules.nameOf(n)));
-        return holdsForAll(s.node, [&](NodeId n) { return m_evaluator.m_observed.knows(n, s.value); });
+                return failed(notALearnerMessage(rules.nameOf(n)));
+        return holdsForAll(s.node, [&](NodeId n) { return m_evaluator.m_observed.hasLearned(n, s.value); });
     }
 
     Result<bool> operator()(const ExpectBallots& s) { return m_evaluator.m_observed.ballots() >= s.min; }
@@ -262,7 +263,7 @@ public:
 private:
     static Error failed(std::string text) { return {{}, std::move(text)}; }
     /// The nodes that a selection means at this moment; with `any`, all nodes of the set.
-    std::vector<NodeId> nodesOf(const std::string& selector) const { return m_evaluator.nodesOf(selector, m_witness); }
+    std::vector<NodeId> nodesOf(const std::string& selector) const { return m_evaluator.nodesOf(selector, m_probe); }
     /// Returns false if the selection is empty.
     template <class Predicate>
     bool holdsForAll(const std::string& selection, Predicate holds) const {
@@ -271,16 +272,16 @@ private:
     }
 
     StepEvaluator& m_evaluator;
-    const Witness& m_witness;
+    const EnsembleProbe& m_probe;
     const std::vector<trace::CheckerStatus>& m_checks;
 };
 
-Result<bool> StepEvaluator::isDone(const Action& action, const Witness& witness,
+Result<bool> StepEvaluator::isDone(const Action& action, const EnsembleProbe& probe,
                                    const std::vector<trace::CheckerStatus>& checks) {
-    return std::visit(Trial(*this, witness, checks), action);
+    return std::visit(Evaluation(*this, probe, checks), action);
 }
 
-bool StepEvaluator::decides(const Action& action) {
+bool StepEvaluator::canEvaluate(const Action& action) {
     return std::visit([]<class S>(const S&) { return !ActionStep<S>; }, action);
 }
 
@@ -293,7 +294,7 @@ VirtualTime timeoutOf(const Action& action) {
         action);
 }
 
-std::string StepEvaluator::missing(const Action& action, const Witness& witness) const {
+std::string StepEvaluator::timeoutMessage(const Action& action, const EnsembleProbe& probe) const {
     const auto expectation = overload{
         [](const ActionStep auto&) { return std::string(); },
         [](const Verify&) { return std::string(); },
@@ -336,10 +337,10 @@ std::string StepEvaluator::missing(const Action& action, const Witness& witness)
     std::string text = std::visit(expectation, action);
     if (!text.empty()) text += fmt::format(" after {}; ", formatDuration(timeoutOf(action)));
     if (isOneOf<WaitClient>(action)) {
-        const std::string clients = fmt::format("{}", fmt::join(witness.clients(), ", "));
+        const std::string clients = fmt::format("{}", fmt::join(probe.clients(), ", "));
         text += fmt::format("connected clients: {}; ", clients.empty() ? "none" : clients);
     }
-    return text + "current state: " + witness.status();
+    return text + "current state: " + probe.status();
 }
 
 }  // namespace qs::scenario

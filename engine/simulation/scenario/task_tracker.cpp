@@ -10,7 +10,7 @@ namespace qs::scenario {
 
 namespace {
 
-command::Selection numbered(const command::Selection& nodes, const sim::Simulator& simulator) {
+command::Selection resolve(const command::Selection& nodes, const sim::Simulator& simulator) {
     command::Selection out;
     for (const NodeId node : simulator.nodes(nodes))
         out.set.push_back(command::NodeSelector::of(node));
@@ -19,18 +19,19 @@ command::Selection numbered(const command::Selection& nodes, const sim::Simulato
 }
 
 /// Whether `is` holds for each node of the selection, or for one if any of them will do.
-template <class Is>
-bool each(const command::Selection& nodes, const sim::Simulator& simulator, Is is) {
+template <class Predicate>
+bool holdsForSelection(const command::Selection& nodes, const sim::Simulator& simulator, Predicate predicate) {
     const std::vector<NodeId> found = simulator.nodes(nodes);
-    return nodes.any ? std::ranges::any_of(found, is) : std::ranges::all_of(found, is);
+    return nodes.any ? std::ranges::any_of(found, predicate) : std::ranges::all_of(found, predicate);
 }
 
 /// Whether all links of the command, or none of them, are cut.
 template <class Links>
 bool areCut(const Links& links, const sim::Simulator& simulator, bool cut) {
-    return each(links.from, simulator, [&](NodeId a) {
-        return each(links.to, simulator, [&](NodeId b) {
-            return a == b || (simulator.linkCut(a, b) == cut && (!links.bothWays || simulator.linkCut(b, a) == cut));
+    return holdsForSelection(links.from, simulator, [&](NodeId a) {
+        return holdsForSelection(links.to, simulator, [&](NodeId b) {
+            return a == b ||
+                   (simulator.linkCut(a, b) == cut && (!links.bidirectional || simulator.linkCut(b, a) == cut));
         });
     });
 }
@@ -41,29 +42,29 @@ bool isWrite(command::ClientVerb verb) {
 }
 
 /// Whether the ensemble is as the command leaves it; nullopt: no state tells.
-std::optional<bool> holds(const command::Command& wanted, const sim::Simulator& simulator) {
+std::optional<bool> isInEffect(const command::Command& wanted, const sim::Simulator& simulator) {
     if (const auto* c = std::get_if<command::Kill>(&wanted))
-        return each(c->nodes, simulator, [&](NodeId n) { return !simulator.alive(n); });
+        return holdsForSelection(c->nodes, simulator, [&](NodeId n) { return !simulator.alive(n); });
     if (const auto* c = std::get_if<command::Restart>(&wanted))
-        return each(c->nodes, simulator, [&](NodeId n) { return simulator.alive(n); });
+        return holdsForSelection(c->nodes, simulator, [&](NodeId n) { return simulator.alive(n); });
     if (const auto* c = std::get_if<command::Freeze>(&wanted))
-        return each(c->nodes, simulator, [&](NodeId n) { return simulator.frozen(n); });
+        return holdsForSelection(c->nodes, simulator, [&](NodeId n) { return simulator.frozen(n); });
     if (const auto* c = std::get_if<command::Thaw>(&wanted))
-        return each(c->nodes, simulator, [&](NodeId n) { return !simulator.frozen(n); });
+        return holdsForSelection(c->nodes, simulator, [&](NodeId n) { return !simulator.frozen(n); });
     if (const auto* c = std::get_if<command::Cut>(&wanted)) return areCut(*c, simulator, true);
     if (const auto* c = std::get_if<command::Heal>(&wanted)) return areCut(*c, simulator, false);
     return std::nullopt;
 }
 
 /// The command without those of its nodes for which it is done.
-command::Command rest(command::Command wanted, const sim::Simulator& simulator) {
+command::Command remainingPart(command::Command wanted, const sim::Simulator& simulator) {
     std::visit(
         [&](auto& c) {
             if constexpr (requires { c.nodes.set; }) {
                 if (c.nodes.any) return;
                 std::erase_if(c.nodes.set, [&, one = c](const command::NodeSelector& node) mutable {
                     one.nodes = {node};
-                    return holds(one, simulator).value_or(false);
+                    return isInEffect(one, simulator).value_or(false);
                 });
             }
         },
@@ -85,7 +86,7 @@ std::set<Change> changesOf(const command::Command& command) {
             for (const command::NodeSelector& b : c.to.set) {
                 if (a == b) continue;
                 out.emplace(command.index(), a.node, b.node);
-                if (c.bothWays) out.emplace(command.index(), b.node, a.node);
+                if (c.bidirectional) out.emplace(command.index(), b.node, a.node);
             }
     };
     std::visit(overload{
@@ -104,18 +105,18 @@ std::set<Change> changesOf(const command::Command& command) {
 
 }  // namespace
 
-command::Command withNumbers(command::Command command, const sim::Simulator& simulator) {
+command::Command resolveSelectors(command::Command command, const sim::Simulator& simulator) {
     std::visit(
         [&](auto& c) {
-            if constexpr (requires { c.nodes.set; }) c.nodes = numbered(c.nodes, simulator);
+            if constexpr (requires { c.nodes.set; }) c.nodes = resolve(c.nodes, simulator);
             if constexpr (requires { c.from.set; }) {
-                c.from = numbered(c.from, simulator);
-                c.to = numbered(c.to, simulator);
+                c.from = resolve(c.from, simulator);
+                c.to = resolve(c.to, simulator);
             }
         },
         command);
-    auto* act = std::get_if<command::ClientAct>(&command);
-    if (act && act->what != command::ClientAct::What::Release && act->client.empty())
+    auto* act = std::get_if<command::ClientAction>(&command);
+    if (act && act->kind != command::ClientAction::Kind::Release && act->client.empty())
         act->client = simulator.lockHolder();
     return command;
 }
@@ -124,52 +125,54 @@ bool isFault(const command::Command& command) {
     return !changesOf(command).empty();
 }
 
-bool strays(const command::Command& given, const std::vector<command::Command>& task) {
+bool isUnrelatedFault(const command::Command& executed, const std::vector<command::Command>& task) {
     std::set<Change> wanted;
     for (const command::Command& each : task)
         wanted.merge(changesOf(each));
-    return !std::ranges::includes(wanted, changesOf(given));
+    return !std::ranges::includes(wanted, changesOf(executed));
 }
 
-void TaskTracker::add(const command::Command& given) {
-    m_given.push_back(given);
-    if (const auto* start = std::get_if<command::ClientStart>(&m_given.back()))
+void TaskTracker::add(const command::Command& executed) {
+    m_executed.push_back(executed);
+    if (const auto* start = std::get_if<command::ClientStart>(&m_executed.back()))
         m_servers.insert_or_assign(start->name, start->nodes);
 }
 
-std::vector<command::Command> TaskTracker::missing(const std::vector<command::Command>& task,
-                                                   const sim::Simulator& simulator) const {
+std::vector<command::Command> TaskTracker::remaining(const std::vector<command::Command>& task,
+                                                     const sim::Simulator& simulator) const {
     Servers servers = m_servers;
     for (const command::Command& each : task)
         if (const auto* start = std::get_if<command::ClientStart>(&each))
             servers.insert_or_assign(start->name, start->nodes);
     const auto isRequest = [](const auto& each) { return std::holds_alternative<command::ClientRequest>(each); };
-    const auto isDone = [&](const auto& each) { return holds(each, simulator).value_or(hasGiven(each, servers)); };
-    const bool asks = std::ranges::any_of(task, isRequest);
+    const auto isDone = [&](const auto& each) {
+        return isInEffect(each, simulator).value_or(wasExecuted(each, servers));
+    };
+    const bool hasRequests = std::ranges::any_of(task, isRequest);
     const bool requestsDone =
         std::ranges::all_of(task, [&](const auto& each) { return !isRequest(each) || isDone(each); });
     std::vector<command::Command> out;
     for (const command::Command& each : task) {
-        const bool requestTells = asks && std::holds_alternative<command::ClientStart>(each);
-        if (!(requestTells ? requestsDone : isDone(each))) out.push_back(rest(each, simulator));
+        const bool isImpliedByRequest = hasRequests && std::holds_alternative<command::ClientStart>(each);
+        if (!(isImpliedByRequest ? requestsDone : isDone(each))) out.push_back(remainingPart(each, simulator));
     }
     return out;
 }
 
-bool TaskTracker::hasGiven(const command::Command& wanted, const Servers& servers) const {
+bool TaskTracker::wasExecuted(const command::Command& wanted, const Servers& servers) const {
     const auto at = [&](const Servers& of, const std::string& client) {
         const auto found = of.find(client);
         return found == of.end() ? std::vector<command::NodeSelector>() : found->second.set;
     };
-    return std::ranges::any_of(m_given, [&](const command::Command& given) {
-        if (given.index() != wanted.index()) return false;
+    return std::ranges::any_of(m_executed, [&](const command::Command& executed) {
+        if (executed.index() != wanted.index()) return false;
         if (const auto* start = std::get_if<command::ClientStart>(&wanted))
-            return std::get<command::ClientStart>(given).nodes == start->nodes;
+            return std::get<command::ClientStart>(executed).nodes == start->nodes;
         if (const auto* propose = std::get_if<command::Propose>(&wanted))
-            return std::get<command::Propose>(given).nodes == propose->nodes;
+            return std::get<command::Propose>(executed).nodes == propose->nodes;
         const auto* request = std::get_if<command::ClientRequest>(&wanted);
-        if (!request) return given == wanted;
-        const auto& other = std::get<command::ClientRequest>(given);
+        if (!request) return executed == wanted;
+        const auto& other = std::get<command::ClientRequest>(executed);
         const bool same = isWrite(request->verb) ? isWrite(other.verb) : request->verb == other.verb;
         const auto allowed = at(servers, request->client);
         return same && request->path == other.path &&

@@ -13,7 +13,7 @@ void Transcript::add(const trace::Batch& batch, const trace::Tables& tables) {
     for (const trace::Record& r : batch.records) {
         if (!trace::isNotable(r)) continue;
         if (++m_lines[r.event.index()] > MaxRecordsPerKind) {
-            ++m_leftOut;
+            ++m_omitted;
         } else {
             m_text += trace::transcriptLine(r, tables) + "\n";
         }
@@ -27,8 +27,8 @@ void Transcript::line(VirtualTime at, const std::string& text) {
 }
 
 void Transcript::stepDone() {
-    if (m_leftOut > 0) m_text += fmt::format("({} similar records omitted)\n", m_leftOut);
-    m_leftOut = 0;
+    if (m_omitted > 0) m_text += fmt::format("({} similar records omitted)\n", m_omitted);
+    m_omitted = 0;
     m_lines.clear();
 }
 

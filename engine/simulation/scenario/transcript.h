@@ -21,7 +21,7 @@ public:
 private:
     std::string m_text;
     std::map<std::size_t, int> m_lines;  ///< number of records in this step, by index of their event type
-    int m_leftOut = 0;
+    int m_omitted = 0;
 };
 
 }  // namespace qs::scenario

@@ -11,7 +11,7 @@ namespace qs::sim {
 namespace {
 
 /// Returns the client connection that carries the event, if any.
-ConnectionId connectionOf(const Planned& event) {
+ConnectionId connectionOf(const ScheduledEvent& event) {
     if (const auto* request = std::get_if<ClientReachesNode>(&event)) return request->connection;
     const auto* response = std::get_if<NodeReachesClient>(&event);
     return response ? response->connection : ConnectionId{};
@@ -77,14 +77,15 @@ void ClientNetwork::open(ConnectionId connection, NodeId node) {
     toNode(connection, ToNode::Opened);
 }
 
-ConnectionId ClientNetwork::dial(const std::string& client, NodeId node, VirtualTime responseLatency, bool rude) {
+ConnectionId ClientNetwork::dial(const std::string& client, NodeId node, VirtualTime responseLatency,
+                                 bool misbehaving) {
     // Built-in clients get even numbers, because the application's gateway gives odd numbers to external clients. A
     // `conn` command may use any number.
     do
         m_lastConnection += 2;
     while (m_links.contains(ConnectionId{m_lastConnection}));
     const ConnectionId connection{m_lastConnection};
-    m_links[connection] = ClientLink{node, false, client, responseLatency, rude};
+    m_links[connection] = ClientLink{node, false, client, responseLatency, misbehaving};
     toNode(connection, ToNode::Opened);
     return connection;
 }
@@ -109,7 +110,7 @@ void ClientNetwork::toNode(ConnectionId connection, ToNode what, const std::stri
         // A resumed session passes its name on, so that the client's fault also applies to the new connection.
         if (isBytes && !link.session)
             if (std::string name = nameOf(resumedSession(bytes)); !name.empty()) link.client = std::move(name);
-        Planned arrival = ClientReachesNode{connection, what, bytes, m_journal->cause()};
+        ScheduledEvent arrival = ClientReachesNode{connection, what, bytes, m_journal->cause()};
         const VirtualTime due = nextArrival(link, true);
         return due == m_journal->now() ? m_scheduler->deliver(arrival) : m_scheduler->at(due, std::move(arrival));
     }
@@ -124,7 +125,7 @@ void ClientNetwork::toClient(ConnectionId connection, ToClient what, const std::
     ClientLink& link = m_links.at(connection);
     if (link.external) {
         if (what == ToClient::Opened) return;
-        Planned arrival = NodeReachesClient{connection, what, bytes, m_journal->cause()};
+        ScheduledEvent arrival = NodeReachesClient{connection, what, bytes, m_journal->cause()};
         const VirtualTime due = nextArrival(link, false);
         if (due > m_journal->now()) return m_scheduler->at(due, std::move(arrival));
         if (!intercept(arrival)) m_scheduler->dispatch(arrival);
@@ -143,13 +144,13 @@ void ClientNetwork::toClient(ConnectionId connection, ToClient what, const std::
 
 // --- Receiving -----------------------------------------------------------------------------------------------------
 
-bool ClientNetwork::intercept(const Planned& event) {
+bool ClientNetwork::intercept(const ScheduledEvent& event) {
     const auto* request = std::get_if<ClientReachesNode>(&event);
     const auto* response = std::get_if<NodeReachesClient>(&event);
     if (!request && !response) return false;
     if (request ? request->counted : response->counted) --m_traffic;
     if (!isCutOff(connectionOf(event))) return false;
-    Planned& parked = m_links.at(connectionOf(event)).parked.emplace_back(event);
+    ScheduledEvent& parked = m_links.at(connectionOf(event)).parked.emplace_back(event);
     (request ? std::get<ClientReachesNode>(parked).counted : std::get<NodeReachesClient>(parked).counted) = false;
     return true;
 }
@@ -159,7 +160,7 @@ void ClientNetwork::handle(const ClientReachesNode& event) {
     if (it == m_links.end()) return;
     ClientLink& link = it->second;
     m_journal->setCause(event.cause);
-    const Computer& node = (*m_nodes)[link.node];
+    const SimNode& node = (*m_nodes)[link.node];
     const bool isOpen = link.nodeOpen && node.process && node.incarnation == link.incarnation;
     if (event.what == ToNode::Opened) {
         link.incarnation = node.incarnation;
@@ -217,7 +218,7 @@ void ClientNetwork::breakLink(ConnectionId connection) {
         m_output.push_back({connection, {}, true});
         return toNode(connection, ToNode::Closed);
     }
-    if (!link.rude) toNode(connection, ToNode::Closed);
+    if (!link.misbehaving) toNode(connection, ToNode::Closed);
     m_scheduler->at(nextArrival(link, false), NodeReachesClient{connection, ToClient::Closed, {}, m_journal->cause()});
 }
 
@@ -227,14 +228,14 @@ void ClientNetwork::forgetClosed(ConnectionId connection) {
     if (link && (link->external || m_clients->find(link->client)->connection != connection)) m_links.erase(connection);
 }
 
-void ClientNetwork::onNodeDown(NodeId id, bool powerFailure, const std::list<Planned>& backlog) {
+void ClientNetwork::onNodeDown(NodeId id, bool powerFailure, const std::list<ScheduledEvent>& backlog) {
     for (auto& [connection, link] : m_links) {
         if (link.node != id || link.incarnation != (*m_nodes)[id].incarnation) continue;
         if (link.nodeOpen && !powerFailure) toClient(connection, ToClient::Closed);
         link.silent = link.nodeOpen && powerFailure;
         link.nodeOpen = false;
     }
-    for (const Planned& event : backlog) {
+    for (const ScheduledEvent& event : backlog) {
         const auto* unread = std::get_if<ClientReachesNode>(&event);
         if (!unread || !find(unread->connection)) continue;
         if (unread->what == ToNode::Closed) forgetClosed(unread->connection);
@@ -267,7 +268,7 @@ void ClientNetwork::setName(ConnectionId connection, const std::string& name) {
 
 /// A client that reconnects keeps the name of its session. A new session takes the name of its connection, even if an
 /// older session has that name.
-void ClientNetwork::trackSessions(const trace::Emitted& emitted) {
+void ClientNetwork::trackSessions(const trace::EmittedEvent& emitted) {
     if (std::holds_alternative<trace::Committed>(emitted.event) &&
         std::holds_alternative<tree::CloseSessionTxn>(emitted.txn->body))
         return retire(emitted.txn->session);
@@ -370,7 +371,7 @@ void ClientNetwork::shortenDelay(const std::string& client) {
         link.lastToNode = std::min(link.lastToNode, earliestArrival(link, true));
         link.lastToClient = std::min(link.lastToClient, earliestArrival(link, false));
     }
-    const auto isOfClient = [&](const Planned& event) {
+    const auto isOfClient = [&](const ScheduledEvent& event) {
         const ClientLink* link = find(connectionOf(event));
         return link && link->client == client;
     };
@@ -388,14 +389,14 @@ void ClientNetwork::shortenDelay(const std::string& client) {
 /// Delivers the parked events of connections that are not cut. Responses come first, because a node may respond to an
 /// external client immediately, and that response must not overtake older ones.
 void ClientNetwork::releaseParked() {
-    std::vector<Planned> released;
+    std::vector<ScheduledEvent> released;
     for (auto& [connection, link] : m_links) {
         if (link.parked.empty() || isCutOff(link)) continue;
         std::ranges::move(std::exchange(link.parked, {}), std::back_inserter(released));
     }
     std::stable_partition(released.begin(), released.end(),
-                          [](const Planned& e) { return std::holds_alternative<NodeReachesClient>(e); });
-    for (const Planned& event : released)
+                          [](const ScheduledEvent& e) { return std::holds_alternative<NodeReachesClient>(e); });
+    for (const ScheduledEvent& event : released)
         m_scheduler->deliver(event);
 }
 

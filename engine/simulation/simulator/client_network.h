@@ -22,17 +22,18 @@ struct ClientLink {
     bool external = true;
     std::string client = {};           ///< The client's name. An external client may have none.
     VirtualTime responseLatency = {};  ///< The time until the client reads what the node has sent.
-    bool rude = false;                 ///< The node is not notified when the client disconnects.
+    bool misbehaving = false;          ///< The node is not notified when the client disconnects.
     std::uint32_t incarnation = 0;
     bool nodeOpen = false;                        ///< The node has accepted the connection and has not closed it.
     bool silent = false;                          ///< The node lost power without closing the connection.
     std::optional<std::uint32_t> bytesLeft = {};  ///< If set, the connection breaks after this many bytes.
     bool broken = false;
-    SessionId session = {};            ///< The session of an external client, once the handshake is complete.
-    std::vector<Planned> parked = {};  ///< Events that arrived at either end while the client was cut off, in order.
-    VirtualTime lastToNode = {};       ///< The latest scheduled arrival at the node.
-    VirtualTime lastToClient = {};     ///< The latest scheduled arrival at the client.
-    std::size_t bytesInTransit = 0;    ///< Response bytes that a built-in client has not read yet.
+    SessionId session = {};  ///< The session of an external client, once the handshake is complete.
+    std::vector<ScheduledEvent> parked =
+        {};                          ///< Events that arrived at either end while the client was cut off, in order.
+    VirtualTime lastToNode = {};     ///< The latest scheduled arrival at the node.
+    VirtualTime lastToClient = {};   ///< The latest scheduled arrival at the client.
+    std::size_t bytesInTransit = 0;  ///< Response bytes that a built-in client has not read yet.
     VirtualTime endedAt = VirtualTime::never();  ///< When an external client was notified of the close.
     bool left = false;                           ///< An external client has closed its end.
 
@@ -49,7 +50,7 @@ public:
     /// Opens a connection for an external client.
     void open(ConnectionId connection, NodeId node);
     /// Opens a connection for a built-in client.
-    ConnectionId dial(const std::string& client, NodeId node, VirtualTime responseLatency, bool rude);
+    ConnectionId dial(const std::string& client, NodeId node, VirtualTime responseLatency, bool misbehaving);
     void toNode(ConnectionId connection, ToNode what, const std::string& bytes = {});
     void toClient(ConnectionId connection, ToClient what, const std::string& bytes = {});
     void closeAtNode(ConnectionId connection);
@@ -58,10 +59,10 @@ public:
     /// Records that a built-in client has read the event. If `done` is set, the client no longer needs the connection.
     void markRead(const NodeReachesClient& event, bool done);
     /// Closes the connections of a process that has died. `backlog` holds the events that the process never handled.
-    void onNodeDown(NodeId id, bool powerFailure, const std::list<Planned>& backlog);
+    void onNodeDown(NodeId id, bool powerFailure, const std::list<ScheduledEvent>& backlog);
 
     /// Must be called for every due event. Returns true if the event was parked because its client is cut off.
-    bool intercept(const Planned& event);
+    bool intercept(const ScheduledEvent& event);
     void handle(const ClientReachesNode& event);
     void handle(const NodeReachesClient& event);
     /// The number of requests and responses in flight for built-in clients. Pings and handshakes are excluded, because
@@ -72,7 +73,7 @@ public:
     /// Names or renames the external client of a connection.
     void setName(ConnectionId connection, const std::string& name);
     /// Must be called for every event that a process emits, so that names follow sessions.
-    void trackSessions(const trace::Emitted& emitted);
+    void trackSessions(const trace::EmittedEvent& emitted);
     /// Whether an external client with this name has a session or a connection.
     bool isExternal(const std::string& name) const;
     /// Returns the newest open connection of the external client, if any.

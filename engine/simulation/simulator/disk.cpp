@@ -9,10 +9,10 @@
 namespace qs::sim {
 
 using codec::SectorBytes;
-using storage::creates;
-using storage::grows;
+using storage::createsFile;
 using storage::isSync;
-using FaultKind = command::DiskFault::What;
+using storage::needsSpace;
+using FaultKind = command::DiskFault::Kind;
 
 namespace {
 
@@ -27,7 +27,7 @@ struct RecordLocation {
 std::vector<std::pair<Zxid, RecordLocation>> records(const storage::Files& files) {
     std::vector<std::pair<Zxid, RecordLocation>> out;
     for (const auto& [name, bytes] : files) {
-        if (!storage::zxidOf(name, storage::LogPrefix)) continue;
+        if (!storage::zxidFromName(name, storage::LogPrefix)) continue;
         const auto log = codec::readLog(bytes, true);
         if (!log) continue;
         std::size_t begin = codec::LogHeaderBytes;
@@ -44,7 +44,7 @@ std::vector<std::string> namesOf(const storage::Files& files, bool logsOnly) {
     std::vector<std::string> out;
     for (const auto& [name, bytes] : files) {
         const bool log = isLog(name);
-        if (!bytes.empty() && (log || (!logsOnly && storage::zxidOf(name, storage::SnapshotPrefix))))
+        if (!bytes.empty() && (log || (!logsOnly && storage::zxidFromName(name, storage::SnapshotPrefix))))
             out.push_back(name);
     }
     return out;
@@ -63,17 +63,17 @@ std::optional<Durable> Disk::start(NodeId node, const tree::Tree& fresh, Journal
     m_failure = {};
     const auto repairs = m_storage->read(m_files.read(), fresh);
     if (!repairs) {
-        m_failure.text = say<Phrase::DiskUnreadable>();
+        m_failure.text = makeText<Phrase::DiskUnreadable>();
         m_failure.unreadable = true;
         return std::nullopt;
     }
     for (const storage::Step& step : *repairs)
-        if (!carryOut(step.op)) return std::nullopt;
+        if (!performOp(step.op)) return std::nullopt;
     return m_storage->open(node, std::exchange(m_damaged, false), journal);
 }
 
 std::string Disk::problem() const {
-    return m_damaged ? m_storage->problemOf(m_files.read()) : std::string();
+    return m_damaged ? m_storage->validate(m_files.read()) : std::string();
 }
 
 std::uint64_t Disk::bytes() const {
@@ -87,26 +87,26 @@ void Disk::crash() {
     m_storage->close();
     m_steps.clear();
     m_syncing = false;
-    m_death.reset();
+    m_scheduledCrash.reset();
 }
 
 void Disk::losePower(Rng& rng) {
     crash();
     m_files.losePower(rng);
-    m_damaged = m_damaged || m_lied;
-    m_lied = false;
+    m_damaged = m_damaged || m_skippedFsync;
+    m_skippedFsync = false;
 }
 
 // --- Work ----------------------------------------------------------------------------------------------------------
 
 bool Disk::busyWithMoreThanSessions() const {
-    return m_syncing && !m_storage->opensSessionsOnly();
+    return m_syncing && !m_storage->isWritingOnlySessions();
 }
 
 Disk::Work Disk::advance(const Journal& journal) {
     if (m_syncing || !m_storage->isOpen()) return Work::None;
     for (;;) {
-        if (const auto cause = m_storage->waitingSince(); cause && m_steps.empty()) {
+        if (const auto cause = m_storage->firstWaitingCause(); cause && m_steps.empty()) {
             m_workCause = *cause;
             for (storage::Step& step : m_storage->write(journal))
                 m_steps.push_back(std::move(step));
@@ -118,7 +118,7 @@ Disk::Work Disk::advance(const Journal& journal) {
         }
         QS_CHECK(m_steps.front().durable == 0);
         if (m_faults.has(trace::DiskState::Short) && !writeHalf()) return Work::Failed;
-        if (!carryOut(m_steps.front().op)) return Work::Failed;
+        if (!performOp(m_steps.front().op)) return Work::Failed;
         m_steps.pop_front();
     }
 }
@@ -130,7 +130,7 @@ bool Disk::writeHalf() {
     if (!append || append->bytes.size() < 2) return true;
     const storage::Append half{append->name, append->bytes.substr(0, append->bytes.size() / 2)};
     append->bytes.erase(0, half.bytes.size());
-    return carryOut(half);
+    return performOp(half);
 }
 
 bool Disk::finish(NodeId node, Journal& journal, std::uint64_t& durable) {
@@ -138,14 +138,14 @@ bool Disk::finish(NodeId node, Journal& journal, std::uint64_t& durable) {
     m_syncing = false;
     const storage::Step step = std::move(m_steps.front());
     m_steps.pop_front();
-    if (!carryOut(step.op)) return false;
+    if (!performOp(step.op)) return false;
     durable = m_storage->finish(node, step.durable, journal);
     return true;
 }
 
-void Disk::tidy(NodeId node, const Process& process, std::size_t snapCount, Journal& journal) {
+void Disk::snapshotIfDue(NodeId node, const Process& process, std::size_t snapCount, Journal& journal) {
     if (!m_steps.empty()) return;
-    const std::uint64_t begun = m_storage->tidy(node, process, snapCount, journal, m_steps);
+    const std::uint64_t begun = m_storage->snapshotIfDue(node, process, snapCount, journal, m_steps);
     if (begun != 0) m_workCause = begun;
 }
 
@@ -155,89 +155,92 @@ bool Disk::fail(Text text, bool power) {
     m_failure = {std::move(text), power};
     return false;
 }
-bool Disk::failOfItself(Text text) {
+bool Disk::failWithDiskError(Text text) {
     m_failure = {std::move(text), false, false, true};
     return false;
 }
 
-std::uint64_t Disk::giveUp(bool goOn) {
-    const std::uint64_t lost = m_storage->lastOrdered();
+std::uint64_t Disk::dropQueued(bool reopen) {
+    const std::uint64_t lost = m_storage->lastQueuedId();
     m_storage->close();
     m_steps.clear();
     m_syncing = false;
-    if (!goOn) return lost;
+    if (!reopen) return lost;
     const auto repairs = m_storage->read(m_files.read(), tree::Tree());
     if (!repairs) return lost;
     for (const storage::Step& step : *repairs)
-        m_files.carryOut(step.op);
-    m_storage->openAgain();
+        m_files.execute(step.op);
+    m_storage->reopen();
     return lost;
 }
 
-bool Disk::carryOut(const storage::FileOp& op) {
-    if (m_death && m_death->operations-- == 0)
-        return m_death->power ? fail(say<Phrase::PowerLostAtDisk>(), true) : fail(say<Phrase::DiesAtDisk>());
-    if (m_faults.has(trace::DiskState::Full) && grows(op)) {
+bool Disk::performOp(const storage::FileOp& op) {
+    if (m_scheduledCrash && m_scheduledCrash->operations-- == 0)
+        return m_scheduledCrash->power ? fail(makeText<Phrase::PowerLostDuringIo>(), true)
+                                       : fail(makeText<Phrase::CrashedDuringIo>());
+    if (m_faults.has(trace::DiskState::Full) && needsSpace(op)) {
         // A full disk still takes a part of the bytes before it reports the error.
         if (const auto* append = std::get_if<storage::Append>(&op))
-            m_files.carryOut(storage::Append{append->name, append->bytes.substr(0, append->bytes.size() / 2)});
-        return failOfItself(say<Phrase::DiskFull>());
+            m_files.execute(storage::Append{append->name, append->bytes.substr(0, append->bytes.size() / 2)});
+        return failWithDiskError(makeText<Phrase::DiskFull>());
     }
-    if (m_faults.has(trace::DiskState::NoFiles) && creates(op)) return failOfItself(say<Phrase::DiskOutOfFiles>());
-    if (m_faults.has(trace::DiskState::Failing) && isSync(op)) return failOfItself(say<Phrase::DiskSyncFails>());
+    if (m_faults.has(trace::DiskState::NoFiles) && createsFile(op))
+        return failWithDiskError(makeText<Phrase::DiskOutOfFiles>());
+    if (m_faults.has(trace::DiskState::Failing) && isSync(op))
+        return failWithDiskError(makeText<Phrase::DiskSyncFails>());
     if (m_faults.has(trace::DiskState::Lying) && isSync(op)) {
-        m_lied = true;
+        m_skippedFsync = true;
         return true;
     }
-    m_files.carryOut(op);
+    m_files.execute(op);
     return true;
 }
 
 void Disk::change(trace::DiskChanged what) {
-    m_faults.change(what);
-    if (!m_faults.any()) m_death.reset();
+    m_faults.apply(what);
+    if (!m_faults.any()) m_scheduledCrash.reset();
 }
 
 // --- Damage to the files of a dead process --------------------------------------------------------------------------
 
-Text Disk::refusal(const command::DiskFault& damage) const {
+Text Disk::damageProblem(const command::DiskFault& damage) const {
     const storage::Files files = m_files.read();
-    if (damage.what == FaultKind::Wipe) return {};
-    if (damage.what == FaultKind::Vanish) return files.empty() ? say<Phrase::HasNoFileToLose>() : Text();
-    if (damage.what == FaultKind::Garbage || damage.what == FaultKind::Misdirected)
-        return namesOf(files, false).empty() ? say<Phrase::HasNoFileToDamage>() : Text();
-    if (damage.what == FaultKind::Rot && !damage.zxid)
-        return namesOf(files, true).empty() ? say<Phrase::HasNoLogToRot>() : Text();
+    if (damage.kind == FaultKind::Wipe) return {};
+    if (damage.kind == FaultKind::Vanish) return files.empty() ? makeText<Phrase::HasNoFileToRemove>() : Text();
+    if (damage.kind == FaultKind::Garbage || damage.kind == FaultKind::Misdirected)
+        return namesOf(files, false).empty() ? makeText<Phrase::HasNoFileToCorrupt>() : Text();
+    if (damage.kind == FaultKind::Rot && !damage.zxid)
+        return namesOf(files, true).empty() ? makeText<Phrase::HasNoLogToCorrupt>() : Text();
     const auto all = records(files);
-    if (damage.what == FaultKind::Tail) return all.empty() ? say<Phrase::HasNoRecordToLose>() : Text();
-    const bool there = std::ranges::any_of(all, [&](const auto& record) { return record.first == *damage.zxid; });
-    return there ? Text() : say<Phrase::HasNoRecord>(*damage.zxid);
+    if (damage.kind == FaultKind::Tail) return all.empty() ? makeText<Phrase::HasNoRecordToTruncate>() : Text();
+    const bool exists = std::ranges::any_of(all, [&](const auto& record) { return record.first == *damage.zxid; });
+    return exists ? Text() : makeText<Phrase::HasNoRecord>(*damage.zxid);
 }
 
-Text Disk::harm(const command::DiskFault& damage, Rng& rng) {
+Text Disk::applyDamage(const command::DiskFault& damage, Rng& rng) {
     m_damaged = true;
-    switch (damage.what) {
+    switch (damage.kind) {
         case FaultKind::Wipe:
             m_files = {};
-            m_lied = false;
-            return say<Phrase::DiskNew>();
+            m_skippedFsync = false;
+            return makeText<Phrase::DiskWiped>();
         case FaultKind::Vanish: {
             const storage::Files files = m_files.read();
             const auto file = std::next(files.begin(), static_cast<std::ptrdiff_t>(rng.below(files.size())));
-            m_files.vanish(file->first);
-            return say<Phrase::DiskFileGone>(file->first);
+            m_files.loseFile(file->first);
+            return makeText<Phrase::DiskFileDeleted>(file->first);
         }
         case FaultKind::Tail:
-            return spoilTail();
+            return tearLastRecord();
         case FaultKind::Garbage:
         case FaultKind::Misdirected:
-            return scribble(damage.what == FaultKind::Misdirected, rng);
+            return corruptSector(damage.kind == FaultKind::Misdirected, rng);
         default:
-            return rot(damage.zxid, rng);
+            return flipBit(damage.zxid, rng);
     }
 }
 
-Text Disk::rot(std::optional<Zxid> zxid, Rng& rng) {
+Text Disk::flipBit(std::optional<Zxid> zxid, Rng& rng) {
     const storage::Files files = m_files.read();
     RecordLocation location;
     if (zxid) {
@@ -251,22 +254,22 @@ Text Disk::rot(std::optional<Zxid> zxid, Rng& rng) {
     const std::size_t at = location.begin + static_cast<std::size_t>(rng.below(location.end - location.begin));
     bytes[at] = static_cast<char>(bytes[at] ^ (1 << rng.below(8)));
     m_files.overwrite(location.name, std::move(bytes));
-    return say<Phrase::DiskBitChanged>(location.name, at);
+    return makeText<Phrase::DiskBitFlipped>(location.name, at);
 }
 
 /// Clears the end mark of the last record, as if a crash had cut off its write.
-Text Disk::spoilTail() {
+Text Disk::tearLastRecord() {
     const storage::Files files = m_files.read();
     const RecordLocation location = records(files).back().second;
     std::string bytes = files.at(location.name);
     bytes[location.end - 1] = 0;
     m_files.overwrite(location.name, std::move(bytes));
-    return say<Phrase::DiskRecordCutOff>(location.name);
+    return makeText<Phrase::DiskRecordTruncated>(location.name);
 }
 
 /// Overwrites one sector of a file with noise or, if `misdirected`, with another sector of the same file. If the draw
 /// gives the same sector twice, noise replaces it.
-Text Disk::scribble(bool misdirected, Rng& rng) {
+Text Disk::corruptSector(bool misdirected, Rng& rng) {
     const storage::Files files = m_files.read();
     const std::string name = anyOf(namesOf(files, false), rng);
     std::string bytes = files.at(name);
@@ -280,12 +283,12 @@ Text Disk::scribble(bool misdirected, Rng& rng) {
             c = static_cast<char>(rng.below(256));
     bytes.replace(to, length, sector);
     m_files.overwrite(name, std::move(bytes));
-    return misdirected ? say<Phrase::DiskMisdirected>(name, to) : say<Phrase::DiskNoise>(name, to);
+    return misdirected ? makeText<Phrase::DiskMisdirected>(name, to) : makeText<Phrase::DiskGarbage>(name, to);
 }
 
 void Disk::swapWith(Disk& other) {
     std::swap(m_files, other.m_files);
-    std::swap(m_lied, other.m_lied);
+    std::swap(m_skippedFsync, other.m_skippedFsync);
     m_damaged = other.m_damaged = true;
 }
 

@@ -30,7 +30,7 @@ public:
     std::string problem() const;
 
     /// The transaction that ends the log once all operations ordered so far are done.
-    trace::TxnRef ordered() const { return m_storage->ordered(); }
+    trace::TxnRef lastQueuedTxn() const { return m_storage->lastQueuedTxn(); }
     /// Queues a durable operation of the node's protocol; writes TxnLogged to the trace for a transaction.
     template <class Op>
     void enqueue(NodeId node, const machine::Persist<Op>& persist, Journal& journal) {
@@ -51,8 +51,8 @@ public:
     /// it is the record that caused the first persist.
     std::uint64_t workCause() const { return m_workCause; }
     /// Queues the file operations that save a snapshot beside the log, if one is due and no file operation is under
-    /// way. advance() carries them out. See Storage::tidy().
-    void tidy(NodeId node, const Process& process, std::size_t snapCount, Journal& journal);
+    /// way. advance() carries them out. See Storage::snapshotIfDue().
+    void snapshotIfDue(NodeId node, const Process& process, std::size_t snapCount, Journal& journal);
 
     /// Ends the process only. Finished writes stay in the page cache, so none of them is lost; waiting operations are
     /// dropped.
@@ -71,46 +71,46 @@ public:
     /// - Held: each sync lasts until a command ends it.
     void change(trace::DiskChanged what);
     /// Whether change(Ok) would end anything.
-    bool isFaulty() const { return m_faults.any() || m_death; }
+    bool isFaulty() const { return m_faults.any() || m_scheduledCrash; }
     bool held() const { return m_faults.has(trace::DiskState::Held); }
     std::int64_t slow() const { return m_faults.factor(); }
     /// Lets the process carry out `operations` more file operations and die at the next one. `power`: the computer
     /// loses its power too. An earlier end of the process cancels this.
-    void dieAfter(std::uint64_t operations, bool power) { m_death = {operations, power}; }
+    void dieAfter(std::uint64_t operations, bool power) { m_scheduledCrash = {operations, power}; }
 
     /// Reason why the damage is impossible ("has no file to lose"); empty if it is possible.
-    Text refusal(const command::DiskFault& damage) const;
-    /// Damages the files and returns a description for the trace. Requires: the process is dead, and refusal() is
+    Text damageProblem(const command::DiskFault& damage) const;
+    /// Damages the files and returns a description for the trace. Requires: the process is dead, and damageProblem() is
     /// empty.
-    Text harm(const command::DiskFault& damage, Rng& rng);
+    Text applyDamage(const command::DiskFault& damage, Rng& rng);
     /// Exchanges the files of the two disks. Requires: both processes are dead.
     void swapWith(Disk& other);
 
     struct Failure {
         Text text;
         bool power = false;
-        bool unreadable = false;  ///< start() could not read the disk
-        bool ofDisk = false;      ///< the disk itself failed, not the process or the computer
+        bool unreadable = false;   ///< start() could not read the disk
+        bool isDiskError = false;  ///< the disk itself failed, not the process or the computer
     };
     const Failure& failure() const { return m_failure; }
-    /// Drops all waiting operations. Used by mutants (base/mutant.h) that survive a disk failure. `goOn`: later
+    /// Drops all waiting operations. Used by mutants (base/mutant.h) that survive a disk failure. `reopen`: later
     /// operations work again; otherwise they are ignored. Returns the id of the last persist that was dropped, 0 if
     /// there was none.
-    std::uint64_t giveUp(bool goOn);
+    std::uint64_t dropQueued(bool reopen);
 
 private:
-    struct Death {
+    struct ScheduledCrash {
         std::uint64_t operations = 0;
         bool power = false;
     };
 
-    bool carryOut(const storage::FileOp& op);
+    bool performOp(const storage::FileOp& op);
     bool writeHalf();
-    Text rot(std::optional<Zxid> zxid, Rng& rng);
-    Text spoilTail();
-    Text scribble(bool misdirected, Rng& rng);
+    Text flipBit(std::optional<Zxid> zxid, Rng& rng);
+    Text tearLastRecord();
+    Text corruptSector(bool misdirected, Rng& rng);
     bool fail(Text text, bool power = false);
-    bool failOfItself(Text text);
+    bool failWithDiskError(Text text);
 
     storage::MemoryFiles m_files;
     AnyStorage m_storage;
@@ -119,8 +119,8 @@ private:
     bool m_syncing = false;
 
     trace::DiskFaults m_faults;
-    std::optional<Death> m_death;
-    bool m_lied = false;  ///< a sync was skipped, and the power has not failed since
+    std::optional<ScheduledCrash> m_scheduledCrash;
+    bool m_skippedFsync = false;  ///< a sync was skipped, and the power has not failed since
     /// Files were damaged, or the power failed after a skipped sync, and no start has read the disk since.
     bool m_damaged = false;
     Failure m_failure;

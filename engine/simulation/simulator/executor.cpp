@@ -28,10 +28,10 @@ public:
     }
     void setCause(std::uint64_t cause) override { m_sim.journal.setCause(cause); }
 
-    command::Standing standing() const override { return m_sim.nodes.standing(); }
+    command::NodeRoles standing() const override { return m_sim.nodes.selectionContext(); }
     executor::NodeInfo node(NodeId id) const override {
-        const Computer& computer = m_sim.nodes[id];
-        return {computer.process.has_value(), computer.frozen, computer.disk.isFaulty()};
+        const SimNode& state = m_sim.nodes[id];
+        return {state.process.has_value(), state.frozen, state.disk.isFaulty()};
     }
     Text start(NodeId id) override {
         m_sim.nodes.start(id);
@@ -49,7 +49,7 @@ public:
     bool inspectsDisks() const override { return true; }
     Text startProblem(NodeId id) const override { return m_sim.nodes[id].disk.problem(); }
     Text damageProblem(NodeId id, const command::DiskFault& damage) const override {
-        return m_sim.nodes[id].disk.refusal(damage);
+        return m_sim.nodes[id].disk.damageProblem(damage);
     }
 
     const std::set<Link>& cuts() const override { return m_sim.network.cuts(); }
@@ -59,19 +59,19 @@ public:
         m_sim.network.setCut(link.first, link.second, cut);
         m_sim.peers.resumeDials(link.first, link.second);
     }
-    void setDelay(Link link, VirtualTime delay, command::Spread spread) override {
+    void setDelay(Link link, VirtualTime delay, command::LatencyDistribution spread) override {
         m_sim.network.delay(link.first, link.second, {delay, spread});
     }
     void resetLink(Link link, std::uint32_t after) override { m_sim.peers.reset(link.first, link.second, after); }
     bool healOtherFaults() override {
-        const std::size_t recordsBefore = m_sim.journal.fresh().size();
+        const std::size_t recordsBefore = m_sim.journal.pendingRecords().size();
         releaseAllHolds(m_sim.network, m_sim.nodes);
         for (const auto& [link, extra] : std::map(m_sim.network.delays()))
             m_sim.network.delay(link.first, link.second, {});
         for (const auto& [from, to] : m_sim.network.clogs(m_sim.journal.now()))
             m_sim.network.unclog(from, to);
         m_sim.clientNetwork.healAll();
-        return m_sim.journal.fresh().size() > recordsBefore;
+        return m_sim.journal.pendingRecords().size() > recordsBefore;
     }
 
     executor::ClientInfo client(const std::string& name) const override {
@@ -87,7 +87,7 @@ public:
         info.fault = m_sim.clientNetwork.faultOf(name);
         return info;
     }
-    const recipe::Crew& recipes() const override { return m_sim.clients.recipes(); }
+    const recipe::RecipeClients& recipes() const override { return m_sim.clients.recipes(); }
     bool hasSession(SessionId session) override {
         return m_sim.nodes[m_sim.nodes.leader()].process->tree()->sessions().find(session) != nullptr;
     }
@@ -105,7 +105,9 @@ public:
     }
     void submit(const command::ClientRequest& request) override { m_sim.clients.submit(request); }
     Text runRecipe(const command::RunRecipe& recipe) override { return m_sim.clients.runRecipe(recipe); }
-    void actOnClient(const std::string& name, command::ClientAct::What act) override { m_sim.clients.act(name, act); }
+    void actOnClient(const std::string& name, command::ClientAction::Kind act) override {
+        m_sim.clients.act(name, act);
+    }
     void resetClient(const command::ResetClient& reset) override {
         m_sim.clientNetwork.reset(connectionOf(reset.client), reset.after);
     }
@@ -140,50 +142,51 @@ public:
     // --- Nodes -----------------------------------------------------------------------------------------------------
 
     Response run(const command::PowerOff& c) {
-        return forEach(c.nodes, alive(), Phrase::IsAlreadyDead, Phrase::PoweredOff,
+        return forEach(c.nodes, alive(), Phrase::IsAlreadyDown, Phrase::PoweredOff,
                        [&](NodeId n) { m_nodes.kill(n, true); });
     }
     Response run(const command::Slow& c) {
         const bool ends = c.cost.us == 0;
-        const auto fits = [&](NodeId n) { return !ends || m_nodes[n].cost.us != 0 || isFuzzing(); };
-        return forEach(c.nodes, fits, Phrase::IsNotSlow, ends ? Phrase::NoLongerSlow : Phrase::Slowed,
+        const auto isEligible = [&](NodeId n) { return !ends || m_nodes[n].cost.us != 0 || isFuzzing(); };
+        return forEach(c.nodes, isEligible, Phrase::IsNotSlow, ends ? Phrase::NoLongerSlow : Phrase::Slowed,
                        [&](NodeId n) { m_nodes.slow(n, c.cost); });
     }
-    Response run(const command::Skew& c) { return setClocks(c.nodes, c.ahead, std::nullopt); }
+    Response run(const command::Skew& c) { return setClocks(c.nodes, c.offset, std::nullopt); }
     Response run(const command::Drift& c) { return setClocks(c.nodes, std::nullopt, c.perMille); }
     Response run(const command::FireTimer& c) {
         const auto armed = [&](NodeId n) {
             return m_nodes[n].timers.contains(c.timer) && !m_nodes[n].mustQueue(m_now);
         };
-        return forEach(c.nodes, armed, Phrase::HasNoSuchTimer, Phrase::TimerFiredAt,
+        return forEach(c.nodes, armed, Phrase::HasNoSuchTimer, Phrase::TimerFiredOn,
                        [&](NodeId n) { m_nodes.fireTimer(n, c.timer); });
     }
     Response run(const command::HoldTimers& c) { return holdTimers(c.nodes, true); }
     Response run(const command::ReleaseTimers& c) { return holdTimers(c.nodes, false); }
     Response run(const command::Propose& c) {
         const NodeSet proposers = m_nodes.config().paxos.rules.proposers;
-        const auto fits = [&](NodeId n) { return proposers.contains(n) && m_nodes[n].isRunning(); };
-        return forEach(c.nodes, fits, Phrase::TakesNoValue, Phrase::HasValueToPropose,
+        const auto isEligible = [&](NodeId n) { return proposers.contains(n) && m_nodes[n].isRunning(); };
+        return forEach(c.nodes, isEligible, Phrase::CannotPropose, Phrase::ValueSubmitted,
                        [&](NodeId n) { m_nodes.feed(n, Propose{c.value}); });
     }
     Response run(const command::DiskFault& c) {
-        using What = command::DiskFault::What;
-        if (c.what == What::Swap) return swapDisks(c);
-        if (c.what == What::Crash || c.what == What::PowerOff)
-            return forEach(c.nodes, alive(), Phrase::IsDead, Phrase::WillDieAtDisk,
-                           [&](NodeId n) { m_nodes.dieAfter(n, c.number, c.what == What::PowerOff); });
-        if (c.what != What::Sync) return Executor::run(c);
+        using What = command::DiskFault::Kind;
+        if (c.kind == What::Swap) return swapDisks(c);
+        if (c.kind == What::Crash || c.kind == What::PowerOff)
+            return forEach(c.nodes, alive(), Phrase::IsDown, Phrase::WillCrashDuringIo,
+                           [&](NodeId n) { m_nodes.dieAfter(n, c.number, c.kind == What::PowerOff); });
+        if (c.kind != What::Sync) return Executor::run(c);
         const auto waits = [&](NodeId n) { return m_nodes[n].syncWaits; };
-        return forEach(c.nodes, waits, Phrase::HasNoSync, Phrase::DiskSynced, [&](NodeId n) { m_nodes.finishSync(n); });
+        return forEach(c.nodes, waits, Phrase::HasNoHeldSync, Phrase::DiskSynced,
+                       [&](NodeId n) { m_nodes.finishSync(n); });
     }
 
     // --- Messages --------------------------------------------------------------------------------------------------
 
     Response run(const command::Hold& c) {
         const auto kind = c.messages.kind.value_or(trace::MessageKind::Proposal);
-        if (!c.messages.path.empty() && !tellsPath(kind)) return reject(say<Phrase::KindTellsNoPath>());
+        if (!c.messages.path.empty() && !carriesPath(kind)) return reject(makeText<Phrase::KindHasNoPath>());
         const auto isNew = [&](const MessagePattern& p) { return !isHeld(p); };
-        return forEachPattern(c.messages, isNew, Phrase::HeldAlready, &Network::hold, Phrase::Holding);
+        return forEachPattern(c.messages, isNew, Phrase::AlreadyHeld, &Network::hold, Phrase::Holding);
     }
     Response run(const command::Release& c) {
         const auto exists = [&](const MessagePattern& p) { return isHeld(p); };
@@ -192,45 +195,45 @@ public:
     Response run(const command::ReleaseAll&) {
         const auto holdsTimers = [](const auto& node) { return node.second.timersHeld; };
         if (m_network.holds().empty() && std::ranges::none_of(m_nodes.all(), holdsTimers))
-            return reject(say<Phrase::NothingHeld>());
+            return reject(makeText<Phrase::NothingHeld>());
         accept();
         releaseAllHolds(m_network, m_nodes);
-        return say<Phrase::Released>();
+        return makeText<Phrase::Released>();
     }
     Response run(const command::Deliver& c) {
-        return forEachPattern(c.messages, std::bind_front(&Network::deliverable, &m_network), Phrase::NotFirstToWait,
+        return forEachPattern(c.messages, std::bind_front(&Network::deliverable, &m_network), Phrase::NotAtQueueHead,
                               &Network::deliver, Phrase::DeliveredOne, Phrase::DeliveredMany);
     }
     Response run(const command::Drop& c) {
-        return forEachPattern(c.messages, std::bind_front(&Network::underWay, &m_network), Phrase::NotUnderWay,
-                              &Network::drop, Phrase::DroppedOne, Phrase::DroppedMany);
+        return forEachPattern(c.messages, std::bind_front(&Network::hasMatchingMessage, &m_network),
+                              Phrase::NotInFlight, &Network::drop, Phrase::DroppedOne, Phrase::DroppedMany);
     }
     Response run(const command::Duplicate& c) {
         if (Text reason = m_network.duplicateRefusal(); !reason.empty()) return reject(std::move(reason));
-        return forEachPattern(c.messages, std::bind_front(&Network::underWay, &m_network), Phrase::NotUnderWay,
-                              &Network::duplicate, Phrase::RepeatedOne, Phrase::RepeatedMany);
+        return forEachPattern(c.messages, std::bind_front(&Network::hasMatchingMessage, &m_network),
+                              Phrase::NotInFlight, &Network::duplicate, Phrase::DuplicatedOne, Phrase::DuplicatedMany);
     }
     Response run(const command::Clog& c) {
         const auto selected = links(c);
         if (!selected) return selected.error();
         const bool ends = c.time.us == 0;
         if (ends && std::ranges::find_first_of(*selected, m_network.clogs(m_now)) == selected->end())
-            return reject(say<Phrase::NotClogged>());
+            return reject(makeText<Phrase::NotClogged>());
         accept();
         for (const auto& [from, to] : *selected)
             ends ? m_network.unclog(from, to) : m_network.clog(from, to, c.time);
-        return ends ? say<Phrase::NoLongerClogged>() : say<Phrase::LinkClogged>();
+        return ends ? makeText<Phrase::NoLongerClogged>() : makeText<Phrase::LinkClogged>();
     }
 
     // --- External clients ------------------------------------------------------------------------------------------
 
     Response run(const command::ConnectionOpen& c) {
-        if (!m_nodes.membership().all().contains(c.node)) return reject(say<Phrase::NoSuchNode>(c.node));
-        if (!m_nodes[c.node].process) return reject(say<Phrase::NodeIsDead>(c.node));
-        if (m_clientNetwork.find(c.connection)) return reject(say<Phrase::ConnectionNumberInUse>());
+        if (!m_nodes.membership().all().contains(c.node)) return reject(makeText<Phrase::NoSuchNode>(c.node));
+        if (!m_nodes[c.node].process) return reject(makeText<Phrase::NodeIsDown>(c.node));
+        if (m_clientNetwork.find(c.connection)) return reject(makeText<Phrase::ConnectionNumberInUse>());
         accept();
         m_clientNetwork.open(c.connection, c.node);
-        return say<Phrase::ConnectionOpened>();
+        return makeText<Phrase::ConnectionOpened>();
     }
     Response run(const command::ConnectionSend& c) {
         return sendExternal(c.connection, ToNode::Bytes, c.bytes, Phrase::BytesSent);
@@ -240,7 +243,7 @@ public:
     }
     Response run(const command::ResetClient& c) {
         if (c.after != 0 && m_clientNetwork.externalConnection(c.client))
-            return reject(say<Phrase::ExternalResetIsImmediate>());
+            return reject(makeText<Phrase::ExternalResetIsImmediate>());
         return Executor::run(c);
     }
 
@@ -251,11 +254,12 @@ private:
         const auto nodes = select(selection);
         if (!nodes) return nodes.error();
         const auto isSet = [&](NodeId n) {
-            return ahead == m_nodes[n].wallAhead || perMille == m_nodes[n].clockPerMille;
+            return ahead == m_nodes[n].wallClockOffset || perMille == m_nodes[n].clockPerMille;
         };
-        if (!isFuzzing() && std::ranges::all_of(*nodes, isSet)) return reject(say<Phrase::RecipeIsSo>());
+        if (!isFuzzing() && std::ranges::all_of(*nodes, isSet)) return reject(makeText<Phrase::AlreadyInEffect>());
         return forEach(selection, anyNode, Phrase::None, Phrase::ClockSet, [&](NodeId n) {
-            m_nodes.setClock(n, ahead.value_or(m_nodes[n].wallAhead), perMille.value_or(m_nodes[n].clockPerMille));
+            m_nodes.setClock(n, ahead.value_or(m_nodes[n].wallClockOffset),
+                             perMille.value_or(m_nodes[n].clockPerMille));
         });
     }
     Response holdTimers(const command::Selection& selection, bool on) {
@@ -269,12 +273,14 @@ private:
         if (!one) return one.error();
         const auto other = select(c.other);
         if (!other) return other.error();
-        if (one->size() != 1 || other->size() != 1 || *one == *other) return reject(say<Phrase::SwapNeedsTwo>());
+        if (one->size() != 1 || other->size() != 1 || *one == *other)
+            return reject(makeText<Phrase::SwapNeedsTwoNodes>());
         for (const NodeId n : {one->front(), other->front()})
-            if (m_nodes[n].process) return reject(say<Phrase::NodeIs>(nameOf(n), say<Phrase::IsAlive>()));
+            if (m_nodes[n].process)
+                return reject(makeText<Phrase::NodeNotEligible>(nameOf(n), makeText<Phrase::IsRunning>()));
         accept();
         m_nodes.swapDisks(one->front(), other->front());
-        return say<Phrase::DisksSwapped>(one->front(), other->front());
+        return makeText<Phrase::DisksSwapped>(one->front(), other->front());
     }
 
     bool isHeld(const MessagePattern& pattern) const { return std::ranges::count(m_network.holds(), pattern) > 0; }
@@ -289,7 +295,7 @@ private:
         if (!selected) return selected.error();
         std::vector<MessagePattern> patterns;
         for (const auto& [from, to] : *selected)
-            patterns.push_back({from, to, s.kind, s.zxid, s.path, s.sent});
+            patterns.push_back({from, to, s.kind, s.zxid, s.path, s.sentSeq});
         if (std::ranges::none_of(patterns, applies)) return reject(Text(rejection, {}));
         accept();
         int count = 0;
@@ -300,7 +306,7 @@ private:
 
     Response sendExternal(ConnectionId connection, ToNode what, const std::string& bytes, Phrase done) {
         const ClientLink* link = m_clientNetwork.find(connection);
-        if (!link || !link->external) return reject(say<Phrase::NoSuchConnection>());
+        if (!link || !link->external) return reject(makeText<Phrase::NoSuchConnection>());
         accept();
         m_clientNetwork.toNode(connection, what, bytes);
         return Text(done, {});
@@ -316,7 +322,7 @@ private:
 
 Result<Text> executeCommand(Simulation& simulation, const command::Command& command, trace::CommandSource source) {
     if (const auto foreign = command::findUnsupportedKeyword(simulation.nodes.config().protocol, command))
-        return Error{{}, foreign->problem};
+        return Error{{}, foreign->error};
     // A saved run contains no passwords. Clients always send the hash, so that a replay produces the same trace.
     const auto* request = std::get_if<command::ClientRequest>(&command);
     if (request && request->verb == command::ClientVerb::Auth && !request->hashed)

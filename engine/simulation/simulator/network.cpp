@@ -12,15 +12,15 @@ namespace {
 /// Whether the flight carries a transaction that changes a znode which the pattern names.
 bool carriesTxnAbout(const Payload& payload, std::string_view pattern) {
     const auto* message = std::get_if<Message>(&payload);
-    return message && message->txn && tree::isAbout(message->txn->body, pattern);
+    return message && message->txn && tree::affectsPath(message->txn->body, pattern);
 }
 
-trace::HoldChanged described(const MessagePattern& p, bool on, trace::TextRef path) {
+trace::HoldChanged toTraceEvent(const MessagePattern& p, bool on, trace::TextRef path) {
     return {p.from, p.to, on, !p.kind.has_value(), p.kind.value_or(trace::MessageKind{}), p.zxid.value_or(Zxid{}),
             path};
 }
 
-bool matches(const MessagePattern& p, const Flight& f) {
+bool matches(const MessagePattern& p, const InFlightMessage& f) {
     const bool concerns = std::holds_alternative<Message>(f.payload) ||
                           (p.kind == trace::MessageKind::End && std::holds_alternative<Fin>(f.payload));
     return concerns && f.from == p.from && f.to == p.to && (!p.kind || *p.kind == f.kind) &&
@@ -29,7 +29,7 @@ bool matches(const MessagePattern& p, const Flight& f) {
 }
 
 /// A message that nothing holds is delivered only if the pattern names it.
-bool mayDeliver(const MessagePattern& messages, const Flight& flight) {
+bool mayDeliver(const MessagePattern& messages, const InFlightMessage& flight) {
     return (flight.held || messages.sent != 0) && matches(messages, flight);
 }
 
@@ -42,7 +42,7 @@ VirtualTime Network::drawLatency() {
 
 /// Draws the flight's time of arrival. It is never before that of an earlier flight on the same lane: one direction of
 /// a quorum connection, or of the election channel between two nodes. A datagram is a lane of its own.
-VirtualTime Network::arrivalOf(const Flight& flight) {
+VirtualTime Network::arrivalOf(const InFlightMessage& flight) {
     VirtualTime alone;
     VirtualTime& last = flight.datagram != 0 ? alone : m_lastArrival[laneOf(flight)];
     const VirtualTime due = m_journal->now() + drawLatency() + extra(flight.from, flight.to);
@@ -53,76 +53,76 @@ VirtualTime Network::arrivalOf(const Flight& flight) {
 }
 
 /// Updates traffic() after a change of the flight's state.
-void Network::count(Flight& flight) {
-    const bool idle = flight.sent == 0 || flight.held || flight.arrived || flight.repeats;
+void Network::count(InFlightMessage& flight) {
+    const bool idle = flight.sent == 0 || flight.held || flight.arrived || flight.isRetransmission;
     count(flight, !idle && !flight.routine);
 }
 
-void Network::count(Flight& flight, bool busy) {
+void Network::count(InFlightMessage& flight, bool busy) {
     if (busy == flight.counted) return;
-    (isOfElection(flight.kind) ? m_traffic.electing : m_traffic.writing) += busy ? 1 : -1;
+    (isElectionMessage(flight.kind) ? m_traffic.electing : m_traffic.writing) += busy ? 1 : -1;
     ++m_traffic.changes;
     flight.counted = busy;
 }
 
 /// Schedules the arrival of the flight that was added last, and returns its time; never() if the flight must wait.
-VirtualTime Network::plan(Flight& flight) {
+VirtualTime Network::schedule(InFlightMessage& flight) {
     if (flight.channel == trace::Channel::Datagram) flight.datagram = m_lastFlight;
     flight.held = mustWait(flight);
     if (flight.held) return VirtualTime::never();
     const VirtualTime due = arrivalOf(flight);
-    m_scheduler->at(due, FlightArrives{m_lastFlight, flight.attempt});
+    m_scheduler->at(due, MessageArrives{m_lastFlight, flight.attempt});
     return due;
 }
 
 /// Adds a flight that is not planned yet. It stays where it is until it arrives, because a message is expensive to
 /// move.
-Flight& Network::add(Flight&& flight) {
+InFlightMessage& Network::add(InFlightMessage&& flight) {
     return m_flights.emplace_hint(m_flights.end(), ++m_lastFlight, std::move(flight))->second;
 }
 
 void Network::send(NodeId from, Send&& send, std::uint32_t receiverIncarnation) {
-    trace::MessageSent& said = send.message.said;
-    said.to = send.to;
-    said.connection = send.connection;
-    if (said.channel == trace::Channel::Election) supersedeHeldVote(from, send.to);
+    trace::MessageSent& record = send.message.record;
+    record.to = send.to;
+    record.connection = send.connection;
+    if (record.channel == trace::Channel::Election) supersedeHeldVote(from, send.to);
 
-    Flight& flight = add({});
+    InFlightMessage& flight = add({});
     flight.from = from;
     flight.to = send.to;
     flight.connection = send.connection;
     flight.receiverIncarnation = receiverIncarnation;
-    flight.kind = said.kind;
-    flight.channel = said.channel;
-    flight.zxid = said.zxid();
-    flight.repeats = m_repeating;
-    said.opensSession = opensSession(send.message, m_journal->tables());
-    flight.routine = trace::isHeartbeat(said.kind) || said.opensSession;
+    flight.kind = record.kind;
+    flight.channel = record.channel;
+    flight.zxid = record.zxid();
+    flight.isRetransmission = m_retransmitting;
+    record.opensSession = opensSession(send.message, m_journal->tables());
+    flight.routine = trace::isHeartbeat(record.kind) || record.opensSession;
     flight.payload.emplace<Message>(std::move(send.message));
     dispatch(flight);
 }
 
 /// Plans the arrival of a message that was added last, and writes the message to the trace. Returns the seq of its
 /// MessageSent record.
-std::uint64_t Network::dispatch(Flight& flight) {
-    const VirtualTime due = plan(flight);
+std::uint64_t Network::dispatch(InFlightMessage& flight) {
+    const VirtualTime due = schedule(flight);
     auto& message = std::get<Message>(flight.payload);
-    message.said.expectedAt = due;
-    flight.sent = m_journal->write(flight.from, trace::Emitted{message.said, message.txn, message.text});
+    message.record.expectedAt = due;
+    flight.sent = m_journal->write(flight.from, trace::EmittedEvent{message.record, message.txn, message.text});
     count(flight);
     return flight.sent;
 }
 
-void Network::sendControl(Flight flight) {
+void Network::sendControl(InFlightMessage flight) {
     flight.channel = trace::Channel::Quorum;
-    Flight& added = add(std::move(flight));
-    plan(added);
+    InFlightMessage& added = add(std::move(flight));
+    schedule(added);
     count(added);
 }
 
 void Network::supersedeHeldVote(NodeId from, NodeId to) {
     for (auto it = m_flights.begin(); it != m_flights.end();) {
-        const Flight& f = it->second;
+        const InFlightMessage& f = it->second;
         if (f.held && f.from == from && f.to == to && f.channel == trace::Channel::Election) {
             m_journal->write(from, trace::MessageDropped{f.sent, trace::DropReason::Superseded, f.channel});
             it = m_flights.erase(it);
@@ -132,13 +132,13 @@ void Network::supersedeHeldVote(NodeId from, NodeId to) {
     }
 }
 
-NodeId Network::receiver(const FlightArrives& due) const {
+NodeId Network::receiver(const MessageArrives& due) const {
     const auto it = m_flights.find(due.flight);
     if (it == m_flights.end() || it->second.held || it->second.attempt != due.attempt) return {};
     return it->second.to;
 }
 
-bool Network::isRoutine(const FlightArrives& due, VirtualTime now) const {
+bool Network::isRoutine(const MessageArrives& due, VirtualTime now) const {
     if (!receiver(due)) return false;
     const auto it = m_flights.find(due.flight);
     if (it->second.sent != 0 && !it->second.routine) return false;
@@ -148,13 +148,13 @@ bool Network::isRoutine(const FlightArrives& due, VirtualTime now) const {
     return std::none_of(m_flights.begin(), it, [&](const auto& f) { return laneOf(f.second) == lane; });
 }
 
-void Network::waitAtReceiver(const FlightArrives& due) {
-    Flight& flight = m_flights.at(due.flight);
+void Network::waitAtReceiver(const MessageArrives& due) {
+    InFlightMessage& flight = m_flights.at(due.flight);
     flight.arrived = true;
     count(flight);
 }
 
-Network::Arrived Network::arrive(const FlightArrives& due) {
+Network::Arrived Network::arrive(const MessageArrives& due) {
     const auto it = m_flights.find(due.flight);
     if (it == m_flights.end() || it->second.held || it->second.attempt != due.attempt) return {};
     it->second.arrived = true;
@@ -169,11 +169,11 @@ void Network::forget(std::uint32_t connection) {
 }
 
 /// Whether a new flight must wait: a cut or a hold applies to it, or an earlier flight on its lane is held.
-bool Network::mustWait(const Flight& flight) const {
+bool Network::mustWait(const InFlightMessage& flight) const {
     if (isCut(flight.from, flight.to)) return true;
     if (m_holds.empty()) return false;
     const auto concerns = [&](const MessagePattern& p) { return matches(p, flight); };
-    if (!flight.freed && std::any_of(m_holds.begin(), m_holds.end(), concerns)) return true;
+    if (!flight.forced && std::any_of(m_holds.begin(), m_holds.end(), concerns)) return true;
     const Lane lane = laneOf(flight);
     return std::any_of(m_flights.begin(), m_flights.end(),
                        [&](const auto& f) { return f.second.held && laneOf(f.second) == lane; });
@@ -181,13 +181,13 @@ bool Network::mustWait(const Flight& flight) const {
 
 /// Decides anew which flights from `from` to `to` are held, in order of sending. Must be called after a change of the
 /// cuts or holds of this direction, and after a message was delivered or dropped.
-void Network::reconsider(NodeId from, NodeId to) {
+void Network::updateHolds(NodeId from, NodeId to) {
     std::set<Lane> blocked;
     for (auto& [id, flight] : m_flights) {
         if (flight.from != from || flight.to != to || flight.arrived) continue;
         const auto concerns = [&f = flight](const MessagePattern& p) { return matches(p, f); };
         const bool hold = isCut(from, to) || blocked.contains(laneOf(flight)) ||
-                          (!flight.freed && std::any_of(m_holds.begin(), m_holds.end(), concerns));
+                          (!flight.forced && std::any_of(m_holds.begin(), m_holds.end(), concerns));
         if (hold) blocked.insert(laneOf(flight));
         if (hold == flight.held) continue;
         flight.held = hold;
@@ -199,7 +199,7 @@ void Network::reconsider(NodeId from, NodeId to) {
         }
         const VirtualTime due = arrivalOf(flight);
         count(flight);
-        m_scheduler->at(due, FlightArrives{id, flight.attempt});
+        m_scheduler->at(due, MessageArrives{id, flight.attempt});
         if (flight.sent != 0) m_journal->write(from, trace::MessageReleased{flight.sent, due});
     }
 }
@@ -209,7 +209,7 @@ void Network::reconsider(NodeId from, NodeId to) {
 void Network::setCut(NodeId from, NodeId to, bool cut) {
     QS_CHECK(cut ? m_cuts.insert({from, to}).second : m_cuts.erase({from, to}) == 1);
     m_journal->write({}, trace::LinkChanged{from, to, cut ? trace::LinkState::Cut : trace::LinkState::Up});
-    reconsider(from, to);
+    updateHolds(from, to);
 }
 
 // --- Single messages -----------------------------------------------------------------------------------------------
@@ -218,18 +218,18 @@ bool Network::hold(const MessagePattern& messages) {
     if (std::find(m_holds.begin(), m_holds.end(), messages) != m_holds.end()) return false;
     m_holds.push_back(messages);
     const trace::TextRef path = m_heldPaths.try_emplace(messages.path, m_journal->text(messages.path)).first->second;
-    m_journal->write({}, described(messages, true, path));
-    reconsider(messages.from, messages.to);
+    m_journal->write({}, toTraceEvent(messages, true, path));
+    updateHolds(messages.from, messages.to);
     return true;
 }
 
 bool Network::release(const MessagePattern& messages) {
     if (std::erase(m_holds, messages) == 0) return false;
     const auto path = m_heldPaths.find(messages.path);
-    m_journal->write({}, described(messages, false, path->second));
+    m_journal->write({}, toTraceEvent(messages, false, path->second));
     const auto isOfPath = [&](const MessagePattern& hold) { return hold.path == messages.path; };
     if (std::ranges::none_of(m_holds, isOfPath)) m_heldPaths.erase(path);
-    reconsider(messages.from, messages.to);
+    updateHolds(messages.from, messages.to);
     return true;
 }
 
@@ -243,14 +243,14 @@ int Network::deliver(const MessagePattern& messages) {
         if (!head || !mayDeliver(messages, flight)) continue;
         if (!flight.held) ++flight.attempt;  // the planned arrival no longer counts
         flight.held = false;
-        flight.freed = true;
+        flight.forced = true;
         count(flight);
         if (flight.datagram == 0) m_lastArrival[laneOf(flight)] = m_journal->now();
-        m_scheduler->at(m_journal->now(), FlightArrives{id, flight.attempt});
+        m_scheduler->at(m_journal->now(), MessageArrives{id, flight.attempt});
         if (flight.sent != 0) m_journal->write(flight.from, trace::MessageReleased{flight.sent, m_journal->now()});
         ++delivered;
     }
-    if (delivered > 0) reconsider(messages.from, messages.to);
+    if (delivered > 0) updateHolds(messages.from, messages.to);
     return delivered;
 }
 
@@ -264,7 +264,7 @@ bool Network::deliverable(const MessagePattern& messages) const {
     return false;
 }
 
-bool Network::underWay(const MessagePattern& messages) const {
+bool Network::hasMatchingMessage(const MessagePattern& messages) const {
     return std::any_of(m_flights.begin(), m_flights.end(),
                        [&](const auto& f) { return !f.second.arrived && matches(messages, f.second); });
 }
@@ -272,7 +272,7 @@ bool Network::underWay(const MessagePattern& messages) const {
 int Network::drop(const MessagePattern& messages) {
     int lost = 0;
     for (auto it = m_flights.begin(); it != m_flights.end();) {
-        Flight& flight = it->second;
+        InFlightMessage& flight = it->second;
         if (flight.arrived || !matches(messages, flight)) {
             ++it;
             continue;
@@ -282,7 +282,7 @@ int Network::drop(const MessagePattern& messages) {
         it = m_flights.erase(it);
         ++lost;
     }
-    if (lost > 0) reconsider(messages.from, messages.to);
+    if (lost > 0) updateHolds(messages.from, messages.to);
     return lost;
 }
 
@@ -293,20 +293,20 @@ Text Network::duplicateRefusal() const {
 }
 
 int Network::duplicate(const MessagePattern& messages) {
-    std::vector<Flight> copies;
+    std::vector<InFlightMessage> copies;
     for (const auto& [id, flight] : m_flights) {
         if (!flight.arrived && matches(messages, flight)) copies.push_back(flight);
     }
-    for (Flight& copy : copies) {
+    for (InFlightMessage& copy : copies) {
         copy.held = false;
-        copy.freed = false;
+        copy.forced = false;
         copy.counted = false;
         copy.attempt = 0;
         const NodeId from = copy.from;
         const trace::Channel channel = copy.channel;
         const std::uint64_t original = copy.sent;
         const std::uint64_t repeated = dispatch(add(std::move(copy)));
-        m_journal->write(from, trace::MessageRepeated{original, repeated, channel});
+        m_journal->write(from, trace::MessageDuplicated{original, repeated, channel});
     }
     return static_cast<int>(copies.size());
 }
@@ -317,8 +317,8 @@ VirtualTime Network::extra(NodeId from, NodeId to) {
     const auto it = m_delays.find({from, to});
     if (it == m_delays.end()) return {};
     const ExtraLatency& e = it->second;
-    if (e.spread == command::Spread::None) return e.mean;
-    const auto& quantiles = e.spread == command::Spread::Pareto ? Pareto : Exponential;
+    if (e.spread == command::LatencyDistribution::None) return e.mean;
+    const auto& quantiles = e.spread == command::LatencyDistribution::Pareto ? Pareto : Exponential;
     return scaled(e.mean, quantiles[m_faultRng.below(quantiles.size())]);
 }
 
@@ -331,18 +331,18 @@ void Network::delay(NodeId from, NodeId to, ExtraLatency added) {
         m_delays.insert_or_assign({from, to}, added);
     }
     m_journal->write({}, trace::LinkDelayed{from, to, added.mean, added.spread});
-    if (isShorter) replan(from, to);
+    if (isShorter) reschedule(from, to);
 }
 
 /// Draws a new time of arrival for each flight from `from` to `to` that is not held. The earlier times do not count.
-void Network::replan(NodeId from, NodeId to) {
+void Network::reschedule(NodeId from, NodeId to) {
     for (auto& [lane, last] : m_lastArrival) {
         if (std::get<0>(lane) == from && std::get<1>(lane) == to) last = m_journal->now();
     }
     for (auto& [id, flight] : m_flights) {
         if (flight.from != from || flight.to != to || flight.arrived || flight.held) continue;
         const VirtualTime due = arrivalOf(flight);
-        m_scheduler->at(due, FlightArrives{id, ++flight.attempt});
+        m_scheduler->at(due, MessageArrives{id, ++flight.attempt});
         if (flight.sent != 0) m_journal->write(from, trace::MessageReleased{flight.sent, due});
     }
 }
@@ -350,13 +350,13 @@ void Network::replan(NodeId from, NodeId to) {
 void Network::clog(NodeId from, NodeId to, VirtualTime time) {
     m_clogs.insert_or_assign({from, to}, m_journal->now() + time);
     m_journal->write({}, trace::LinkClogged{from, to, m_journal->now() + time});
-    replan(from, to);
+    reschedule(from, to);
 }
 
 void Network::unclog(NodeId from, NodeId to) {
     if (m_clogs.erase({from, to}) == 0) return;
     m_journal->write({}, trace::LinkClogged{from, to, m_journal->now()});
-    replan(from, to);
+    reschedule(from, to);
 }
 
 std::vector<std::pair<NodeId, NodeId>> Network::clogs(VirtualTime now) const {

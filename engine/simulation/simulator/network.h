@@ -25,7 +25,7 @@ struct Fin {};
 using Payload = std::variant<Message, Accepted, Refused, Fin>;
 
 /// A message on its way from one node to another, or an Accepted, Refused or Fin.
-struct Flight {
+struct InFlightMessage {
     NodeId from;
     NodeId to;
     std::uint32_t connection = 0;  ///< quorum connection; 0: another channel, or Refused
@@ -36,14 +36,14 @@ struct Flight {
     std::uint64_t cause = 0;  ///< Accepted, Refused, Fin: seq of the record that caused the flight
     trace::MessageKind kind = trace::MessageKind::End;  ///< kind of the message; End for Accepted, Refused and Fin
     trace::Channel channel{};
-    Zxid zxid;             ///< zxid in the packet
-    bool held = false;     ///< a cut or a hold stops the flight, or the flight waits behind a held one
-    bool freed = false;    ///< a command delivers the flight, so holds do not stop it
-    bool arrived = false;  ///< the flight waits at a frozen or busy process
-    bool repeats = false;  ///< a vote that repeats an earlier one, because a timer ran out
-    bool routine = false;  ///< a heartbeat, or a message by which the ensemble opens a session
-    bool counted = false;  ///< traffic() includes the flight
-    /// Number of planned arrivals that became invalid. A FlightArrives event with another number is stale.
+    Zxid zxid;                      ///< zxid in the packet
+    bool held = false;              ///< a cut or a hold stops the flight, or the flight waits behind a held one
+    bool forced = false;            ///< a command delivers the flight, so holds do not stop it
+    bool arrived = false;           ///< the flight waits at a frozen or busy process
+    bool isRetransmission = false;  ///< a vote that repeats an earlier one, because a timer ran out
+    bool routine = false;           ///< a heartbeat, or a message by which the ensemble opens a session
+    bool counted = false;           ///< traffic() includes the flight
+    /// Number of planned arrivals that became invalid. A MessageArrives event with another number is stale.
     std::uint32_t attempt = 0;
 };
 
@@ -57,7 +57,7 @@ struct MessagePattern {
     std::uint64_t sent = 0;  ///< seq of the MessageSent record of a single message; 0: any
     bool operator==(const MessagePattern&) const = default;
 };
-/// Counts of messages under way between replicas, without routine ones (Flight::routine).
+/// Counts of messages under way between replicas, without routine ones (InFlightMessage::routine).
 struct Traffic {
     int electing = 0;  ///< messages of elections, discovery and synchronization
     int writing = 0;   ///< all others
@@ -67,7 +67,7 @@ struct Traffic {
 /// Latency that a command adds to one direction.
 struct ExtraLatency {
     VirtualTime mean;
-    command::Spread spread = command::Spread::None;
+    command::LatencyDistribution spread = command::LatencyDistribution::None;
 };
 
 class Network {
@@ -94,12 +94,12 @@ public:
     /// Whether deliver() would find a message.
     bool deliverable(const MessagePattern& messages) const;
     /// Whether drop() and duplicate() would find a message.
-    bool underWay(const MessagePattern& messages) const;
+    bool hasMatchingMessage(const MessagePattern& messages) const;
     /// Loses the matching messages and returns their number. The loss of a message on a quorum connection is outside
-    /// the fault model (trace::losesMessages).
+    /// the fault model (trace::isLossy).
     int drop(const MessagePattern& messages);
     /// Sends each matching message a second time, behind everything sent on the same connection. Returns the number of
-    /// copies. A copy on a quorum connection is outside the fault model (trace::losesMessages).
+    /// copies. A copy on a quorum connection is outside the fault model (trace::isLossy).
     int duplicate(const MessagePattern& messages);
     /// Returns an error message if too many messages are in flight for duplicate(), or an empty text otherwise.
     Text duplicateRefusal() const;
@@ -117,14 +117,14 @@ public:
     /// the process that the message is meant for.
     void send(NodeId from, Send&& send, std::uint32_t receiverIncarnation);
     /// Schedules an Accepted, Refused or Fin; these have no MessageSent record.
-    void sendControl(Flight flight);
+    void sendControl(InFlightMessage flight);
     /// Receiver of a flight that is due now; no node if the flight was held, rescheduled or dropped meanwhile.
-    NodeId receiver(const FlightArrives& due) const;
+    NodeId receiver(const MessageArrives& due) const;
     /// Keeps a due flight at its receiver, whose process is frozen or busy. Cuts and holds no longer affect the flight.
-    void waitAtReceiver(const FlightArrives& due);
+    void waitAtReceiver(const MessageArrives& due);
     /// Removes and returns a flight that is due now; empty if it was held, rescheduled or dropped meanwhile.
-    using Arrived = std::map<std::uint64_t, Flight>::node_type;
-    Arrived arrive(const FlightArrives& due);
+    using Arrived = std::map<std::uint64_t, InFlightMessage>::node_type;
+    Arrived arrive(const MessageArrives& due);
     /// Discards the ordering state of a closed quorum connection.
     void forget(std::uint32_t connection);
     /// Returns a random one-way latency, without the delays that commands add.
@@ -135,29 +135,29 @@ public:
     /// Messages under way, without held messages and repeated votes.
     const Traffic& traffic() const { return m_traffic; }
     /// `on`: the votes sent from now on only repeat earlier ones, because a timer ran out.
-    void setRepeating(bool on) { m_repeating = on; }
+    void setRetransmitting(bool on) { m_retransmitting = on; }
     /// Whether the flight is a routine message, an Accepted, a Refused or a Fin, the first on its lane, and on a link
     /// that is not clogged at `now`.
-    bool isRoutine(const FlightArrives& due, VirtualTime now) const;
+    bool isRoutine(const MessageArrives& due, VirtualTime now) const;
 
 private:
     /// Sender, receiver, channel, and connection or datagram. Messages on one lane arrive in order of sending.
     using Lane = std::tuple<NodeId, NodeId, trace::Channel, std::uint64_t>;
 
-    static Lane laneOf(const Flight& flight) {
+    static Lane laneOf(const InFlightMessage& flight) {
         return {flight.from, flight.to, flight.channel, flight.datagram != 0 ? flight.datagram : flight.connection};
     }
-    bool mustWait(const Flight& flight) const;
-    void reconsider(NodeId from, NodeId to);
-    void replan(NodeId from, NodeId to);
+    bool mustWait(const InFlightMessage& flight) const;
+    void updateHolds(NodeId from, NodeId to);
+    void reschedule(NodeId from, NodeId to);
     VirtualTime extra(NodeId from, NodeId to);
-    VirtualTime arrivalOf(const Flight& flight);
-    VirtualTime plan(Flight& flight);
-    Flight& add(Flight&& flight);
-    std::uint64_t dispatch(Flight& flight);
+    VirtualTime arrivalOf(const InFlightMessage& flight);
+    VirtualTime schedule(InFlightMessage& flight);
+    InFlightMessage& add(InFlightMessage&& flight);
+    std::uint64_t dispatch(InFlightMessage& flight);
     void supersedeHeldVote(NodeId from, NodeId to);
-    void count(Flight& flight);
-    void count(Flight& flight, bool busy);
+    void count(InFlightMessage& flight);
+    void count(InFlightMessage& flight, bool busy);
 
     Journal* m_journal = nullptr;
     Scheduler* m_scheduler = nullptr;
@@ -170,11 +170,11 @@ private:
     std::map<std::string, trace::TextRef> m_heldPaths;
     std::map<std::pair<NodeId, NodeId>, ExtraLatency> m_delays;
     std::map<std::pair<NodeId, NodeId>, VirtualTime> m_clogs;  ///< end of each clog
-    std::map<std::uint64_t, Flight> m_flights;
+    std::map<std::uint64_t, InFlightMessage> m_flights;
     std::uint64_t m_lastFlight = 0;
     std::map<Lane, VirtualTime> m_lastArrival;
     Traffic m_traffic;
-    bool m_repeating = false;
+    bool m_retransmitting = false;
 };
 
 }  // namespace qs::sim

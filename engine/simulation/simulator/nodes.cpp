@@ -13,12 +13,12 @@ namespace qs::sim {
 Nodes::Nodes(const SimulatorConfig& config)
     : m_config(config),
       m_membership(config.membership()),
-      m_agreement(config),
+      m_chosenValueDetector(config),
       m_rng(config.seed ^ 0x5eedULL),
       m_diskRng(config.seed ^ 0xd15cULL) {
-    m_computers.reserve(static_cast<std::size_t>(m_membership.all().size()));
+    m_nodes.reserve(static_cast<std::size_t>(m_membership.all().size()));
     for (const NodeId id : m_membership.all().nodes())
-        m_computers.emplace_back(id, Computer(config.protocol));
+        m_nodes.emplace_back(id, SimNode(config.protocol));
 }
 
 void Nodes::attach(Journal& journal, Scheduler& scheduler, Network& network, PeerConnections& peers,
@@ -27,8 +27,8 @@ void Nodes::attach(Journal& journal, Scheduler& scheduler, Network& network, Pee
         std::tuple(&journal, &scheduler, &network, &peers, &clientNetwork);
 }
 
-const Computer& Nodes::operator[](NodeId id) const {
-    for (const auto& [each, node] : m_computers)
+const SimNode& Nodes::operator[](NodeId id) const {
+    for (const auto& [each, node] : m_nodes)
         if (each == id) return node;
     throw std::out_of_range("no such node");
 }
@@ -36,7 +36,7 @@ const Computer& Nodes::operator[](NodeId id) const {
 NodeId Nodes::leader() const {
     NodeId best;
     Epoch epoch;
-    for (const auto& [id, node] : m_computers) {
+    for (const auto& [id, node] : m_nodes) {
         const Status status = node.process ? node.process->status() : Status{};
         // A deposed leader may still be serving, but its epoch is lower.
         if (!status.serving || status.role != trace::Role::Leading || (best && status.epoch <= epoch)) continue;
@@ -46,10 +46,10 @@ NodeId Nodes::leader() const {
     return best;
 }
 
-command::Standing Nodes::standing() const {
-    command::Standing out{m_membership, leader(), {}, {}};
+command::NodeRoles Nodes::selectionContext() const {
+    command::NodeRoles out{m_membership, leader(), {}, {}};
     if (m_config.protocol == Protocol::Paxos) out.paxos = m_config.paxos.rules;
-    for (const auto& [id, node] : m_computers)
+    for (const auto& [id, node] : m_nodes)
         if (node.process && node.process->status().role == trace::Role::Following) out.following.insert(id);
     if (m_config.protocol != Protocol::Eventual || out.following.empty()) return out;
     // This protocol has no leader, so "leader" selects the live node with the highest id.
@@ -61,24 +61,24 @@ command::Standing Nodes::standing() const {
 // --- Processes -----------------------------------------------------------------------------------------------------
 
 void Nodes::start(NodeId id) {
-    Computer& node = computer(id);
+    SimNode& node = mutableNode(id);
     QS_CHECK(!node.process);
     ++node.incarnation;
     node.poweredOff = false;
     node.busyUntil = {};
     m_journal->setCause(m_journal->write(id, trace::NodeStarted{node.incarnation}));
-    const std::size_t before = m_journal->fresh().size();
+    const std::size_t before = m_journal->pendingRecords().size();
     const auto durable = node.disk.start(id, tree::Tree(m_config.firstSequence), *m_journal);
-    m_agreement.observe(before, *m_journal);
+    m_chosenValueDetector.observe(before, *m_journal);
     if (!durable) return onDiskFailure(id);
-    node.process.emplace(m_config, id, node.wallAhead, *durable, node.clock(m_journal->now()));
+    node.process.emplace(m_config, id, node.wallClockOffset, *durable, node.clock(m_journal->now()));
     Effects effects;
     node.process->start(effects);
     apply(id, node, effects);
 }
 
 void Nodes::kill(NodeId id, bool powerFailure) {
-    Computer& node = computer(id);
+    SimNode& node = mutableNode(id);
     m_journal->setCause(m_journal->write(id, trace::NodeKilled{node.incarnation, powerFailure}));
     node.process.reset();
     node.frozen = false;
@@ -93,17 +93,17 @@ void Nodes::kill(NodeId id, bool powerFailure) {
 }
 
 void Nodes::freeze(NodeId id) {
-    computer(id).frozen = true;
+    mutableNode(id).frozen = true;
     m_journal->setCause(m_journal->write(id, trace::NodeFrozen{}));
 }
 
 void Nodes::thaw(NodeId id) {
-    Computer& node = computer(id);
+    SimNode& node = mutableNode(id);
     node.frozen = false;
     const std::uint64_t thawed = m_journal->write(id, trace::NodeThawed{});
     if (node.cost.us > 0) return scheduleReady(id);
     while (!node.backlog.empty() && node.isRunning()) {
-        const Planned event = std::move(node.backlog.front());
+        const ScheduledEvent event = std::move(node.backlog.front());
         node.backlog.pop_front();
         m_journal->setCause(thawed);
         m_scheduler->dispatch(event);
@@ -111,17 +111,17 @@ void Nodes::thaw(NodeId id) {
 }
 
 void Nodes::slow(NodeId id, VirtualTime cost) {
-    Computer& node = computer(id);
+    SimNode& node = mutableNode(id);
     node.cost = cost;
     node.busyUntil = std::min(node.busyUntil, m_journal->now() + cost);
     m_journal->write(id, trace::NodeSlowed{cost});
     if (!node.frozen && !node.backlog.empty()) scheduleReady(id);
 }
 
-void Nodes::receive(NodeId id, const Planned& event) {
-    Computer& node = computer(id);
+void Nodes::receive(NodeId id, const ScheduledEvent& event) {
+    SimNode& node = mutableNode(id);
     if (node.mustQueue(m_journal->now())) {
-        if (const auto* flight = std::get_if<FlightArrives>(&event)) m_network->waitAtReceiver(*flight);
+        if (const auto* flight = std::get_if<MessageArrives>(&event)) m_network->waitAtReceiver(*flight);
         node.backlog.push_back(event);
         if (!node.frozen) scheduleReady(id);
         return;
@@ -132,28 +132,28 @@ void Nodes::receive(NodeId id, const Planned& event) {
 
 /// Keeps the node busy for the cost of one event, and schedules the next event in its backlog.
 void Nodes::chargeEvent(NodeId id) {
-    Computer& node = computer(id);
+    SimNode& node = mutableNode(id);
     node.busyUntil = m_journal->now() + node.cost;
     if (!node.backlog.empty()) scheduleReady(id);
 }
 
 void Nodes::scheduleReady(NodeId id) {
-    Computer& node = computer(id);
-    if (std::exchange(node.readyPlanned, true)) return;
+    SimNode& node = mutableNode(id);
+    if (std::exchange(node.readyScheduled, true)) return;
     m_scheduler->at(std::max(m_journal->now(), node.busyUntil), NodeReady{id});
 }
 
 void Nodes::handle(const NodeReady& ready) {
-    Computer& node = computer(ready.node);
-    node.readyPlanned = false;
+    SimNode& node = mutableNode(ready.node);
+    node.readyScheduled = false;
     if (node.frozen || node.backlog.empty()) return;
-    const Planned event = std::move(node.backlog.front());
+    const ScheduledEvent event = std::move(node.backlog.front());
     node.backlog.pop_front();
     m_scheduler->dispatch(event);
     chargeEvent(ready.node);
 }
 
-void Nodes::apply(NodeId id, Computer& node, Effects& effects) {
+void Nodes::apply(NodeId id, SimNode& node, Effects& effects) {
     effects.forEach(overload{
         [&](Send& e) { node.outbox.send(std::move(e), [&](Send& send) { m_peers->send(id, send); }); },
         [&]<class Op>(machine::Persist<Op>& e) { node.disk.enqueue(id, e, *m_journal); },
@@ -162,8 +162,8 @@ void Nodes::apply(NodeId id, Computer& node, Effects& effects) {
         [&](machine::Dial& e) { m_peers->dial(id, e.peer); },
         [&](machine::CloseConnection& e) { m_peers->close(id, e); },
         [&](machine::Emit& e) {
-            m_clientNetwork->trackSessions(e.what);
-            m_journal->write(id, e.what, node.disk.ordered());
+            m_clientNetwork->trackSessions(e.event);
+            m_journal->write(id, e.event, node.disk.lastQueuedTxn());
         },
         [&](machine::ClientSend& e) { m_clientNetwork->toClient(e.connection, ToClient::Bytes, e.bytes); },
         [&](machine::ClientClose& e) { m_clientNetwork->closeAtNode(e.connection); },
@@ -177,18 +177,18 @@ void Nodes::apply(NodeId id, Computer& node, Effects& effects) {
 
 // --- Clocks and timers ---------------------------------------------------------------------------------------------
 
-void Nodes::setClock(NodeId id, VirtualTime wallAhead, std::int64_t perMille) {
-    Computer& node = computer(id);
+void Nodes::setClock(NodeId id, VirtualTime wallClockOffset, std::int64_t perMille) {
+    SimNode& node = mutableNode(id);
     node.clockBase = node.clock(m_journal->now());
     node.clockSince = m_journal->now();
     node.clockPerMille = perMille;
-    node.wallAhead = wallAhead;
-    if (node.process) node.process->setClock(m_config, wallAhead);
-    m_journal->write(id, trace::ClockChanged{wallAhead, static_cast<std::uint32_t>(perMille)});
+    node.wallClockOffset = wallClockOffset;
+    if (node.process) node.process->setClock(m_config, wallClockOffset);
+    m_journal->write(id, trace::ClockChanged{wallClockOffset, static_cast<std::uint32_t>(perMille)});
 }
 
 void Nodes::armTimer(NodeId id, const machine::SetTimer& timer) {
-    Computer& node = computer(id);
+    SimNode& node = mutableNode(id);
     // Round up, so that the timer does not expire early according to the node's clock.
     const VirtualTime due =
         m_journal->now() + VirtualTime{(timer.delay.us * 1000 + node.clockPerMille - 1) / node.clockPerMille};
@@ -200,25 +200,25 @@ void Nodes::armTimer(NodeId id, const machine::SetTimer& timer) {
 }
 
 void Nodes::handle(const TimerDue& due) {
-    Computer& node = computer(due.node);
+    SimNode& node = mutableNode(due.node);
     const auto it = node.timers.find(due.timer);
     if (!node.process || it == node.timers.end() || it->second.generation != due.generation) return;
     it->second.overdue = node.timersHeld;
     if (node.timersHeld) return;
     m_journal->setCause(it->second.setBy);
-    m_network->setRepeating(onlyRepeats(due.timer));
+    m_network->setRetransmitting(isRetransmitTimer(due.timer));
     fireTimer(due.node, due.timer);
-    m_network->setRepeating(false);
+    m_network->setRetransmitting(false);
 }
 
 void Nodes::fireTimer(NodeId id, trace::TimerKind timer) {
-    QS_CHECK(computer(id).timers.erase(timer) == 1);
+    QS_CHECK(mutableNode(id).timers.erase(timer) == 1);
     m_journal->setCause(m_journal->write(id, trace::TimerFired{timer}));
     feed(id, machine::TimerFired{timer});
 }
 
 void Nodes::holdTimers(NodeId id, bool on) {
-    Computer& node = computer(id);
+    SimNode& node = mutableNode(id);
     node.timersHeld = on;
     m_journal->write(id, trace::TimersHeld{on});
     if (on) return;
@@ -228,7 +228,7 @@ void Nodes::holdTimers(NodeId id, bool on) {
 
 // --- Disks ---------------------------------------------------------------------------------------------------------
 
-void Nodes::advanceDisk(NodeId id, Computer& node) {
+void Nodes::advanceDisk(NodeId id, SimNode& node) {
     if (!node.process) return;
     const Disk::Work work = node.disk.advance(*m_journal);
     if (work == Disk::Work::None) return;
@@ -242,32 +242,32 @@ void Nodes::advanceDisk(NodeId id, Computer& node) {
 }
 
 void Nodes::handle(const DiskDone& done) {
-    Computer& node = computer(done.node);
+    SimNode& node = mutableNode(done.node);
     if (!node.process || node.incarnation != done.incarnation) return;
     m_journal->setCause(node.disk.workCause());
     std::uint64_t durable = 0;
-    const std::size_t before = m_journal->fresh().size();
+    const std::size_t before = m_journal->pendingRecords().size();
     if (!node.disk.finish(done.node, *m_journal, durable)) return onDiskFailure(done.node);
-    m_agreement.observe(before, *m_journal);
+    m_chosenValueDetector.observe(before, *m_journal);
     if (durable != 0) onPersisted(done.node, durable);
-    if (node.process) node.disk.tidy(done.node, *node.process, m_config.snapCount, *m_journal);
+    if (node.process) node.disk.snapshotIfDue(done.node, *node.process, m_config.snapCount, *m_journal);
     advanceDisk(done.node, node);
 }
 
 /// Sends the messages that were waiting for the writes up to `persist`, and then notifies the process.
 void Nodes::onPersisted(NodeId id, std::uint64_t persist) {
-    computer(id).outbox.onPersisted(persist, [&](Send& send) { m_peers->send(id, send); });
+    mutableNode(id).outbox.onPersisted(persist, [&](Send& send) { m_peers->send(id, send); });
     feed(id, machine::Persisted{persist});
 }
 
 /// Kills the process, because a replica must not continue after a disk failure. Two mutants continue anyway:
 /// LivesOnWithoutLog stops logging, and RejoinsFromMemory treats the lost writes as durable.
 void Nodes::onDiskFailure(NodeId id) {
-    Computer& node = computer(id);
+    SimNode& node = mutableNode(id);
     const Disk::Failure failure = node.disk.failure();
     const bool forgets = QS_MUTANT(RejoinsFromMemory);
-    if (node.process && failure.ofDisk && (forgets || QS_MUTANT(LivesOnWithoutLog))) {
-        const std::uint64_t lost = node.disk.giveUp(forgets);
+    if (node.process && failure.isDiskError && (forgets || QS_MUTANT(LivesOnWithoutLog))) {
+        const std::uint64_t lost = node.disk.dropQueued(forgets);
         if (forgets && lost > node.outbox.persisted()) onPersisted(id, lost);
         return;
     }
@@ -277,13 +277,13 @@ void Nodes::onDiskFailure(NodeId id) {
 }
 
 void Nodes::changeDisk(NodeId id, trace::DiskChanged what) {
-    computer(id).disk.change(what);
+    mutableNode(id).disk.change(what);
     m_journal->write(id, what);
-    if (computer(id).syncWaits && !computer(id).disk.held()) finishSync(id);
+    if (mutableNode(id).syncWaits && !mutableNode(id).disk.held()) finishSync(id);
 }
 
 void Nodes::finishSync(NodeId id) {
-    Computer& node = computer(id);
+    SimNode& node = mutableNode(id);
     QS_CHECK(node.syncWaits);
     node.syncWaits = false;
     m_scheduler->at(m_journal->now(), DiskDone{id, node.incarnation});
@@ -291,23 +291,23 @@ void Nodes::finishSync(NodeId id) {
 
 void Nodes::dieAfter(NodeId id, std::uint32_t operations, bool powerFailure) {
     const Text note =
-        powerFailure ? say<Phrase::WillLosePowerAfter>(operations) : say<Phrase::WillDieAfter>(operations);
-    m_journal->write(id, trace::Noted{m_journal->text(note)});
-    computer(id).disk.dieAfter(operations, powerFailure);
+        powerFailure ? makeText<Phrase::WillLosePowerAfter>(operations) : makeText<Phrase::WillCrashAfter>(operations);
+    m_journal->write(id, trace::Notice{m_journal->text(note)});
+    mutableNode(id).disk.dieAfter(operations, powerFailure);
 }
 
 void Nodes::damageDisk(NodeId id, const command::DiskFault& damage) {
-    recordDamage(id, computer(id).disk.harm(damage, m_diskRng));
+    recordDamage(id, mutableNode(id).disk.applyDamage(damage, m_diskRng));
 }
 
 void Nodes::swapDisks(NodeId a, NodeId b) {
-    computer(a).disk.swapWith(computer(b).disk);
-    recordDamage(a, say<Phrase::DiskOfNode>(b));
-    recordDamage(b, say<Phrase::DiskOfNode>(a));
+    mutableNode(a).disk.swapWith(mutableNode(b).disk);
+    recordDamage(a, makeText<Phrase::DiskSwappedWith>(b));
+    recordDamage(b, makeText<Phrase::DiskSwappedWith>(a));
 }
 
 void Nodes::recordDamage(NodeId id, const Text& what) {
-    m_journal->write(id, trace::DiskDamaged{m_journal->text(what), computer(id).disk.problem().empty()});
+    m_journal->write(id, trace::DiskDamaged{m_journal->text(what), mutableNode(id).disk.problem().empty()});
 }
 
 }  // namespace qs::sim

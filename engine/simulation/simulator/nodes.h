@@ -14,8 +14,8 @@
 namespace qs::sim {
 
 /// One simulated machine: a process with its timers, a disk, and clocks.
-struct Computer {
-    explicit Computer(Protocol protocol) : disk(protocol) {}
+struct SimNode {
+    explicit SimNode(Protocol protocol) : disk(protocol) {}
 
     std::optional<Process> process;  ///< Empty while the process is dead.
     std::uint32_t incarnation = 0;   ///< The number of the current or last process, starting at 1.
@@ -30,16 +30,16 @@ struct Computer {
     std::map<trace::TimerKind, Timer> timers;
     bool timersHeld = false;  ///< Expired timers wait for Nodes::fireTimer() or for the end of the hold.
     machine::Outbox<Message> outbox;
-    std::list<Planned> backlog;  ///< Events that arrived while the process was frozen or busy.
-    bool poweredOff = false;     ///< No operating system responds on behalf of the dead process.
+    std::list<ScheduledEvent> backlog;  ///< Events that arrived while the process was frozen or busy.
+    bool poweredOff = false;            ///< No operating system responds on behalf of the dead process.
 
     VirtualTime cost;       ///< The virtual time that each event takes.
     VirtualTime busyUntil;  ///< The time when the node finishes its latest event.
-    bool readyPlanned = false;
+    bool readyScheduled = false;
     bool isRunning() const { return process && !frozen; }
     bool mustQueue(VirtualTime now) const { return frozen || !backlog.empty() || now < busyUntil; }
 
-    VirtualTime wallAhead;
+    VirtualTime wallClockOffset;
     /// The monotonic clock read clockBase at virtual time clockSince, and runs at clockPerMille / 1000 of true speed.
     std::int64_t clockPerMille = 1000;
     VirtualTime clockBase;
@@ -58,13 +58,13 @@ public:
     const SimulatorConfig& config() const { return m_config; }
     const Membership& membership() const { return m_membership; }
     /// All nodes, sorted by id.
-    const std::vector<std::pair<NodeId, Computer>>& all() const { return m_computers; }
+    const std::vector<std::pair<NodeId, SimNode>>& all() const { return m_nodes; }
     /// Throws std::out_of_range if the node does not exist.
-    const Computer& operator[](NodeId id) const;
+    const SimNode& operator[](NodeId id) const;
     /// See Simulator::leader().
     NodeId leader() const;
     /// The current roles, which commands use to select nodes.
-    command::Standing standing() const;
+    command::NodeRoles selectionContext() const;
 
     /// The node must be dead.
     void start(NodeId id);
@@ -74,7 +74,7 @@ public:
     void thaw(NodeId id);
     void slow(NodeId id, VirtualTime cost);
     /// Sets the wall clock offset and the speed of both clocks. Armed timers keep their due time.
-    void setClock(NodeId id, VirtualTime wallAhead, std::int64_t perMille);
+    void setClock(NodeId id, VirtualTime wallClockOffset, std::int64_t perMille);
     /// The timer must be armed.
     void fireTimer(NodeId id, trace::TimerKind timer);
     void holdTimers(NodeId id, bool on);
@@ -87,18 +87,18 @@ public:
     void damageDisk(NodeId id, const command::DiskFault& damage);
     /// Both nodes must be dead.
     void swapDisks(NodeId a, NodeId b);
-    /// Requires Computer::syncWaits.
+    /// Requires SimNode::syncWaits.
     void finishSync(NodeId id);
 
     /// Dispatches an event for this node, or adds it to the backlog if the node is frozen or busy.
-    void receive(NodeId id, const Planned& event);
+    void receive(NodeId id, const ScheduledEvent& event);
     void handle(const TimerDue& due);
     void handle(const DiskDone& done);
     void handle(const NodeReady& ready);
     /// Passes an input to the process, if it is alive, and applies the effects.
     template <class Input>
     void feed(NodeId id, Input&& input) {
-        Computer& node = computer(id);
+        SimNode& node = mutableNode(id);
         if (!node.process) return;
         Effects nestedEffects;  // Applying an effect can cause another step.
         const bool isNested = std::exchange(m_isStepping, true);
@@ -110,15 +110,15 @@ public:
     }
     /// Discards the node's unsent messages for a closed connection.
     void discardOutbox(NodeId id, NodeId peer, std::uint32_t connection) {
-        computer(id).outbox.onClosed(peer, connection);
+        mutableNode(id).outbox.onClosed(peer, connection);
     }
 
 private:
-    Computer& computer(NodeId id) { return const_cast<Computer&>((*this)[id]); }
-    void apply(NodeId id, Computer& node, Effects& effects);
+    SimNode& mutableNode(NodeId id) { return const_cast<SimNode&>((*this)[id]); }
+    void apply(NodeId id, SimNode& node, Effects& effects);
     void onPersisted(NodeId id, std::uint64_t persist);
     void armTimer(NodeId id, const machine::SetTimer& timer);
-    void advanceDisk(NodeId id, Computer& node);
+    void advanceDisk(NodeId id, SimNode& node);
     void onDiskFailure(NodeId id);
     void recordDamage(NodeId id, const Text& what);
     void chargeEvent(NodeId id);
@@ -131,8 +131,8 @@ private:
     ClientNetwork* m_clientNetwork = nullptr;
     SimulatorConfig m_config;
     Membership m_membership;
-    std::vector<std::pair<NodeId, Computer>> m_computers;
-    Agreement m_agreement;
+    std::vector<std::pair<NodeId, SimNode>> m_nodes;
+    ChosenValueDetector m_chosenValueDetector;
     Effects m_effects;          ///< A buffer that feed() reuses. It is empty between calls.
     bool m_isStepping = false;  ///< feed() is using m_effects.
     Rng m_rng;

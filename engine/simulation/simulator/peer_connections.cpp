@@ -65,10 +65,11 @@ void PeerConnections::handle(const DialArrives& due) {
     }
     const Dial dial = it->second;
     m_dials.erase(it);
-    const Computer& target = (*m_nodes)[dial.to];
+    const SimNode& target = (*m_nodes)[dial.to];
     if ((*m_nodes)[dial.from].incarnation != dial.incarnation || target.poweredOff) return;
     m_journal->setCause(dial.cause);
-    if (!target.process || !target.process->listens()) return sendControl(dial.to, dial.from, 0, dial.cause, Refused{});
+    if (!target.process || !target.process->isListening())
+        return sendControl(dial.to, dial.from, 0, dial.cause, Refused{});
     const std::uint32_t connection = ++m_lastConnection;
     m_connections.emplace(connection, Connection{dial.from, dial.to});
     const trace::ConnectionOpened opened{dial.from, Channel::Quorum, connection};
@@ -87,7 +88,7 @@ void PeerConnections::send(NodeId from, Send& send) {
 
 void PeerConnections::sendControl(NodeId from, NodeId to, std::uint32_t connection, std::uint64_t cause,
                                   Payload&& payload) {
-    Flight flight;
+    InFlightMessage flight;
     flight.from = from;
     flight.to = to;
     flight.connection = connection;
@@ -97,10 +98,10 @@ void PeerConnections::sendControl(NodeId from, NodeId to, std::uint32_t connecti
     m_network->sendControl(std::move(flight));
 }
 
-void PeerConnections::handle(const FlightArrives& due) {
+void PeerConnections::handle(const MessageArrives& due) {
     const Network::Arrived arrived = m_network->arrive(due);
     if (!arrived) return;
-    Flight& flight = arrived.mapped();
+    InFlightMessage& flight = arrived.mapped();
     std::visit(overload{
                    [&](Message& message) { receive(flight, message); },
                    [&](const Accepted&) {
@@ -125,9 +126,9 @@ void PeerConnections::handle(const FlightArrives& due) {
                flight.payload);
 }
 
-void PeerConnections::receive(Flight& flight, Message& message) {
+void PeerConnections::receive(InFlightMessage& flight, Message& message) {
     m_journal->setCause(flight.sent);
-    const Computer& node = (*m_nodes)[flight.to];
+    const SimNode& node = (*m_nodes)[flight.to];
     // A datagram is addressed to the node, not to one of its processes.
     const bool isDown =
         !node.process || (flight.channel != Channel::Datagram && node.incarnation != flight.receiverIncarnation);

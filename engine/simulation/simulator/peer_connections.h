@@ -25,7 +25,7 @@ public:
     /// Returns the node that is being dialed, or no node if the dial was abandoned.
     NodeId receiver(const DialArrives& due) const;
     void handle(const DialArrives& due);
-    void handle(const FlightArrives& due);
+    void handle(const MessageArrives& due);
     /// The number of messages that nodes have received, excluding routine messages.
     std::uint64_t delivered() const { return m_delivered; }
 
@@ -55,7 +55,7 @@ private:
     bool isOpen(std::uint32_t connection, NodeId end);
     std::vector<std::uint32_t> openAt(NodeId id);
     bool isBlocked(const Dial& dial) const;
-    void receive(Flight& flight, Message& message);
+    void receive(InFlightMessage& flight, Message& message);
     void sendControl(NodeId from, NodeId to, std::uint32_t connection, std::uint64_t cause, Payload&& payload);
     std::uint64_t closeEnd(NodeId id, std::uint32_t connection, bool silently = false);
 

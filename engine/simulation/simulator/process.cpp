@@ -6,11 +6,11 @@ namespace qs::sim {
 
 namespace {
 
-std::int64_t clockOrigin(const SimulatorConfig& config, VirtualTime wallAhead) {
-    return config.clockOriginMs + wallAhead.ms();
+std::int64_t clockOrigin(const SimulatorConfig& config, VirtualTime wallClockOffset) {
+    return config.clockOriginMs + wallClockOffset.ms();
 }
 
-node::ReplicaConfig configOf(const SimulatorConfig& config, NodeId self, VirtualTime wallAhead) {
+node::ReplicaConfig configOf(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset) {
     node::ReplicaConfig out;
     out.zab.self = self;
     out.zab.membership = config.membership();
@@ -18,38 +18,38 @@ node::ReplicaConfig configOf(const SimulatorConfig& config, NodeId self, Virtual
     out.zab.initLimit = config.initLimit;
     out.zab.syncLimit = config.syncLimit;
     out.zab.finalizeWait = config.finalizeWait;
-    out.zab.committedWindow = config.committedWindow;
+    out.zab.commitLogCount = config.committedWindow;
     out.zab.startCounter = config.startCounter;
     if (config.variant == ProtocolVariant::EarlyAck) out.zab.acksEarly = true;
     out.readOnlyMode = config.readOnly;
-    out.takesHashes = true;
-    out.clockOriginMs = clockOrigin(config, wallAhead);
+    out.acceptsHashedAuth = true;
+    out.clockOriginMs = clockOrigin(config, wallClockOffset);
     return out;
 }
 
-eventual::Config storeConfigOf(const SimulatorConfig& config, NodeId self, VirtualTime wallAhead) {
+eventual::Config storeConfigOf(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset) {
     eventual::Config out;
     out.self = self;
     out.servers = config.membership().all();
-    out.clockOriginMs = clockOrigin(config, wallAhead);
-    out.entropy = config.eventual.entropy;
-    out.grace = config.eventual.grace;
-    out.handoff = config.eventual.handoff;
+    out.clockOriginMs = clockOrigin(config, wallClockOffset);
+    out.antiEntropyInterval = config.eventual.antiEntropy;
+    out.tombstoneGrace = config.eventual.grace;
+    out.hintedHandoff = config.eventual.handoff;
     out.rules = config.eventual.rules;
     out.tick = config.tick;
     return out;
 }
 
-Machine makeMachine(const SimulatorConfig& config, NodeId self, VirtualTime wallAhead, const Durable& durable,
-                    VirtualTime now) {
+StateMachine makeMachine(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset,
+                         const Durable& durable, VirtualTime now) {
     if (config.protocol == Protocol::Paxos) {
         const paxos::Config own{self, config.paxos.rules, config.paxos.backoff, config.paxos.retry, config.seed};
         return paxos::Node(own, std::get<paxos::Durable>(durable));
     }
     if (config.protocol == Protocol::Eventual)
-        return eventual::Store(storeConfigOf(config, self, wallAhead), std::get<eventual::Durable>(durable), now);
+        return eventual::Store(storeConfigOf(config, self, wallClockOffset), std::get<eventual::Durable>(durable), now);
     QS_CHECK(config.protocol == Protocol::Zab);
-    return node::Replica(configOf(config, self, wallAhead), std::get<zab::DurableState>(durable), now);
+    return node::Replica(configOf(config, self, wallClockOffset), std::get<zab::DurableState>(durable), now);
 }
 
 std::string describePaxos(const paxos::Node& node) {
@@ -68,34 +68,35 @@ std::string describePaxos(const paxos::Node& node) {
 
 }  // namespace
 
-Send Effects::packed(zab::Send& send) {
-    trace::Emitted said = zab::describe(send.message);
+Send Effects::wrap(zab::Send& send) {
+    trace::EmittedEvent record = zab::describe(send.message);
     return {send.to, send.connection, send.afterPersist,
-            Message{std::get<trace::MessageSent>(said.event), std::move(said.txn), {}, std::move(send.message)}};
+            Message{std::get<trace::MessageSent>(record.event), std::move(record.txn), {}, std::move(send.message)}};
 }
 
-Send Effects::packed(paxos::Send& send) {
-    trace::Emitted said = paxos::describe(send.message);
-    return {send.to, send.connection, send.afterPersist,
-            Message{std::get<trace::MessageSent>(said.event), nullptr, std::move(said.text), std::move(send.message)}};
+Send Effects::wrap(paxos::Send& send) {
+    trace::EmittedEvent record = paxos::describe(send.message);
+    return {
+        send.to, send.connection, send.afterPersist,
+        Message{std::get<trace::MessageSent>(record.event), nullptr, std::move(record.text), std::move(send.message)}};
 }
 
-Send Effects::packed(eventual::Send& send) {
-    trace::Emitted said = eventual::describe(send.message);
+Send Effects::wrap(eventual::Send& send) {
+    trace::EmittedEvent record = eventual::describe(send.message);
     return {send.to, send.connection, send.afterPersist,
-            Message{std::get<trace::MessageSent>(said.event), std::move(said.txn), std::move(said.text),
+            Message{std::get<trace::MessageSent>(record.event), std::move(record.txn), std::move(record.text),
                     std::move(send.message)}};
 }
 
-Process::Process(const SimulatorConfig& config, NodeId self, VirtualTime wallAhead, const Durable& durable,
+Process::Process(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset, const Durable& durable,
                  VirtualTime now)
-    : m_machine(makeMachine(config, self, wallAhead, durable, now)), m_isRestart(now.us > 0) {}
+    : m_machine(makeMachine(config, self, wallClockOffset, durable, now)), m_isRestart(now.us > 0) {}
 
 void Process::start(Effects& out) {
     std::visit(overload{
-                   [&](node::Replica& m) { m.start(out.m_ofReplica); },
-                   [&](paxos::Node& m) { m.start(m_isRestart, out.m_ofPaxos); },
-                   [&](eventual::Store& m) { m.start(out.m_ofStore); },
+                   [&](node::Replica& m) { m.start(out.m_replicaEffects); },
+                   [&](paxos::Node& m) { m.start(m_isRestart, out.m_paxosEffects); },
+                   [&](eventual::Store& m) { m.start(out.m_storeEffects); },
                },
                m_machine);
 }
@@ -115,9 +116,9 @@ void Process::step(machine::Received<Message>&& received, VirtualTime now, Effec
                received.message.content);
 }
 
-void Process::setClock(const SimulatorConfig& config, VirtualTime wallAhead) {
-    if (auto* m = std::get_if<node::Replica>(&m_machine)) m->setClockOrigin(clockOrigin(config, wallAhead));
-    if (auto* m = std::get_if<eventual::Store>(&m_machine)) m->setClockOrigin(clockOrigin(config, wallAhead));
+void Process::setClock(const SimulatorConfig& config, VirtualTime wallClockOffset) {
+    if (auto* m = std::get_if<node::Replica>(&m_machine)) m->setClockOrigin(clockOrigin(config, wallClockOffset));
+    if (auto* m = std::get_if<eventual::Store>(&m_machine)) m->setClockOrigin(clockOrigin(config, wallClockOffset));
 }
 
 /// Only ZAB has roles. Every server of the AP store counts as a follower. A Paxos node counts as an observer, so that
@@ -142,15 +143,15 @@ const tree::Tree* Process::tree() const {
     return replica() ? &replica()->tree() : store() ? &store()->versions().tree() : nullptr;
 }
 
-Held Process::held() const {
-    if (store()) return {store()->versions().digestWithoutDeletions(eventual::Stamp::last()), {}};
-    return replica() ? Held{tree()->digest(), tree()->lastZxid()} : Held{};
+DataFingerprint Process::dataFingerprint() const {
+    if (store()) return {store()->versions().digestWithoutTombstones(eventual::Timestamp::last()), {}};
+    return replica() ? DataFingerprint{tree()->digest(), tree()->lastZxid()} : DataFingerprint{};
 }
 
 std::string Process::describe(const EnvironmentRequest& request, std::uint64_t diskBytes) const {
-    node::Surroundings around;
-    around.dataBytes = around.logBytes = diskBytes;
-    return replica() ? replica()->describe(request.word, around) : std::string();
+    node::ProcessEnvironment environment;
+    environment.dataBytes = environment.logBytes = diskBytes;
+    return replica() ? replica()->describe(request.word, environment) : std::string();
 }
 
 /// The snapshot holds only applied transactions. These are committed, so no leader will order a truncation that removes
@@ -171,7 +172,7 @@ bool opensSession(const Message& message, const trace::Interner& known) {
 TimeLimits timeLimitsOf(const SimulatorConfig& config) {
     TimeLimits out;
     if (config.protocol == Protocol::Paxos || config.protocol == Protocol::Eventual) {
-        out.tick = config.protocol == Protocol::Paxos ? config.paxos.retry : config.eventual.entropy;
+        out.tick = config.protocol == Protocol::Paxos ? config.paxos.retry : config.eventual.antiEntropy;
         // There and back, each within 120 % of the latency, and up to 8 syncs between.
         out.connectTimeout = VirtualTime{(config.latency.us * 240 + config.fsync.us * 960) / 100};
         return out;
@@ -188,15 +189,15 @@ TimeLimits timeLimitsOf(const SimulatorConfig& config) {
     return out;
 }
 
-bool isOfElection(trace::MessageKind kind) {
+bool isElectionMessage(trace::MessageKind kind) {
     using enum trace::MessageKind;
     const bool isDiscovery = kind == FollowerInfo || kind == ObserverInfo || kind == LeaderInfo || kind == AckEpoch;
     const bool isTransfer = kind == Diff || kind == Trunc || kind == Snap || kind == SnapData;
     return kind == Notification || isDiscovery || isTransfer || kind == NewLeader || kind == UpToDate;
 }
 
-bool onlyRepeats(TimerKind timer) {
-    return timer == TimerKind::Notification || timer == TimerKind::Repeat;
+bool isRetransmitTimer(TimerKind timer) {
+    return timer == TimerKind::Notification || timer == TimerKind::Retransmit;
 }
 
 }  // namespace qs::sim

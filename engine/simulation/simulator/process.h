@@ -22,9 +22,9 @@ using Durable = std::variant<zab::DurableState, paxos::Durable, eventual::Durabl
 
 /// A message between replicas. The network and the trace read only what it says.
 struct Message {
-    trace::MessageSent said;   ///< without receiver, connection and time of arrival, which the network adds
-    tree::TxnPtr txn;          ///< the transaction in the message; null: none
-    std::optional<Text> text;  ///< the text in the message, such as a value of Paxos
+    trace::MessageSent record;  ///< without receiver, connection and time of arrival, which the network adds
+    tree::TxnPtr txn;           ///< the transaction in the message; null: none
+    std::optional<Text> text;   ///< the text in the message, such as a value of Paxos
     Content content;
 };
 using Send = machine::Send<Message>;
@@ -35,43 +35,44 @@ using paxos::Propose;
 /// The effects of one step, in order.
 class Effects {
 public:
-    /// Calls `carryOut` with each effect, which it may move from: Send, EnvironmentRequest, or one of
+    /// Calls `handler` with each effect, which it may move from: Send, EnvironmentRequest, or one of
     /// engine/protocols/common/step.h, with the protocol's own type in a Persist.
-    template <class CarryOut>
-    void forEach(const CarryOut& carryOut) {
-        const auto pass = [&](auto& e) { carryOut(e); };
+    template <class Handler>
+    void forEach(const Handler& handler) {
+        const auto pass = [&](auto& e) { handler(e); };
         const auto send = [&](auto& e) {
-            Send packet = packed(e);
-            carryOut(packet);
+            Send packet = wrap(e);
+            handler(packet);
         };
-        for (node::Effect& effect : m_ofReplica) {
-            std::visit(overload{
-                           [&](zab::Send& e) { send(e); },
-                           [](zab::EnsembleChanged&) {},  // simulated ensembles are never reconfigured
-                           [](zab::StartAgain&) {},  // never sent: a simulated replica starts with its whole history
-                           pass,
-                       },
-                       effect);
+        for (node::Effect& effect : m_replicaEffects) {
+            std::visit(
+                overload{
+                    [&](zab::Send& e) { send(e); },
+                    [](zab::EnsembleChanged&) {},  // simulated ensembles are never reconfigured
+                    [](zab::RestartReplica&) {},   // never sent: a simulated replica starts with its whole history
+                    pass,
+                },
+                effect);
         }
-        for (paxos::Effect& effect : m_ofPaxos)
+        for (paxos::Effect& effect : m_paxosEffects)
             std::visit(overload{[&](paxos::Send& e) { send(e); }, pass}, effect);
-        for (eventual::Effect& effect : m_ofStore)
+        for (eventual::Effect& effect : m_storeEffects)
             std::visit(overload{[&](eventual::Send& e) { send(e); }, pass}, effect);
     }
     void clear() {
-        m_ofReplica.clear();
-        m_ofPaxos.clear();
-        m_ofStore.clear();
+        m_replicaEffects.clear();
+        m_paxosEffects.clear();
+        m_storeEffects.clear();
     }
 
 private:
     friend class Process;
-    static Send packed(zab::Send& send);
-    static Send packed(paxos::Send& send);
-    static Send packed(eventual::Send& send);
-    node::Effects m_ofReplica;
-    paxos::Effects m_ofPaxos;
-    eventual::Effects m_ofStore;
+    static Send wrap(zab::Send& send);
+    static Send wrap(paxos::Send& send);
+    static Send wrap(eventual::Send& send);
+    node::Effects m_replicaEffects;
+    paxos::Effects m_paxosEffects;
+    eventual::Effects m_storeEffects;
 };
 
 /// State of a process, as commands, expectations and the command `status` ask for it.
@@ -83,19 +84,20 @@ struct Status {
 };
 
 /// The data that a process serves: equal for two processes exactly if the data are.
-struct Held {
+struct DataFingerprint {
     std::uint64_t digest = 0;
     Zxid zxid;  ///< last transaction in the data; 0: the data have no order
-    bool operator==(const Held&) const = default;
+    bool operator==(const DataFingerprint&) const = default;
 };
 
-using Machine = std::variant<node::Replica, paxos::Node, eventual::Store>;
+using StateMachine = std::variant<node::Replica, paxos::Node, eventual::Store>;
 
 /// The process of one node, whatever its protocol. A copy is a checkpoint.
 class Process {
 public:
-    /// `wallAhead`: how far the node's wall clock is ahead of true time. `now`: by the node's own clock.
-    Process(const SimulatorConfig& config, NodeId self, VirtualTime wallAhead, const Durable& durable, VirtualTime now);
+    /// `wallClockOffset`: how far the node's wall clock is ahead of true time. `now`: by the node's own clock.
+    Process(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset, const Durable& durable,
+            VirtualTime now);
 
     void start(Effects& out);
     void step(machine::Received<Message>&& received, VirtualTime now, Effects& out);
@@ -106,28 +108,28 @@ public:
         if (auto* server = std::get_if<node::Replica>(&m_machine)) {
             if constexpr (std::is_constructible_v<zab::Input, Input>)
                 server->step(node::Input(std::in_place_type<zab::Input>, std::forward<Input>(input)), now,
-                             out.m_ofReplica);
+                             out.m_replicaEffects);
             else if constexpr (std::is_constructible_v<node::Input, Input>)
-                server->step(std::forward<Input>(input), now, out.m_ofReplica);
+                server->step(std::forward<Input>(input), now, out.m_replicaEffects);
         } else if (auto* paxosNode = std::get_if<paxos::Node>(&m_machine)) {
             if constexpr (std::is_constructible_v<paxos::Input, Input>)
-                paxosNode->step(std::forward<Input>(input), out.m_ofPaxos);
+                paxosNode->step(std::forward<Input>(input), out.m_paxosEffects);
         } else if constexpr (std::is_constructible_v<eventual::Input, Input>) {
-            std::get<eventual::Store>(m_machine).step(std::forward<Input>(input), now, out.m_ofStore);
+            std::get<eventual::Store>(m_machine).step(std::forward<Input>(input), now, out.m_storeEffects);
         }
     }
     /// Sets the wall clock, see the constructor.
-    void setClock(const SimulatorConfig& config, VirtualTime wallAhead);
+    void setClock(const SimulatorConfig& config, VirtualTime wallClockOffset);
 
     Status status() const;
     /// The state in words, as the command `status` prints it.
     std::string describe(bool frozen) const;
     bool serving() const { return !replica() || replica()->serving(); }
     /// Whether other nodes can open connections to this one.
-    bool listens() const { return replica() && replica()->acceptsLearners(); }
+    bool isListening() const { return replica() && replica()->acceptsLearners(); }
     /// The znode tree in memory; null: the protocol has none.
     const tree::Tree* tree() const;
-    Held held() const;
+    DataFingerprint dataFingerprint() const;
     /// The answer to a four-letter word. `diskBytes`: size of the node's files.
     std::string describe(const EnvironmentRequest& request, std::uint64_t diskBytes) const;
     /// Returns a snapshot of the applied transactions, or null if the process is not serving or has applied a
@@ -138,7 +140,7 @@ private:
     const node::Replica* replica() const { return std::get_if<node::Replica>(&m_machine); }
     const eventual::Store* store() const { return std::get_if<eventual::Store>(&m_machine); }
 
-    Machine m_machine;
+    StateMachine m_machine;
     bool m_isRestart;
 };
 
@@ -147,8 +149,8 @@ bool opensSession(const Message& message, const trace::Interner& known);
 /// Time limits of the protocol in an ensemble with this configuration.
 TimeLimits timeLimitsOf(const SimulatorConfig& config);
 /// Whether messages of the kind belong to an election, to discovery or to synchronization.
-bool isOfElection(trace::MessageKind kind);
+bool isElectionMessage(trace::MessageKind kind);
 /// Whether the node only repeats earlier messages when this timer runs out.
-bool onlyRepeats(TimerKind timer);
+bool isRetransmitTimer(TimerKind timer);
 
 }  // namespace qs::sim

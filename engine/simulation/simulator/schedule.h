@@ -17,9 +17,10 @@
 namespace qs::sim {
 
 /// A message between replicas, the answer to a dial, or the end of a connection reaches its receiver.
-struct FlightArrives {
+struct MessageArrives {
     std::uint64_t flight = 0;
-    std::uint32_t attempt = 0;  ///< Flight::attempt at the time of planning; if it has changed, the event is stale
+    std::uint32_t attempt =
+        0;  ///< InFlightMessage::attempt at the time of planning; if it has changed, the event is stale
 };
 struct DialArrives {
     std::uint64_t dial = 0;
@@ -70,14 +71,14 @@ struct NodeReady {
     NodeId node;
 };
 
-using Planned = std::variant<FlightArrives, DialArrives, TimerDue, DiskDone, ClientReachesNode, NodeReachesClient,
-                             ClientTimerDue, WorkDue, NodeReady>;
+using ScheduledEvent = std::variant<MessageArrives, DialArrives, TimerDue, DiskDone, ClientReachesNode,
+                                    NodeReachesClient, ClientTimerDue, WorkDue, NodeReady>;
 
 /// A priority queue of planned events: a binary heap of small entries that point to the events, so that sorting
 /// does not move events.
 class Schedule {
 public:
-    void at(VirtualTime when, Planned what) {
+    void at(VirtualTime when, ScheduledEvent what) {
         std::uint32_t slot = 0;
         if (m_free.empty()) {
             slot = static_cast<std::uint32_t>(m_planned.size());
@@ -94,25 +95,25 @@ public:
     /// Requires: !empty().
     VirtualTime nextAt() const { return m_heap.front().at; }
     /// Requires: !empty().
-    Planned pop() {
+    ScheduledEvent pop() {
         std::pop_heap(m_heap.begin(), m_heap.end(), Later());
         return takeLast();
     }
     /// Removes and returns the earliest event that `wanted` accepts; none: there is no such event. Looks at all events.
     template <class Wanted>
-    std::optional<Planned> popFirst(const Wanted& wanted) {
+    std::optional<ScheduledEvent> popFirst(const Wanted& wanted) {
         auto first = m_heap.end();
         for (auto it = m_heap.begin(); it != m_heap.end(); ++it)
             if ((first == m_heap.end() || Later()(*first, *it)) && wanted(m_planned[it->slot])) first = it;
         if (first == m_heap.end()) return std::nullopt;
         std::iter_swap(first, std::prev(m_heap.end()));
-        Planned out = takeLast();
+        ScheduledEvent out = takeLast();
         std::make_heap(m_heap.begin(), m_heap.end(), Later());
         return out;
     }
     struct Due {
         VirtualTime at;
-        Planned what;
+        ScheduledEvent what;
     };
     /// Removes and returns all events that `wanted` accepts, in their order. Looks at all events.
     template <class Wanted>
@@ -136,7 +137,7 @@ private:
     struct Later {
         bool operator()(const Entry& a, const Entry& b) const { return a.at != b.at ? a.at > b.at : a.order > b.order; }
     };
-    Planned takeLast() {
+    ScheduledEvent takeLast() {
         const std::uint32_t slot = m_heap.back().slot;
         m_heap.pop_back();
         m_free.push_back(slot);
@@ -144,7 +145,7 @@ private:
     }
 
     std::vector<Entry> m_heap;
-    std::vector<Planned> m_planned;
+    std::vector<ScheduledEvent> m_planned;
     std::vector<std::uint32_t> m_free;  ///< unused slots of m_planned
     std::uint64_t m_order = 0;
 };

@@ -26,23 +26,23 @@ bool Scheduler::settle() {
     constexpr int MaxEvents = 10'000;  // Events could cause each other forever.
     int done = 0;
     for (; done < MaxEvents; ++done) {
-        const auto next = m_queue.popFirst([this](const Planned& event) { return needsNoTime(event); });
+        const auto next = m_queue.popFirst([this](const ScheduledEvent& event) { return needsNoTime(event); });
         if (!next) break;
         deliver(*next);
     }
     return done > 0;
 }
 
-void Scheduler::deliver(const Planned& event) {
+void Scheduler::deliver(const ScheduledEvent& event) {
     m_journal->setCause(0);
     if (m_clientNetwork->intercept(event)) return;
     if (const NodeId receiver = receiverOf(event)) return m_nodes->receive(receiver, event);
     dispatch(event);
 }
 
-void Scheduler::dispatch(const Planned& event) {
+void Scheduler::dispatch(const ScheduledEvent& event) {
     std::visit(overload{
-                   [&](const FlightArrives& e) { m_peers->handle(e); },
+                   [&](const MessageArrives& e) { m_peers->handle(e); },
                    [&](const DialArrives& e) { m_peers->handle(e); },
                    [&](const TimerDue& e) { m_nodes->handle(e); },
                    [&](const DiskDone& e) { m_nodes->handle(e); },
@@ -56,9 +56,9 @@ void Scheduler::dispatch(const Planned& event) {
 }
 
 /// Returns the node whose process handles the event, if any. NodeReady has no receiver because it must not be queued.
-NodeId Scheduler::receiverOf(const Planned& event) const {
+NodeId Scheduler::receiverOf(const ScheduledEvent& event) const {
     return std::visit(overload{
-                          [&](const FlightArrives& e) { return m_network->receiver(e); },
+                          [&](const MessageArrives& e) { return m_network->receiver(e); },
                           [&](const DialArrives& e) { return m_peers->receiver(e); },
                           [](const TimerDue& e) { return e.node; },
                           [](const DiskDone& e) { return e.node; },
@@ -74,8 +74,9 @@ NodeId Scheduler::receiverOf(const Planned& event) const {
                       event);
 }
 
-bool Scheduler::needsNoTime(const Planned& event) const {
-    if (const auto* flight = std::get_if<FlightArrives>(&event)) return m_network->isRoutine(*flight, m_journal->now());
+bool Scheduler::needsNoTime(const ScheduledEvent& event) const {
+    if (const auto* flight = std::get_if<MessageArrives>(&event))
+        return m_network->isRoutine(*flight, m_journal->now());
     return !std::holds_alternative<TimerDue>(event) && !std::holds_alternative<ClientTimerDue>(event) &&
            !std::holds_alternative<WorkDue>(event);
 }

@@ -20,7 +20,7 @@ public:
     void attach(Journal& journal, const Network& network, PeerConnections& peers, Nodes& nodes,
                 ClientNetwork& clientNetwork, SimClients& clients);
 
-    void at(VirtualTime when, Planned&& event) { m_queue.at(when, std::move(event)); }
+    void at(VirtualTime when, ScheduledEvent&& event) { m_queue.at(when, std::move(event)); }
     /// Removes and returns the events that match, in order.
     template <class Predicate>
     std::vector<Schedule::Due> cancel(const Predicate& matches) {
@@ -34,17 +34,17 @@ public:
 
     /// Advances the clock to the next event and delivers it. Returns false if no event is scheduled.
     bool step();
-    /// Delivers all events except timers and non-routine peer messages (Flight::routine), without advancing the clock.
-    /// Returns false if there were none.
+    /// Delivers all events except timers and non-routine peer messages (InFlightMessage::routine), without advancing
+    /// the clock. Returns false if there were none.
     bool settle();
     /// Dispatches the event, unless a partitioned client or a frozen or busy node has to queue it.
-    void deliver(const Planned& event);
+    void deliver(const ScheduledEvent& event);
     /// Calls the handler of the event.
-    void dispatch(const Planned& event);
+    void dispatch(const ScheduledEvent& event);
 
 private:
-    NodeId receiverOf(const Planned& event) const;
-    bool needsNoTime(const Planned& event) const;
+    NodeId receiverOf(const ScheduledEvent& event) const;
+    bool needsNoTime(const ScheduledEvent& event) const;
 
     Journal* m_journal = nullptr;
     const Network* m_network = nullptr;

@@ -13,9 +13,9 @@ namespace qs::sim {
 namespace {
 
 /// On every third connection, a rude client reads responses only after this delay.
-constexpr VirtualTime RudeReadDelay = VirtualTime::ofMs(60);
+constexpr VirtualTime MisbehavingReadDelay = VirtualTime::ofMs(60);
 /// The time that a rude client waits before it dials again.
-constexpr VirtualTime RudeBackoff = VirtualTime::ofMs(10);
+constexpr VirtualTime MisbehavingBackoff = VirtualTime::ofMs(10);
 
 }  // namespace
 
@@ -34,7 +34,7 @@ const SimClient* SimClients::find(const std::string& name) const {
 
 void SimClients::start(const command::ClientStart& start, std::vector<NodeId> servers) {
     auto config = client::configOf(start, servers, static_cast<std::int32_t>(m_nodes->config().tick.ms() * 8));
-    if (start.rude) config.backoff = RudeBackoff;
+    if (start.misbehaving) config.backoff = MisbehavingBackoff;
     const auto [it, isNew] =
         m_clients.emplace(start.name, SimClient{client::Client(config), start, std::move(servers)});
     QS_CHECK(isNew);
@@ -51,42 +51,42 @@ void SimClients::submit(const command::ClientRequest& request) {
 }
 
 Text SimClients::runRecipe(const command::RunRecipe& recipe) {
-    recipe::Crew::Effects effects;
+    recipe::RecipeClients::Effects effects;
     const auto isTaken = [this](const std::string& name) { return find(name) || m_clientNetwork->isExternal(name); };
     Text response = m_recipes.run(recipe, isTaken, effects);
     apply(effects);
     return response;
 }
 
-void SimClients::act(const std::string& name, command::ClientAct::What action) {
+void SimClients::act(const std::string& name, command::ClientAction::Kind action) {
     SimClient& c = m_clients.at(name);
-    const auto setState = [&](trace::ClientState state) {
+    const auto setState = [&](trace::ClientProcessState state) {
         c.state = state;
         m_journal->setCause(m_journal->write({}, trace::ClientChanged{m_journal->text(name), state}));
     };
-    recipe::Crew::Effects effects;
+    recipe::RecipeClients::Effects effects;
     switch (action) {
-        case command::ClientAct::What::Release:
+        case command::ClientAction::Kind::Release:
             m_recipes.release(name, effects);
             return apply(effects);
-        case command::ClientAct::What::Kill:
-            setState(trace::ClientState::Dead);
-            m_recipes.end(name, effects);
+        case command::ClientAction::Kind::Kill:
+            setState(trace::ClientProcessState::Dead);
+            m_recipes.remove(name, effects);
             apply(effects);
             c.backlog.clear();
             ++c.timerGeneration;
             if (c.connection) apply(name, {client::Close{}});
             return;
-        case command::ClientAct::What::Freeze:
-            setState(trace::ClientState::Frozen);
+        case command::ClientAction::Kind::Freeze:
+            setState(trace::ClientProcessState::Frozen);
             return m_recipes.freeze(name);
-        case command::ClientAct::What::Thaw:
-            setState(trace::ClientState::Running);
+        case command::ClientAction::Kind::Thaw:
+            setState(trace::ClientProcessState::Running);
             m_recipes.thaw(name, c.machine.established(), effects);
             apply(std::exchange(effects, {}));
-            for (const Planned& event : std::exchange(c.backlog, {}))
+            for (const ScheduledEvent& event : std::exchange(c.backlog, {}))
                 m_scheduler->dispatch(event);
-            m_recipes.tellSettings(name, effects);
+            m_recipes.applySettings(name, effects);
             return apply(effects);
     }
 }
@@ -96,8 +96,8 @@ void SimClients::act(const std::string& name, command::ClientAct::What action) {
 // NOLINTNEXTLINE(performance-unnecessary-value-param): markRead() can destroy the caller's string.
 void SimClients::receive(std::string name, const NodeReachesClient& event) {
     SimClient& c = m_clients.at(name);
-    if (c.state == trace::ClientState::Frozen) return c.backlog.push_back(event);
-    if (c.connection != event.connection) return m_clientNetwork->markRead(event, c.start.rude);
+    if (c.state == trace::ClientProcessState::Frozen) return c.backlog.push_back(event);
+    if (c.connection != event.connection) return m_clientNetwork->markRead(event, c.start.misbehaving);
     const bool isClosed = event.what == ToClient::Refused || event.what == ToClient::Closed;
     m_clientNetwork->markRead(event, isClosed);
     m_journal->setCause(event.cause);
@@ -110,14 +110,14 @@ void SimClients::receive(std::string name, const NodeReachesClient& event) {
 void SimClients::handle(const ClientTimerDue& due) {
     SimClient& c = m_clients.at(due.client);
     if (c.timerGeneration != due.generation) return;
-    if (c.state == trace::ClientState::Frozen) return c.backlog.push_back(due);
+    if (c.state == trace::ClientProcessState::Frozen) return c.backlog.push_back(due);
     m_journal->setCause(due.cause);
     step(due.client, client::TimerFired{});
 }
 
 void SimClients::handle(const WorkDue& due) {
     m_journal->setCause(due.cause);
-    recipe::Crew::Effects effects;
+    recipe::RecipeClients::Effects effects;
     m_recipes.work(due.client, due.token, m_clients.at(due.client).machine.established(), effects);
     apply(effects);
 }
@@ -132,13 +132,13 @@ void SimClients::step(const std::string& name, const client::Input& input) {
 
 void SimClients::apply(const std::string& name, const client::Effects& effects) {
     SimClient& c = m_clients.at(name);
-    recipe::Crew::Effects recipeEffects;
+    recipe::RecipeClients::Effects recipeEffects;
     for (const client::Effect& effect : effects) {
         std::visit(overload{
                        [&](const client::Dial& e) { dial(c, e.server); },
                        [&](const client::SendBytes& e) { send(c, e.bytes); },
                        [&](const client::Close&) {
-                           if (!c.start.rude) m_clientNetwork->toNode(c.connection, ToNode::Closed);
+                           if (!c.start.misbehaving) m_clientNetwork->toNode(c.connection, ToNode::Closed);
                            c.connection = {};
                        },
                        [&](const client::SetTimer& e) {
@@ -155,42 +155,43 @@ void SimClients::apply(const std::string& name, const client::Effects& effects) 
     apply(recipeEffects);
     if (!c.machine.closed()) return;
     recipeEffects.clear();
-    m_recipes.end(name, recipeEffects);
+    m_recipes.remove(name, recipeEffects);
     apply(recipeEffects);
 }
 
-void SimClients::apply(const recipe::Crew::Effects& effects) {
+void SimClients::apply(const recipe::RecipeClients::Effects& effects) {
     const std::uint64_t cause = m_journal->cause();
-    for (const recipe::Crew::Effect& effect : effects) {
-        std::visit(overload{
-                       [&](const recipe::Crew::Start& e) {
-                           start({e.client, {{command::NodeSelector::all()}}}, m_nodes->membership().all().nodes());
-                       },
-                       [&](const recipe::Crew::Submit& e) { step(e.client, client::Submit{e.request}); },
-                       [&](const recipe::Crew::Rest& e) {
-                           m_scheduler->at(m_journal->now() + recipe::Lock::Pause, WorkDue{e.client, e.token, cause});
-                       },
-                       [&](const recipe::Crew::End& e) {
-                           act(e.client, command::ClientAct::What::Kill);
-                           m_journal->setCause(cause);
-                       },
-                       [&](const recipe::Crew::Note& e) {
-                           m_journal->write(
-                               {}, trace::withTexts(e.event, m_journal->text(e.text), m_journal->text(e.more)));
-                       },
-                   },
-                   effect);
+    for (const recipe::RecipeClients::Effect& effect : effects) {
+        std::visit(
+            overload{
+                [&](const recipe::RecipeClients::Start& e) {
+                    start({e.client, {{command::NodeSelector::all()}}}, m_nodes->membership().all().nodes());
+                },
+                [&](const recipe::RecipeClients::Submit& e) { step(e.client, client::Submit{e.request}); },
+                [&](const recipe::RecipeClients::ScheduleWork& e) {
+                    m_scheduler->at(m_journal->now() + recipe::Lock::WriteInterval, WorkDue{e.client, e.token, cause});
+                },
+                [&](const recipe::RecipeClients::Kill& e) {
+                    act(e.client, command::ClientAction::Kind::Kill);
+                    m_journal->setCause(cause);
+                },
+                [&](const recipe::RecipeClients::RecordEvent& e) {
+                    m_journal->write({}, trace::withTexts(e.event, m_journal->text(e.text), m_journal->text(e.detail)));
+                },
+            },
+            effect);
     }
 }
 
 /// A rude client sometimes resumes its session on two connections at once, to the same server or to different servers.
 void SimClients::dial(SimClient& c, NodeId server) {
     const auto open = [&](NodeId node) {
-        const bool readsLate = c.start.rude && ++c.dials % 3 == 0;
-        return m_clientNetwork->dial(c.start.name, node, readsLate ? RudeReadDelay : ClientLatency, c.start.rude);
+        const bool readsLate = c.start.misbehaving && ++c.dials % 3 == 0;
+        return m_clientNetwork->dial(c.start.name, node, readsLate ? MisbehavingReadDelay : ClientLatency,
+                                     c.start.misbehaving);
     };
     c.twin = {};
-    if (c.start.rude && c.machine.session() && c.dials % 4 >= 2)
+    if (c.start.misbehaving && c.machine.session() && c.dials % 4 >= 2)
         c.twin = open(c.dials % 4 == 2 ? server : c.servers[c.dials % c.servers.size()]);
     c.connection = open(server);
 }
@@ -212,14 +213,14 @@ void SimClients::onResponse(SimClient& c, const client::Response& response) {
     if (response.zxid != Zxid{})
         m_journal->write({}, trace::ResponseReceived{c.machine.session(), response.error, response.zxid});
     if (m_recipes.has(c.start.name)) return;  // No command is waiting for this response.
-    const client::NamedResponse& named = m_responses.emplace_back(client::named(c.start.name, response));
+    const client::NamedResponse& named = m_responses.emplace_back(client::withClientName(c.start.name, response));
     if (!response.connectionLoss && !response.withdrawn) return;
     // A server of the AP store needs no quorum, so an unsent request means that the client found no server.
     NodeSet running;
     for (const auto& [id, node] : m_nodes->all())
         if (node.isRunning() && m_nodes->config().protocol != Protocol::Eventual) running.insert(id);
-    const trace::GivenUp outcome = client::outcomeOf(named, m_nodes->membership(), running, m_network->cuts());
-    m_journal->write(named.server, trace::RequestGivenUp{m_journal->text(named.client), named.request, outcome});
+    const trace::AbandonReason outcome = client::outcomeOf(named, m_nodes->membership(), running, m_network->cuts());
+    m_journal->write(named.server, trace::RequestAbandoned{m_journal->text(named.client), named.request, outcome});
 }
 
 }  // namespace qs::sim

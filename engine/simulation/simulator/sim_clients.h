@@ -5,9 +5,9 @@
 #include <deque>
 #include <map>
 
-#include "engine/client/recipes/crew.h"
+#include "engine/client/recipes/recipe_clients.h"
 #include "engine/client/session/client.h"
-#include "engine/client/session/commanded.h"
+#include "engine/client/session/command_adapter.h"
 #include "engine/simulation/simulator/scheduler.h"
 
 namespace qs::sim {
@@ -20,10 +20,10 @@ struct SimClient {
     std::uint64_t timerGeneration = 0;
     std::uint32_t dials = 0;  ///< The number of connections that a rude client has opened.
     ConnectionId twin = {};   ///< A second connection on which a rude client is about to resume its session.
-    trace::ClientState state = trace::ClientState::Running;
-    std::uint64_t requests = 0;        ///< The number of requests that commands have submitted.
-    std::uint64_t closing = 0;         ///< The number of the close request, or 0 if there is none or it was withdrawn.
-    std::deque<Planned> backlog = {};  ///< Events that arrived while the process was frozen.
+    trace::ClientProcessState state = trace::ClientProcessState::Running;
+    std::uint64_t requests = 0;  ///< The number of requests that commands have submitted.
+    std::uint64_t closing = 0;   ///< The number of the close request, or 0 if there is none or it was withdrawn.
+    std::deque<ScheduledEvent> backlog = {};  ///< Events that arrived while the process was frozen.
 };
 
 class SimClients {
@@ -34,14 +34,14 @@ public:
     const std::map<std::string, SimClient>& all() const { return m_clients; }
     /// Returns null if no built-in client has this name.
     const SimClient* find(const std::string& name) const;
-    const recipe::Crew& recipes() const { return m_recipes; }
+    const recipe::RecipeClients& recipes() const { return m_recipes; }
     std::vector<client::NamedResponse> takeResponses() { return std::exchange(m_responses, {}); }
 
     /// The next four functions require a command that the executor has validated.
     void start(const command::ClientStart& start, std::vector<NodeId> servers);
     void submit(const command::ClientRequest& request);
     Text runRecipe(const command::RunRecipe& recipe);
-    void act(const std::string& name, command::ClientAct::What action);
+    void act(const std::string& name, command::ClientAction::Kind action);
 
     /// Takes `name` by value because the connection that stores it may be erased.
     void receive(std::string name, const NodeReachesClient& event);
@@ -51,7 +51,7 @@ public:
 private:
     void step(const std::string& name, const client::Input& input);
     void apply(const std::string& name, const client::Effects& effects);
-    void apply(const recipe::Crew::Effects& effects);
+    void apply(const recipe::RecipeClients::Effects& effects);
     void dial(SimClient& c, NodeId server);
     void send(SimClient& c, const std::string& bytes);
     void onResponse(SimClient& c, const client::Response& response);
@@ -62,7 +62,7 @@ private:
     const Nodes* m_nodes = nullptr;
     ClientNetwork* m_clientNetwork = nullptr;
     std::map<std::string, SimClient> m_clients;
-    recipe::Crew m_recipes;
+    recipe::RecipeClients m_recipes;
     std::vector<client::NamedResponse> m_responses;
 };
 

@@ -18,7 +18,7 @@ Membership SimulatorConfig::membership() const {
 
 Simulator::Simulator(const SimulatorConfig& config) : m_simulation(std::make_unique<Simulation>(config)) {
     QS_CHECK(config.voters >= 1 && config.voters <= 9 && config.observers >= 0 && config.observers <= 9);
-    QS_CHECK(config.membership().problem().empty());
+    QS_CHECK(config.membership().validate().empty());
     QS_CHECK(config.protocol != Protocol::Paxos || config.paxos.rules.variant == config.variant);
     for (const NodeId id : m_simulation->nodes.membership().all().nodes())
         m_simulation->nodes.start(id);
@@ -41,9 +41,9 @@ const Membership& Simulator::membership() const {
 TimeLimits Simulator::timeLimits() const {
     return timeLimitsOf(config());
 }
-trace::Setting Simulator::setting() const {
-    trace::Setting out{membership(),           timeLimits(),      config().startCounter,
-                       config().firstSequence, config().protocol, config().variant};
+trace::EnsembleSettings Simulator::setting() const {
+    trace::EnsembleSettings out{membership(),           timeLimits(),      config().startCounter,
+                                config().firstSequence, config().protocol, config().variant};
     if (out.protocol == Protocol::Paxos) out.paxos = config().paxos.rules;
     if (out.protocol == Protocol::Eventual) out.store = config().eventual.rules;
     return out;
@@ -55,8 +55,8 @@ const trace::Tables& Simulator::tables() const {
     return m_simulation->journal.tables();
 }
 trace::Batch Simulator::takeBatch() {
-    m_simulation->journal.forget();
-    return m_simulation->journal.take();
+    m_simulation->journal.evict();
+    return m_simulation->journal.takeBatch();
 }
 std::vector<ClientOutput> Simulator::takeClientOutput() {
     return m_simulation->clientNetwork.takeOutput();
@@ -68,7 +68,7 @@ std::vector<client::NamedResponse> Simulator::takeClientResponses() {
 int Simulator::pendingClientRequests() const {
     int out = 0;
     for (const auto& [name, c] : m_simulation->clients.all())
-        if (c.state != trace::ClientState::Dead) out += c.machine.pending();
+        if (c.state != trace::ClientProcessState::Dead) out += c.machine.pending();
     return out;
 }
 
@@ -107,8 +107,8 @@ bool Simulator::alive(NodeId node) const {
     return m_simulation->nodes[node].process.has_value();
 }
 trace::Role Simulator::role(NodeId node) const {
-    const Computer& computer = m_simulation->nodes[node];
-    return computer.process ? computer.process->status().role : trace::Role::Down;
+    const SimNode& state = m_simulation->nodes[node];
+    return state.process ? state.process->status().role : trace::Role::Down;
 }
 bool Simulator::frozen(NodeId node) const {
     return m_simulation->nodes[node].frozen;
@@ -117,19 +117,19 @@ bool Simulator::poweredOff(NodeId node) const {
     return m_simulation->nodes[node].poweredOff;
 }
 bool Simulator::canStart(NodeId node) const {
-    const Computer& computer = m_simulation->nodes[node];
-    return computer.process || computer.disk.problem().empty();
+    const SimNode& state = m_simulation->nodes[node];
+    return state.process || state.disk.problem().empty();
 }
 bool Simulator::converged() const {
     if (config().protocol != Protocol::Eventual && !leader()) return false;
-    std::optional<Held> held;
-    for (const auto& [id, computer] : m_simulation->nodes.all()) {
-        if (!computer.process) continue;
-        const Held own = computer.process->held();
-        if (!serving(id) || (held && *held != own)) return false;
-        held = own;
+    std::optional<DataFingerprint> common;
+    for (const auto& [id, state] : m_simulation->nodes.all()) {
+        if (!state.process) continue;
+        const DataFingerprint own = state.process->dataFingerprint();
+        if (!serving(id) || (common && *common != own)) return false;
+        common = own;
     }
-    return held.has_value();
+    return common.has_value();
 }
 bool Simulator::linkCut(NodeId from, NodeId to) const {
     return m_simulation->network.isCut(from, to);
@@ -147,14 +147,14 @@ Activity Simulator::activity() const {
         if (traffic.electing > 0) return Electing;
         if (traffic.writing > 0) return Writing;
         if (std::ranges::any_of(m_simulation->nodes.all(), isStoring)) return Storing;
-        return m_simulation->clientNetwork.traffic() > 0 ? Asking : None;
+        return m_simulation->clientNetwork.traffic() > 0 ? ClientRequests : None;
     };
     return {kind(), traffic.changes, m_simulation->peers.delivered()};
 }
 
 bool Simulator::serving(NodeId node) const {
-    const Computer& computer = m_simulation->nodes[node];
-    return computer.isRunning() && computer.process->serving();
+    const SimNode& state = m_simulation->nodes[node];
+    return state.isRunning() && state.process->serving();
 }
 
 NodeId Simulator::leader() const {
@@ -162,12 +162,12 @@ NodeId Simulator::leader() const {
 }
 
 const tree::Tree* Simulator::treeOf(NodeId node) const {
-    const Computer& computer = m_simulation->nodes[node];
-    return computer.process ? computer.process->tree() : nullptr;
+    const SimNode& state = m_simulation->nodes[node];
+    return state.process ? state.process->tree() : nullptr;
 }
 
 std::vector<NodeId> Simulator::nodes(const command::Selection& selection) const {
-    const auto found = command::select(m_simulation->nodes.standing(), selection);
+    const auto found = command::select(m_simulation->nodes.selectionContext(), selection);
     return found ? *found : std::vector<NodeId>();
 }
 
@@ -187,12 +187,12 @@ std::vector<std::string> Simulator::clients() const {
     return out;
 }
 
-command::NameUse Simulator::useOf(const std::string& name) const {
+command::ClientNameStatus Simulator::nameUsage(const std::string& name) const {
     const ClientNetwork& network = m_simulation->clientNetwork;
     return {m_simulation->clients.find(name) != nullptr, network.isExternal(name), network.faultOf(name)};
 }
 
-bool Simulator::namesSession(SessionId session) const {
+bool Simulator::isSessionNamed(SessionId session) const {
     return !m_simulation->clientNetwork.nameOf(session).empty();
 }
 
@@ -202,9 +202,9 @@ std::string Simulator::lockHolder() const {
 
 std::string Simulator::status() const {
     std::string out;
-    for (const auto& [id, computer] : m_simulation->nodes.all()) {
+    for (const auto& [id, state] : m_simulation->nodes.all()) {
         if (!out.empty()) out += "; ";
-        out += computer.process ? computer.process->describe(computer.frozen) : tables().nameOf(id) + " down";
+        out += state.process ? state.process->describe(state.frozen) : tables().nameOf(id) + " down";
     }
     return out;
 }

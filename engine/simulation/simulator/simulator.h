@@ -16,17 +16,17 @@
 #include "engine/base/result.h"
 #include "engine/base/time_limits.h"
 #include "engine/base/virtual_time.h"
-#include "engine/client/session/commanded.h"
+#include "engine/client/session/command_adapter.h"
 #include "engine/trace/command/client_fault.h"
 #include "engine/trace/command/command.h"
 #include "engine/trace/record/batch.h"
-#include "engine/trace/record/setting.h"
+#include "engine/trace/record/ensemble_settings.h"
 
 namespace qs::sim {
 
 /// Settings of `ensemble paxos`.
 struct PaxosSettings {
-    PaxosRules rules = PaxosRules::apart(2, 3, 1);
+    PaxosRules rules = PaxosRules::withSeparateRoles(2, 3, 1);
     Backoff backoff = Backoff::Random;
     /// Time after which a node repeats what nobody has answered; mean time that a proposer waits after a REJECT.
     VirtualTime retry = VirtualTime::ofMs(200);
@@ -35,7 +35,7 @@ struct PaxosSettings {
 
 /// Settings of `ensemble eventual`, the AP store. Invariant: no number in `rules` is above that of the servers.
 struct EventualSettings {
-    VirtualTime entropy = VirtualTime::ofMs(1000);  ///< time between two digests that a server sends to the others
+    VirtualTime antiEntropy = VirtualTime::ofMs(1000);  ///< time between two digests that a server sends to the others
     /// Time after which a server forgets a deletion, by its own clock. 0: once every server has it.
     VirtualTime grace;
     bool handoff = true;  ///< servers keep writes for those that do not answer
@@ -86,10 +86,10 @@ struct ClientOutput {
 struct Activity {
     enum class Kind : std::uint8_t {
         None,
-        Asking,    ///< only requests and answers between replicas and simulated clients
-        Storing,   ///< no message between replicas, but a running replica syncs its disk
-        Writing,   ///< messages of writes
-        Electing,  ///< messages of elections, discovery or synchronization, and perhaps others
+        ClientRequests,  ///< only requests and answers between replicas and simulated clients
+        Storing,         ///< no message between replicas, but a running replica syncs its disk
+        Writing,         ///< messages of writes
+        Electing,        ///< messages of elections, discovery or synchronization, and perhaps others
     };
     Kind kind = Kind::None;
     /// Number of times that a message between replicas began to count or ceased to: it was sent or released, or it
@@ -115,7 +115,7 @@ public:
     /// Time limits of elections and synchronization in this ensemble, for the checks.
     TimeLimits timeLimits() const;
     /// Facts about the ensemble that the checks need beside the trace.
-    trace::Setting setting() const;
+    trace::EnsembleSettings setting() const;
     VirtualTime now() const;
 
     /// Executes a command now. Returns an answer for the user ("killed 3"). The trace gets the command and its effects.
@@ -158,9 +158,9 @@ public:
     bool hasClient(const std::string& name) const;
     /// The names of all such clients: the simulated ones in ascending order, then the outside ones.
     std::vector<std::string> clients() const;
-    command::NameUse useOf(const std::string& name) const;
+    command::ClientNameStatus nameUsage(const std::string& name) const;
     /// Whether a connection that resumes this session gets its name from the session.
-    bool namesSession(SessionId session) const;
+    bool isSessionNamed(SessionId session) const;
     /// The client of this program that holds the shared lock; empty: nobody does.
     std::string lockHolder() const;
     /// The nodes that a selection means at this moment, in ascending order; empty if it means none. Ignores

@@ -12,7 +12,7 @@ template <class T>
 struct Bounds {
     T min;
     T max;
-    constexpr bool contain(T value) const { return value >= min && value <= max; }
+    constexpr bool contains(T value) const { return value >= min && value <= max; }
 };
 
 namespace bounds {

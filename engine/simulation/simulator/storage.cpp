@@ -11,58 +11,58 @@ namespace qs::sim {
 // --- ZAB -----------------------------------------------------------------------------------------------------------
 
 Result<storage::Steps> ReplicaStorage::read(const storage::Files& files, const tree::Tree& fresh) {
-    auto found = storage::recover(files, fresh);
-    if (!found) return found.error();
-    m_found.emplace(std::move(found).value());
-    return std::exchange(m_found->repairs, {});
+    auto recovered = storage::recover(files, fresh);
+    if (!recovered) return recovered.error();
+    m_recovered.emplace(std::move(recovered).value());
+    return std::exchange(m_recovered->repairs, {});
 }
 
-std::string ReplicaStorage::problemOf(const storage::Files& files) const {
-    const auto found = storage::recover(files, tree::Tree());
-    return found ? std::string() : found.error().message();
+std::string ReplicaStorage::validate(const storage::Files& files) const {
+    const auto recovered = storage::recover(files, tree::Tree());
+    return recovered ? std::string() : recovered.error().message();
 }
 
 Durable ReplicaStorage::open(NodeId node, bool damaged, Journal& journal) {
-    openAgain();
-    storage::Recovered found = *std::exchange(m_found, std::nullopt);
-    const Zxid snapshot = found.state.history.base().zxid();
-    journal.write(node,
-                  trace::DiskRead{snapshot, found.state.history.lastZxid(), found.logs, found.torn, found.unfinished});
-    m_told.learn(node, found.state, damaged, journal);
-    m_given = journal.tables().zxid(ordered());
-    m_sinceSnapshot = found.state.history.log().size();
-    return std::move(found.state);
+    reopen();
+    storage::Recovered recovered = *std::exchange(m_recovered, std::nullopt);
+    const Zxid snapshot = recovered.state.history.base().zxid();
+    journal.write(node, trace::DiskRead{snapshot, recovered.state.history.lastZxid(), recovered.logs, recovered.torn,
+                                        recovered.unfinished});
+    m_persistTrace.recordRecovery(node, recovered.state, damaged, journal);
+    m_lastWrittenZxid = journal.tables().zxid(lastQueuedTxn());
+    m_sinceSnapshot = recovered.state.history.log().size();
+    return std::move(recovered.state);
 }
 
-void ReplicaStorage::openAgain() {
-    PersistQueue::openAgain();
-    m_store.emplace(std::move(m_found.value().store));
+void ReplicaStorage::reopen() {
+    PersistQueue::reopen();
+    m_store.emplace(std::move(m_recovered.value().store));
 }
 
 void ReplicaStorage::close() {
     PersistQueue::close();
     m_store.reset();
-    m_told.forgetWaiting();
+    m_persistTrace.discardPending();
     m_sinceSnapshot = 0;
 }
 
 void ReplicaStorage::queuePersist(NodeId node, const zab::Persist& persist, Journal& journal) {
-    m_told.recordSubmitted(node, persist, journal);
+    m_persistTrace.recordSubmitted(node, persist, journal);
     enqueue(persist, journal);
 }
 
-bool ReplicaStorage::opensSessionsOnly() const {
-    for (std::size_t i = 0; i < m_underWay; ++i) {
+bool ReplicaStorage::isWritingOnlySessions() const {
+    for (std::size_t i = 0; i < m_inFlight; ++i) {
         const auto* append = std::get_if<zab::AppendTxn>(&m_waiting[i].persist.op);
         if (!append || !std::holds_alternative<tree::CreateSessionTxn>(append->txn->body)) return false;
     }
-    return m_underWay > 0;
+    return m_inFlight > 0;
 }
 
 storage::Steps ReplicaStorage::write(const Journal& journal) {
     std::vector<zab::Persist> persists;
     writeWaiting([&](const zab::Persist& persist) { persists.push_back(persist); });
-    m_given = journal.tables().zxid(ordered());
+    m_lastWrittenZxid = journal.tables().zxid(lastQueuedTxn());
     return m_store->write(persists);
 }
 
@@ -73,19 +73,19 @@ std::uint64_t ReplicaStorage::finish(NodeId node, std::uint64_t step, Journal& j
         if (std::holds_alternative<zab::SaveSnapshot>(op)) m_sinceSnapshot = 0;
         durable = step;
     });
-    m_told.durable(node, durable, journal);
+    m_persistTrace.recordDurable(node, durable, journal);
     return durable;
 }
 
-std::uint64_t ReplicaStorage::tidy(NodeId node, const Process& process, std::size_t snapCount, Journal& journal,
-                                   std::deque<storage::Step>& out) {
+std::uint64_t ReplicaStorage::snapshotIfDue(NodeId node, const Process& process, std::size_t snapCount,
+                                            Journal& journal, std::deque<storage::Step>& out) {
     if (m_sinceSnapshot < snapCount) return 0;
-    const zab::SnapshotPtr snapshot = process.snapshotUpTo(m_given);
+    const zab::SnapshotPtr snapshot = process.snapshotUpTo(m_lastWrittenZxid);
     if (!snapshot) return 0;
     for (storage::Step& step : m_store->roll(*snapshot))
         out.push_back(std::move(step));
     m_sinceSnapshot = 0;
-    return journal.write(node, trace::SnapshotBegun{snapshot->zxid()});
+    return journal.write(node, trace::SnapshotStarted{snapshot->zxid()});
 }
 
 // --- Paxos ---------------------------------------------------------------------------------------------------------
@@ -96,45 +96,45 @@ Result<storage::Steps> PaxosStorage::read(const storage::Files& files, const tre
     m_state = {};
     const auto file = files.find(paxos::StateFile);
     if (file == files.end()) return storage::Steps();
-    auto found = paxos::decodeState(file->second);
-    if (!found) return found.error();
-    m_state = std::move(found).value();
+    auto recovered = paxos::decodeState(file->second);
+    if (!recovered) return recovered.error();
+    m_state = std::move(recovered).value();
     if (QS_MUTANT(VoteFileNotSynced)) return storage::Steps();
     return storage::Steps{{storage::SyncDirectory{}}};
 }
 
-std::string PaxosStorage::problemOf(const storage::Files& files) const {
+std::string PaxosStorage::validate(const storage::Files& files) const {
     const auto file = files.find(paxos::StateFile);
     if (file == files.end()) return {};
-    const auto found = paxos::decodeState(file->second);
-    return found ? std::string() : found.error().message();
+    const auto recovered = paxos::decodeState(file->second);
+    return recovered ? std::string() : recovered.error().message();
 }
 
 /// The disk may hold more than the trace knows: a crash can fall between a write and the news of it.
 Durable PaxosStorage::open(NodeId node, bool damaged, Journal& journal) {
-    openAgain();
+    reopen();
     const auto ballotOf = [](const std::optional<paxos::Proposal>& p) { return p ? p->ballot : Ballot{}; };
     const Ballot accepted = ballotOf(m_state.accepted);
     const Ballot knownAccepted = ballotOf(m_known.accepted);
     const bool lacks = m_state.promised < m_known.promised || m_state.round < m_known.round ||
                        (!m_state.isFaulty && accepted < knownAccepted);
     if (damaged && lacks)
-        journal.write(node, trace::Emitted{trace::DiskLost{}, nullptr, say<Phrase::DiskForgotVotes>()});
+        journal.write(node, trace::EmittedEvent{trace::DiskLost{}, nullptr, makeText<Phrase::DiskLostVotes>()});
     const Text value = m_state.accepted ? Text(m_state.accepted->value) : Text();
     if (accepted > knownAccepted)
-        journal.write(node, trace::Emitted{trace::ValueAccepted{accepted, {}}, nullptr, value});
+        journal.write(node, trace::EmittedEvent{trace::ValueAccepted{accepted, {}}, nullptr, value});
     if (m_state.promised > std::max(m_known.promised, accepted))
         journal.write(node, trace::BallotPromised{m_state.promised});
     m_known = m_state;
-    journal.write(node,
-                  trace::Emitted{trace::VotesRead{m_state.promised, accepted, {}, m_state.isFaulty}, nullptr, value});
+    journal.write(
+        node, trace::EmittedEvent{trace::VotesRead{m_state.promised, accepted, {}, m_state.isFaulty}, nullptr, value});
     return m_state;
 }
 
 storage::Steps PaxosStorage::write(const Journal&) {
     writeWaiting([this](const paxos::Persist& persist) { paxos::apply(persist.op, m_state); });
     storage::Steps out;
-    storage::replaceFile(paxos::StateFile, paxos::encodeState(m_state), lastOrdered(), out);
+    storage::replaceFile(paxos::StateFile, paxos::encodeState(m_state), lastQueuedId(), out);
     return out;
 }
 
@@ -145,15 +145,15 @@ std::uint64_t PaxosStorage::finish(NodeId node, std::uint64_t step, Journal& jou
         if (const auto* promise = std::get_if<paxos::SavePromise>(&op))
             journal.write(node, trace::BallotPromised{promise->ballot});
         if (const auto* accepted = std::get_if<paxos::SaveAccepted>(&op))
-            journal.write(node, trace::Emitted{trace::ValueAccepted{accepted->proposal.ballot, {}}, nullptr,
-                                               accepted->proposal.value});
+            journal.write(node, trace::EmittedEvent{trace::ValueAccepted{accepted->proposal.ballot, {}}, nullptr,
+                                                    accepted->proposal.value});
     });
 }
 
-void Agreement::observe(std::size_t first, Journal& journal) {
+void ChosenValueDetector::observe(std::size_t first, Journal& journal) {
     const std::uint64_t cause = journal.cause();
-    for (std::size_t i = first; i < journal.fresh().size(); ++i) {
-        const trace::Record record = journal.fresh()[i];
+    for (std::size_t i = first; i < journal.pendingRecords().size(); ++i) {
+        const trace::Record record = journal.pendingRecords()[i];
         const auto* accepted = trace::as<trace::ValueAccepted>(record);
         if (!accepted) continue;
         NodeSet acceptors{m_acceptors[accepted->ballot]};
@@ -172,82 +172,83 @@ void Agreement::observe(std::size_t first, Journal& journal) {
 /// both before the server speaks for what it has read.
 Result<storage::Steps> StoreStorage::read(const storage::Files& files, const tree::Tree&) {
     const auto file = files.find(eventual::StoreFile);
-    m_found = {};
-    m_grown = 0;
+    m_recovered = {};
+    m_recordsSinceCompaction = 0;
     if (file == files.end()) {
         storage::Steps steps;
         storage::replaceFile(eventual::StoreFile, eventual::encodeState({}), 0, steps);
         return steps;
     }
-    auto found = eventual::decodeLog(file->second);
-    if (!found) return found.error();
-    m_found = found->state;
+    auto recovered = eventual::decodeLog(file->second);
+    if (!recovered) return recovered.error();
+    m_recovered = recovered->state;
     storage::Steps repairs;
-    if (found->size < file->second.size()) repairs.push_back({storage::Truncate{eventual::StoreFile, found->size}});
+    if (recovered->size < file->second.size())
+        repairs.push_back({storage::Truncate{eventual::StoreFile, recovered->size}});
     repairs.push_back({storage::Fsync{eventual::StoreFile}});
     repairs.push_back({storage::SyncDirectory{}});
     return repairs;
 }
 
-std::string StoreStorage::problemOf(const storage::Files& files) const {
+std::string StoreStorage::validate(const storage::Files& files) const {
     const auto file = files.find(eventual::StoreFile);
     if (file == files.end()) return {};
-    const auto found = eventual::decodeLog(file->second);
-    return found ? std::string() : found.error().message();
+    const auto recovered = eventual::decodeLog(file->second);
+    return recovered ? std::string() : recovered.error().message();
 }
 
 /// The disk may hold more than the trace knows: a crash can fall between a write and the news of it.
 Durable StoreStorage::open(NodeId node, bool damaged, Journal& journal) {
-    openAgain();
+    reopen();
     bool lacks = false;
     std::vector<tree::TxnPtr> forgotten;  // a log that is not damaged lacks only deletions that it says are forgotten
-    m_known.versions.forEach([&](const eventual::Known& known) {
-        const eventual::Known* found = m_found.versions.find(tree::pathOf(known.newest()->body));
-        const eventual::Mark mark = found ? eventual::markOf(*found) : eventual::Mark{};
-        if (mark == eventual::markOf(known) || (!found && !known.shown()))
+    m_known.versions.forEach([&](const eventual::VersionSet& known) {
+        const eventual::VersionSet* recovered = m_recovered.versions.find(tree::pathOf(known.newest()->body));
+        const eventual::Revision mark = recovered ? eventual::revisionOf(*recovered) : eventual::Revision{};
+        if (mark == eventual::revisionOf(known) || (!recovered && !known.newestLive()))
             std::ranges::copy_if(known.versions, std::back_inserter(forgotten), [&](const tree::TxnPtr& version) {
-                return !found || !eventual::contains(found->versions, *version);
+                return !recovered || !eventual::contains(recovered->versions, *version);
             });
-        lacks = lacks || mark < eventual::markOf(known);
+        lacks = lacks || mark < eventual::revisionOf(known);
     });
     if (damaged && lacks) {
-        journal.write(node, trace::Emitted{trace::DiskLost{}, nullptr, say<Phrase::DiskForgotVersions>()});
+        journal.write(node, trace::EmittedEvent{trace::DiskLost{}, nullptr, makeText<Phrase::DiskLostVersions>()});
         m_known = {};
         forgotten.clear();
     }
     for (const tree::TxnPtr& deletion : forgotten)
-        journal.write(node, trace::Emitted{trace::DeletionForgotten{}, deletion});
-    m_found.versions.forEach([&](const eventual::Known& known) {
-        if (m_known.versions.markAt(tree::pathOf(known.newest()->body)) != eventual::markOf(known))
-            tell(node, eventual::KeepVersion{known}, journal);
+        journal.write(node, trace::EmittedEvent{trace::TombstonePurged{}, deletion});
+    m_recovered.versions.forEach([&](const eventual::VersionSet& known) {
+        if (m_known.versions.revisionAt(tree::pathOf(known.newest()->body)) != eventual::revisionOf(known))
+            recordDurable(node, eventual::SaveVersions{known}, journal);
     });
-    m_known = m_found;
-    const auto count = static_cast<std::uint32_t>(m_found.versions.size());
-    journal.write(node, trace::VersionsRead{count, m_found.versions.digest()});
-    return m_found;
+    m_known = m_recovered;
+    const auto count = static_cast<std::uint32_t>(m_recovered.versions.size());
+    journal.write(node, trace::VersionsRead{count, m_recovered.versions.digest()});
+    return m_recovered;
 }
 
 storage::Steps StoreStorage::write(const Journal&) {
     std::string records;
     writeWaiting([&](const eventual::Persist& persist) {
         records += eventual::encodeRecord(persist.op);
-        ++m_grown;
+        ++m_recordsSinceCompaction;
     });
     return {{storage::Append{eventual::StoreFile, eventual::encodeWrite(records)}},
-            {storage::Fsync{eventual::StoreFile}, lastOrdered()}};
+            {storage::Fsync{eventual::StoreFile}, lastQueuedId()}};
 }
 
 /// Writes to the trace that the operation is durable, and applies it to the state that the trace knows. Of siblings
 /// that come together, the newest stands for all in the place of those that they replace.
-void StoreStorage::tell(NodeId node, const eventual::DurableOp& op, Journal& journal) {
-    const auto* kept = std::get_if<eventual::KeepVersion>(&op);
+void StoreStorage::recordDurable(NodeId node, const eventual::DurableOp& op, Journal& journal) {
+    const auto* kept = std::get_if<eventual::SaveVersions>(&op);
     const auto versions = [&] {
-        const eventual::Known* known = m_known.versions.find(tree::pathOf(kept->known.newest()->body));
+        const eventual::VersionSet* known = m_known.versions.find(tree::pathOf(kept->versionSet.newest()->body));
         return known ? known->versions : std::vector<tree::TxnPtr>();
     };
     const std::vector<tree::TxnPtr> before = kept ? versions() : std::vector<tree::TxnPtr>();
     for (const tree::TxnPtr& deletion : eventual::apply(op, m_known))
-        journal.write(node, trace::Emitted{trace::DeletionForgotten{}, deletion});
+        journal.write(node, trace::EmittedEvent{trace::TombstonePurged{}, deletion});
     if (!kept) return;
     const auto without = [](std::vector<tree::TxnPtr> some, const std::vector<tree::TxnPtr>& others) {
         std::erase_if(some, [&](const tree::TxnPtr& each) { return eventual::contains(others, *each); });
@@ -258,31 +259,32 @@ void StoreStorage::tell(NodeId node, const eventual::DurableOp& op, Journal& jou
     std::vector<tree::TxnPtr> gone = without(before, after);
     for (const tree::TxnPtr& version : fresh) {
         const bool replaces = version == fresh.back() && !gone.empty();
-        journal.write(node, trace::Emitted{trace::VersionStored{{}, replaces ? gone.front()->zxid : Zxid{}}, version});
+        journal.write(node,
+                      trace::EmittedEvent{trace::VersionStored{{}, replaces ? gone.front()->zxid : Zxid{}}, version});
     }
     for (std::size_t i = 1; i < gone.size() && !fresh.empty(); ++i)
-        journal.write(node, trace::Emitted{trace::VersionStored{{}, gone[i]->zxid}, fresh.back()});
+        journal.write(node, trace::EmittedEvent{trace::VersionStored{{}, gone[i]->zxid}, fresh.back()});
 }
 
 std::uint64_t StoreStorage::finish(NodeId node, std::uint64_t step, Journal& journal) {
     if (step == 0) return 0;
-    return finishUpTo(step, journal, [&](const eventual::DurableOp& op) { tell(node, op, journal); });
+    return finishUpTo(step, journal, [&](const eventual::DurableOp& op) { recordDurable(node, op, journal); });
 }
 
-std::uint64_t StoreStorage::tidy(NodeId node, const Process&, std::size_t snapCount, Journal& journal,
-                                 std::deque<storage::Step>& out) {
-    if (m_grown < std::max(snapCount, m_known.versions.size()) || m_underWay > 0) return 0;
-    m_grown = 0;
+std::uint64_t StoreStorage::snapshotIfDue(NodeId node, const Process&, std::size_t snapCount, Journal& journal,
+                                          std::deque<storage::Step>& out) {
+    if (m_recordsSinceCompaction < std::max(snapCount, m_known.versions.size()) || m_inFlight > 0) return 0;
+    m_recordsSinceCompaction = 0;
     storage::Steps steps;
     storage::replaceFile(eventual::StoreFile, eventual::encodeState(m_known), 0, steps);
     out.insert(out.end(), steps.begin(), steps.end());
-    return journal.write(node, trace::SnapshotBegun{eventual::zxidOf(m_known.newest)});
+    return journal.write(node, trace::SnapshotStarted{eventual::zxidOf(m_known.newest)});
 }
 
 // --- All protocols -------------------------------------------------------------------------------------------------
 
 bool isLog(const std::string& name) {
-    return storage::zxidOf(name, storage::LogPrefix).has_value() || name == paxos::StateFile ||
+    return storage::zxidFromName(name, storage::LogPrefix).has_value() || name == paxos::StateFile ||
            name == eventual::StoreFile;
 }
 

@@ -31,25 +31,25 @@ public:
     /// repairs that the caller must carry out before open(). Errors: the files cannot be read.
     virtual Result<storage::Steps> read(const storage::Files& files, const tree::Tree& fresh) = 0;
     /// Reason why no process can start with the files; empty if one can.
-    virtual std::string problemOf(const storage::Files& files) const = 0;
+    virtual std::string validate(const storage::Files& files) const = 0;
     /// Begins with what read() found. Writes to the trace how that differs from what it has recorded so far.
-    /// `damaged`: see trace::KnownDurable::learn.
+    /// `damaged`: see trace::DurableStateTracker::learn.
     virtual Durable open(NodeId node, bool damaged, Journal& journal) = 0;
     /// Begins with what read() found, and tells the trace nothing.
-    virtual void openAgain() = 0;
+    virtual void reopen() = 0;
     virtual bool isOpen() const = 0;
     /// Drops all operations that are not durable. Nothing is written until the storage is opened again.
     virtual void close() = 0;
 
     /// The transaction that ends the log once all operations ordered so far are done; 0: the protocol has no log.
-    virtual trace::TxnRef ordered() const { return {}; }
+    virtual trace::TxnRef lastQueuedTxn() const { return {}; }
     /// Id of the last persist that was ordered and is not durable; 0: there is none.
-    virtual std::uint64_t lastOrdered() const = 0;
+    virtual std::uint64_t lastQueuedId() const = 0;
     /// Seq of the trace record that caused the first persist for write(); nullopt: none waits.
-    virtual std::optional<std::uint64_t> waitingSince() const = 0;
+    virtual std::optional<std::uint64_t> firstWaitingCause() const = 0;
     /// Whether all persists that write() has returned, and that are not durable yet, store openings of sessions. False:
     /// there is none.
-    virtual bool opensSessionsOnly() const { return false; }
+    virtual bool isWritingOnlySessions() const { return false; }
     /// Returns the file operations for all waiting persists. Adjacent transactions share a sync.
     virtual storage::Steps write(const Journal& journal) = 0;
     /// A file operation with Step::durable == `step` is done. Returns the id of the last persist that is durable by it;
@@ -58,8 +58,8 @@ public:
     /// Begins to shorten what a start has to read, if it is time to: adds file operations to `out`, and returns the seq
     /// of the trace record that caused them. Otherwise returns 0. `snapCount`: see SimulatorConfig. Requires: `process`
     /// is that of this node, and no file operation is under way.
-    virtual std::uint64_t tidy(NodeId /*node*/, const Process& /*process*/, std::size_t /*snapCount*/, Journal&,
-                               std::deque<storage::Step>& /*out*/) {
+    virtual std::uint64_t snapshotIfDue(NodeId /*node*/, const Process& /*process*/, std::size_t /*snapCount*/,
+                                        Journal&, std::deque<storage::Step>& /*out*/) {
         return 0;
     }
 };
@@ -68,36 +68,36 @@ public:
 template <class Persist>
 class PersistQueue : public Storage {
 public:
-    void openAgain() override { m_isOpen = true; }
+    void reopen() override { m_isOpen = true; }
     bool isOpen() const override { return m_isOpen; }
     void close() override {
         m_isOpen = false;
         m_waiting.clear();
-        m_underWay = 0;
+        m_inFlight = 0;
     }
     void enqueue(const Persist& persist, Journal& journal) { m_waiting.push_back({persist, journal.cause()}); }
-    std::uint64_t lastOrdered() const override { return m_waiting.empty() ? 0 : m_waiting.back().persist.id; }
-    std::optional<std::uint64_t> waitingSince() const override {
-        return m_underWay == m_waiting.size() ? std::nullopt : std::optional(m_waiting[m_underWay].cause);
+    std::uint64_t lastQueuedId() const override { return m_waiting.empty() ? 0 : m_waiting.back().persist.id; }
+    std::optional<std::uint64_t> firstWaitingCause() const override {
+        return m_inFlight == m_waiting.size() ? std::nullopt : std::optional(m_waiting[m_inFlight].cause);
     }
 
 protected:
     /// Calls `write` with each persist that has not been written yet.
     template <class Write>
     void writeWaiting(const Write& write) {
-        for (; m_underWay < m_waiting.size(); ++m_underWay)
-            write(m_waiting[m_underWay].persist);
+        for (; m_inFlight < m_waiting.size(); ++m_inFlight)
+            write(m_waiting[m_inFlight].persist);
     }
     /// Calls `tell` with the operation of each persist up to the id `step`, and its cause in the journal. Returns
     /// `step`.
-    template <class Tell>
-    std::uint64_t finishUpTo(std::uint64_t step, Journal& journal, const Tell& tell) {
+    template <class OnDurable>
+    std::uint64_t finishUpTo(std::uint64_t step, Journal& journal, const OnDurable& onDurable) {
         const std::uint64_t cause = journal.cause();
-        for (; m_underWay > 0 && m_waiting.front().persist.id <= step; --m_underWay) {
+        for (; m_inFlight > 0 && m_waiting.front().persist.id <= step; --m_inFlight) {
             const Waiting done = std::move(m_waiting.front());
             m_waiting.pop_front();
             journal.setCause(done.cause);
-            tell(done.persist.op);
+            onDurable(done.persist.op);
         }
         journal.setCause(cause);
         return step;
@@ -109,32 +109,32 @@ protected:
 
     bool m_isOpen = false;
     std::deque<Waiting> m_waiting;  ///< persists that are not durable
-    std::size_t m_underWay = 0;     ///< number of these that are written and not synced
+    std::size_t m_inFlight = 0;     ///< number of these that are written and not synced
 };
 
 /// Keeps ZAB's log, snapshots and epochs in ZooKeeper's formats.
 class ReplicaStorage : public PersistQueue<zab::Persist> {
 public:
     Result<storage::Steps> read(const storage::Files& files, const tree::Tree& fresh) override;
-    std::string problemOf(const storage::Files& files) const override;
+    std::string validate(const storage::Files& files) const override;
     Durable open(NodeId node, bool damaged, Journal& journal) override;
-    void openAgain() override;
+    void reopen() override;
     void close() override;
 
     void queuePersist(NodeId node, const zab::Persist& persist, Journal& journal);
-    trace::TxnRef ordered() const override { return m_told.ordered(); }
-    bool opensSessionsOnly() const override;
+    trace::TxnRef lastQueuedTxn() const override { return m_persistTrace.lastSubmitted(); }
+    bool isWritingOnlySessions() const override;
     storage::Steps write(const Journal& journal) override;
     std::uint64_t finish(NodeId node, std::uint64_t step, Journal& journal) override;
     /// Takes a snapshot when `snapCount` transactions were logged since the last one.
-    std::uint64_t tidy(NodeId node, const Process& process, std::size_t snapCount, Journal& journal,
-                       std::deque<storage::Step>& out) override;
+    std::uint64_t snapshotIfDue(NodeId node, const Process& process, std::size_t snapCount, Journal& journal,
+                                std::deque<storage::Step>& out) override;
 
 private:
-    std::optional<storage::Recovered> m_found;  ///< what read() found, until open() or openAgain()
-    std::optional<storage::Store> m_store;      ///< none while no process runs
-    zab::PersistTrace m_told;
-    Zxid m_given;  ///< zxid of the last transaction in the log once the file operations under way are done
+    std::optional<storage::Recovered> m_recovered;  ///< what read() found, until open() or reopen()
+    std::optional<storage::Store> m_store;          ///< none while no process runs
+    zab::PersistTrace m_persistTrace;
+    Zxid m_lastWrittenZxid;  ///< zxid of the last transaction in the log once the file operations under way are done
     std::size_t m_sinceSnapshot = 0;  ///< number of transactions in the log since the last snapshot
 };
 
@@ -142,7 +142,7 @@ private:
 class PaxosStorage : public PersistQueue<paxos::Persist> {
 public:
     Result<storage::Steps> read(const storage::Files& files, const tree::Tree& fresh) override;
-    std::string problemOf(const storage::Files& files) const override;
+    std::string validate(const storage::Files& files) const override;
     Durable open(NodeId node, bool damaged, Journal& journal) override;
 
     /// One write of the file makes all waiting persists durable.
@@ -158,21 +158,21 @@ private:
 class StoreStorage : public PersistQueue<eventual::Persist> {
 public:
     Result<storage::Steps> read(const storage::Files& files, const tree::Tree& fresh) override;
-    std::string problemOf(const storage::Files& files) const override;
+    std::string validate(const storage::Files& files) const override;
     Durable open(NodeId node, bool damaged, Journal& journal) override;
 
     storage::Steps write(const Journal& journal) override;
     std::uint64_t finish(NodeId node, std::uint64_t step, Journal& journal) override;
     /// Writes the whole log anew when it has grown by `snapCount` records, and by as many as it has versions.
-    std::uint64_t tidy(NodeId node, const Process& process, std::size_t snapCount, Journal& journal,
-                       std::deque<storage::Step>& out) override;
+    std::uint64_t snapshotIfDue(NodeId node, const Process& process, std::size_t snapCount, Journal& journal,
+                                std::deque<storage::Step>& out) override;
 
 private:
-    void tell(NodeId node, const eventual::DurableOp& op, Journal& journal);
+    void recordDurable(NodeId node, const eventual::DurableOp& op, Journal& journal);
 
-    std::size_t m_grown = 0;    ///< number of records since the log was last written as a whole
-    eventual::Durable m_found;  ///< what read() has found, until open()
-    eventual::Durable m_known;  ///< state on disk as the trace tells it
+    std::size_t m_recordsSinceCompaction = 0;  ///< number of records since the log was last written as a whole
+    eventual::Durable m_recovered;             ///< what read() has found, until open()
+    eventual::Durable m_known;                 ///< state on disk as the trace tells it
 };
 
 /// Holds the Storage of any protocol by value.
@@ -206,9 +206,9 @@ bool isLog(const std::string& name);
 
 /// Writes to the trace what follows from the disks of several nodes. For Paxos: a value is chosen as soon as a quorum
 /// has accepted one of its proposals on disk, whether or not anybody knows.
-class Agreement {
+class ChosenValueDetector {
 public:
-    explicit Agreement(const SimulatorConfig& config) : m_rules(config.paxos.rules) {}
+    explicit ChosenValueDetector(const SimulatorConfig& config) : m_rules(config.paxos.rules) {}
 
     /// Reads the records of the journal from the index `first` in Journal::fresh() on.
     void observe(std::size_t first, Journal& journal);

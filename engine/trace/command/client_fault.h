@@ -13,10 +13,10 @@ struct ClientFault {
 };
 
 /// How an ensemble uses the name of a client at one moment.
-struct NameUse {
-    bool isOwn = false;   ///< a client of this program has the name
-    bool isHeld = false;  ///< a program outside has a session or a connection by this name
-    ClientFault fault;    ///< the fault in force, which outlasts sessions
+struct ClientNameStatus {
+    bool isBuiltIn = false;   ///< a client of this program has the name
+    bool isExternal = false;  ///< a program outside has a session or a connection by this name
+    ClientFault fault;        ///< the fault in force, which outlasts sessions
 };
 
 }  // namespace qs::command

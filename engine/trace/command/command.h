@@ -177,7 +177,7 @@ struct Selection {
     bool isGroup() const;
 };
 /// The selection of one node.
-inline Selection only(NodeId node) {
+inline Selection selectNode(NodeId node) {
     return {NodeSelector::of(node)};
 }
 
@@ -200,13 +200,13 @@ struct Thaw {
 struct Cut {
     Selection from;
     Selection to;
-    bool bothWays = false;
+    bool bidirectional = false;
     bool operator==(const Cut&) const = default;
 };
 struct Heal {
     Selection from;
     Selection to;
-    bool bothWays = false;
+    bool bidirectional = false;
     bool operator==(const Heal&) const = default;
 };
 struct HealAll {
@@ -214,7 +214,7 @@ struct HealAll {
 };
 
 struct DiskFault {
-    enum class What : std::uint8_t {
+    enum class Kind : std::uint8_t {
         Full,
         NoFiles,
         Failing,
@@ -235,24 +235,24 @@ struct DiskFault {
         Swap,
     };
     Selection nodes;
-    What what = What::Ok;
+    Kind kind = Kind::Ok;
     std::uint32_t number = 0;  ///< Slow: factor, 2 to 1000; Crash, PowerOff: file operations that are still done
     std::optional<Zxid> zxid;  ///< Rot: zxid of the log record to damage; none: any place in a log
     Selection other = {};      ///< Swap: the node with the other disk
     bool operator==(const DiskFault&) const = default;
-    bool hasNumber() const { return what == What::Slow || what == What::Crash || what == What::PowerOff; }
+    bool hasNumber() const { return kind == Kind::Slow || kind == Kind::Crash || kind == Kind::PowerOff; }
 };
-std::string_view toString(DiskFault::What what);
+std::string_view toString(DiskFault::Kind kind);
 
 /// The messages that a command acts on.
 struct MessageSelector {
     Selection from;
     Selection to;
-    bool bothWays = false;
+    bool bidirectional = false;
     std::optional<MessageKind> kind;
-    std::optional<Zxid> zxid;  ///< zxid of the packet; none: any
-    std::string path;          ///< path of the transaction in a PROPOSAL or INFORM; empty: any
-    std::uint64_t sent = 0;    ///< seq of the MessageSent record of one message; 0: any. Always 0 in Hold and Release
+    std::optional<Zxid> zxid;   ///< zxid of the packet; none: any
+    std::string path;           ///< path of the transaction in a PROPOSAL or INFORM; empty: any
+    std::uint64_t sentSeq = 0;  ///< seq of the MessageSent record of one message; 0: any. Always 0 in Hold and Release
     bool operator==(const MessageSelector&) const = default;
 };
 struct Hold {
@@ -281,23 +281,23 @@ struct Duplicate {
 struct Delay {
     Selection from;
     Selection to;
-    bool bothWays = false;
-    VirtualTime by;  ///< added to the latency of each message; 0: ends the delay
-    Spread spread = Spread::None;
+    bool bidirectional = false;
+    VirtualTime latency;  ///< added to the latency of each message; 0: ends the delay
+    LatencyDistribution distribution = LatencyDistribution::None;
     bool operator==(const Delay&) const = default;
 };
 struct Clog {
     Selection from;
     Selection to;
-    bool bothWays = false;
+    bool bidirectional = false;
     VirtualTime time;
     bool operator==(const Clog&) const = default;
 };
 struct Reset {
     Selection from;
     Selection to;
-    bool bothWays = false;    ///< counts only for `after`: a connection always breaks in both directions
-    std::uint32_t after = 0;  ///< messages from `from` to `to` that still arrive before the break
+    bool bidirectional = false;  ///< counts only for `after`: a connection always breaks in both directions
+    std::uint32_t after = 0;     ///< messages from `from` to `to` that still arrive before the break
     bool operator==(const Reset&) const = default;
 };
 struct ResetClient {
@@ -318,7 +318,7 @@ struct HealClient {
 };
 struct DelayClient {
     std::string client;
-    VirtualTime by;  ///< added to the latency of each direction; 0: ends the delay
+    VirtualTime latency;  ///< added to the latency of each direction; 0: ends the delay
     bool operator==(const DelayClient&) const = default;
 };
 /// The leader ends a session, as if it had heard nothing of it for the session's timeout.
@@ -338,7 +338,7 @@ struct Slow {
 };
 struct Skew {
     Selection nodes;
-    VirtualTime ahead;  ///< lead of the wall clock over the true time; may be negative
+    VirtualTime offset;  ///< lead of the wall clock over the true time; may be negative
     bool operator==(const Skew&) const = default;
 };
 struct Drift {
@@ -396,19 +396,19 @@ struct ClientStart {
     Selection nodes;
     std::string chroot = {};       ///< prefix of all paths of this client; empty: none
     bool readOnly = false;         ///< the client accepts a server that serves only reads
-    bool rude = false;             ///< see client::ClientConfig::rude
+    bool misbehaving = false;      ///< see client::ClientConfig::rude
     VirtualTime sendTimeout = {};  ///< time after which a request that was not sent is withdrawn; 0: never
     bool operator==(const ClientStart&) const = default;
 };
 /// One operation of a multi.
-struct ClientPart {
+struct MultiOperation {
     ClientVerb verb = ClientVerb::Check;
     std::string path;
     std::string data;
     std::int32_t version = -1;
     bool ephemeral = false;
     bool sequential = false;
-    bool operator==(const ClientPart&) const = default;
+    bool operator==(const MultiOperation&) const = default;
 };
 struct ClientRequest {
     std::string client;
@@ -424,7 +424,7 @@ struct ClientRequest {
     std::int64_t ttlMs = 0;  ///< time to live of a TTL znode; 0: another kind of znode
     std::string acl;         ///< ACL in the format of tree/acl_text.h; empty: open to everyone
     bool recursive = false;
-    std::vector<ClientPart> parts;
+    std::vector<MultiOperation> parts;
     bool operator==(const ClientRequest&) const = default;
 };
 
@@ -436,25 +436,26 @@ struct RunRecipe {
     std::string path;                           ///< Config: the znode with the value; others: parent of the znodes
     std::optional<std::uint32_t> clients = {};  ///< number of clients that run, 1 to MaxClients
     std::optional<bool> wakesAll = {};  ///< Lock, Election: a place that gets free wakes all that wait; at first false
-    std::optional<bool> hasFence = {};  ///< Lock: the file of the holder refuses older tokens; at first true
-    std::optional<std::string> value = {};   ///< Config: value to publish, 1 to 100 bytes; at first none
-    std::optional<std::uint32_t> each = {};  ///< Names: names that each client takes, 1 to MaxNames; at first 1
+    std::optional<bool> usesFencing = {};   ///< Lock: the file of the holder refuses older tokens; at first true
+    std::optional<std::string> value = {};  ///< Config: value to publish, 1 to 100 bytes; at first none
+    std::optional<std::uint32_t> namesPerClient =
+        {};  ///< Names: names that each client takes, 1 to MaxNames; at first 1
     bool operator==(const RunRecipe&) const = default;
 };
 /// Acts on the process of a client of this program.
-struct ClientAct {
-    enum class What : std::uint8_t { Release, Kill, Freeze, Thaw };
-    What what = What::Release;
+struct ClientAction {
+    enum class Kind : std::uint8_t { Release, Kill, Freeze, Thaw };
+    Kind kind = Kind::Release;
     /// Name of the client; empty: the one that holds the lock. Invariant: not empty for Thaw.
     std::string client;
-    bool operator==(const ClientAct&) const = default;
+    bool operator==(const ClientAction&) const = default;
 };
 
 using CommandVariant =
     std::variant<Kill, Restart, Freeze, Thaw, Cut, Heal, HealAll, ConnectionOpen, ConnectionSend, ConnectionClose,
                  ClientStart, ClientRequest, DiskFault, Hold, Release, ReleaseAll, Deliver, Drop, Delay, Clog, Reset,
                  ResetClient, ExpireSession, PowerOff, Slow, Skew, Drift, FireTimer, HoldTimers, ReleaseTimers,
-                 Duplicate, NameClient, Propose, RunRecipe, ClientAct, CutClient, HealClient, DelayClient>;
+                 Duplicate, NameClient, Propose, RunRecipe, ClientAction, CutClient, HealClient, DelayClient>;
 
 template <class T, class Variant>
 inline constexpr bool IsAlternative = false;
@@ -485,7 +486,7 @@ Result<Command> parse(std::string_view text, const Bindings& bindings = {});
 /// Canonical text of a command: parse(format(c)) == c.
 std::string format(const Command& command);
 /// The same text with the hash of a password in its place: for records, logs and files, which keep no password.
-std::string recordText(const Command& command);
+std::string formatRedacted(const Command& command);
 /// The request with the hash of its password; a request without a password stays as it is.
 ClientRequest withoutPassword(ClientRequest request);
 /// Parses a selection of nodes alone, as scenario steps contain it.

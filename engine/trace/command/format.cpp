@@ -18,7 +18,7 @@ std::string text(const Selection& s) {
 
 template <class L>
 std::string linkText(const L& l) {
-    return fmt::format("{}{}{}", text(l.from), l.bothWays ? "<->" : "->", text(l.to));
+    return fmt::format("{}{}{}", text(l.from), l.bidirectional ? "<->" : "->", text(l.to));
 }
 
 std::string hex(std::string_view bytes) {
@@ -53,7 +53,7 @@ std::string operands(const R& r) {
 
 std::string partsText(const ClientRequest& r) {
     std::string out;
-    for (const ClientPart& p : r.parts) {
+    for (const MultiOperation& p : r.parts) {
         out += (out.empty() ? " " : "; ") + std::string(verbKeyword(p.verb));
         if (p.ephemeral) out += " -e";
         if (p.sequential) out += " -s";
@@ -88,7 +88,7 @@ std::string messageText(const MessageSelector& m) {
     out += linkText(m);
     if (m.zxid) out += " zxid=" + toString(*m.zxid);
     if (!m.path.empty()) out += ' ' + quoteIfNeeded("path=" + m.path);
-    if (m.sent != 0) out += fmt::format(" sent={}", m.sent);
+    if (m.sentSeq != 0) out += fmt::format(" sent={}", m.sentSeq);
     return out;
 }
 
@@ -97,15 +97,15 @@ std::string durationOrOk(VirtualTime duration) {
 }
 
 std::string delayText(const Delay& d) {
-    std::string out = fmt::format("delay {} {}", linkText(d), durationOrOk(d.by));
-    if (d.spread != Spread::None) out += fmt::format(" {}", d.spread);
+    std::string out = fmt::format("delay {} {}", linkText(d), durationOrOk(d.latency));
+    if (d.distribution != LatencyDistribution::None) out += fmt::format(" {}", d.distribution);
     return out;
 }
 
 std::string skewText(const Skew& s) {
-    const bool behind = s.ahead.us < 0;
+    const bool behind = s.offset.us < 0;
     return fmt::format("skew {} {}{}", text(s.nodes), behind ? "-" : "",
-                       formatDuration(VirtualTime{behind ? -s.ahead.us : s.ahead.us}));
+                       formatDuration(VirtualTime{behind ? -s.offset.us : s.offset.us}));
 }
 
 std::string afterText(std::uint32_t after) {
@@ -118,10 +118,10 @@ std::string atText(const Selection& nodes) {
 }
 
 std::string diskText(const DiskFault& d) {
-    std::string out = fmt::format("disk {} {}", text(d.nodes), d.what);
+    std::string out = fmt::format("disk {} {}", text(d.nodes), d.kind);
     if (d.hasNumber()) out += fmt::format(" {}", d.number);
     if (d.zxid) out += " zxid=" + toString(*d.zxid);
-    if (d.what == DiskFault::What::Swap) out += ' ' + text(d.other);
+    if (d.kind == DiskFault::Kind::Swap) out += ' ' + text(d.other);
     return out;
 }
 
@@ -129,7 +129,7 @@ std::string startText(const ClientStart& s) {
     std::string out = fmt::format("client {} at {}", s.name, text(s.nodes));
     if (!s.chroot.empty()) out += " chroot " + quoteIfNeeded(s.chroot);
     if (s.readOnly) out += " readonly";
-    if (s.rude) out += " misbehaving";
+    if (s.misbehaving) out += " misbehaving";
     if (s.sendTimeout.us != 0) out += " send-timeout " + formatDuration(s.sendTimeout);
     return out;
 }
@@ -137,35 +137,35 @@ std::string startText(const ClientStart& s) {
 std::string recipeText(const RunRecipe& s) {
     std::string out = fmt::format("recipe {} {}", s.recipe, quoteIfNeeded(s.path));
     if (s.clients) out += fmt::format(" clients={}", *s.clients);
-    if (s.each) out += fmt::format(" each={}", *s.each);
+    if (s.namesPerClient) out += fmt::format(" each={}", *s.namesPerClient);
     if (s.value) out += ' ' + quoteIfNeeded("value=" + *s.value);
     if (s.wakesAll) out += *s.wakesAll ? " wake=all" : " wake=next";
-    if (s.hasFence) out += *s.hasFence ? " fence=on" : " fence=off";
+    if (s.usesFencing) out += *s.usesFencing ? " fence=on" : " fence=off";
     return out;
 }
 
-std::string actText(const ClientAct& a) {
-    const std::string whom = a.client.empty() ? " holder" : " client " + a.client;
-    switch (a.what) {
-        case ClientAct::What::Release:
-            return a.client.empty() ? "release lock" : "release" + whom;
-        case ClientAct::What::Kill:
-            return "kill" + whom;
-        case ClientAct::What::Freeze:
-            return "freeze" + whom;
-        case ClientAct::What::Thaw:
-            return "thaw" + whom;
+std::string actionText(const ClientAction& a) {
+    const std::string target = a.client.empty() ? " holder" : " client " + a.client;
+    switch (a.kind) {
+        case ClientAction::Kind::Release:
+            return a.client.empty() ? "release lock" : "release" + target;
+        case ClientAction::Kind::Kill:
+            return "kill" + target;
+        case ClientAction::Kind::Freeze:
+            return "freeze" + target;
+        case ClientAction::Kind::Thaw:
+            return "thaw" + target;
     }
     return "?";
 }
 
 }  // namespace
 
-std::string_view toString(DiskFault::What what) {
+std::string_view toString(DiskFault::Kind kind) {
     static constexpr std::string_view Names[] = {"full",    "nofiles",     "failing", "short", "lying",    "ok",
                                                  "slow",    "hold",        "sync",    "crash", "poweroff", "rot",
                                                  "garbage", "misdirected", "vanish",  "tail",  "wipe",     "swap"};
-    return enumName(what, Names);
+    return enumName(kind, Names);
 }
 
 std::string format(const Command& command) {
@@ -198,7 +198,7 @@ std::string format(const Command& command) {
             [](const ResetClient& c) { return "reset client " + c.client + afterText(c.after); },
             [](const CutClient& c) { return "cut client " + c.client + atText(c.nodes); },
             [](const HealClient& c) { return "heal client " + c.client + atText(c.nodes); },
-            [](const DelayClient& c) { return fmt::format("delay client {} {}", c.client, durationOrOk(c.by)); },
+            [](const DelayClient& c) { return fmt::format("delay client {} {}", c.client, durationOrOk(c.latency)); },
             [](const ExpireSession& c) {
                 return "expire " + (c.client.empty() ? "session " + qs::toString(c.session) : "client " + c.client);
             },
@@ -213,7 +213,7 @@ std::string format(const Command& command) {
                 return "propose " + text(c.nodes) + ' ' + (c.value == "not" ? quote(c.value) : quoteIfNeeded(c.value));
             },
             [](const RunRecipe& c) { return recipeText(c); },
-            [](const ClientAct& c) { return actText(c); },
+            [](const ClientAction& c) { return actionText(c); },
         },
         command);
 }
@@ -225,7 +225,7 @@ ClientRequest withoutPassword(ClientRequest request) {
     return request;
 }
 
-std::string recordText(const Command& command) {
+std::string formatRedacted(const Command& command) {
     const auto* request = std::get_if<ClientRequest>(&command);
     return request && request->verb == ClientVerb::Auth ? format(withoutPassword(*request)) : format(command);
 }

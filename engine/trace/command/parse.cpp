@@ -6,9 +6,9 @@
 
 namespace qs::command {
 
-bool Parser::take(std::string_view word) {
+bool Parser::consume(std::string_view word) {
     if (!nextIs(word)) return false;
-    ++m_at;
+    ++m_position;
     return true;
 }
 
@@ -19,7 +19,7 @@ void Parser::failAt(int column, Text text) {
 }
 
 Result<Command> Parser::parseCommand() {
-    const Token verb = keyword(Phrase::ACommand);
+    const Token verb = keyword(Phrase::ExpectCommand);
     return finish(dispatch(verb));
 }
 
@@ -30,17 +30,17 @@ Result<Selection> Parser::parseNodes() {
 Command Parser::dispatch(const Token& verb) {
     if (m_failed) return HealAll{};
     const std::string_view word = verb.text;
-    if (const auto act = clientAct(verb.text)) return *act;
+    if (const auto act = clientAction(verb.text)) return *act;
     if (word == "kill") return Kill{nodes()};
     if (word == "restart") return Restart{nodes()};
     if (word == "freeze") return Freeze{nodes()};
     if (word == "thaw") return Thaw{nodes()};
     if (word == "poweroff") return command::PowerOff{nodes()};
-    if (word == "cut" && take("client")) return ofClient<CutClient>();
-    if (word == "cut") return link<Cut>(keyword(Phrase::ALinkOfEitherForm));
+    if (word == "cut" && consume("client")) return clientLink<CutClient>();
+    if (word == "cut") return link<Cut>(keyword(Phrase::ExpectAnyLink));
     if (word == "heal") {
-        if (take("client")) return ofClient<HealClient>();
-        const Token t = keyword(Phrase::ALinkOrAll);
+        if (consume("client")) return clientLink<HealClient>();
+        const Token t = keyword(Phrase::ExpectLinkOrAll);
         if (t.text == "all") return HealAll{};
         return link<Heal>(t);
     }
@@ -61,21 +61,21 @@ Command Parser::dispatch(const Token& verb) {
     if (word == "client") return client();
     if (word == "name") return nameClient();
     if (word == "recipe") return recipe();
-    fail(verb, Phrase::ACommandOfList);
+    fail(verb, Phrase::ExpectKnownCommand);
     return HealAll{};
 }
 
 Selection Parser::nodes() {
     Selection out;
-    out.any = take("any");
+    out.any = consume("any");
     if (out.any && (atEnd() || nextIs("not"))) {
         out.set = {NodeSelector::all()};
     } else {
-        const Token t = next(Phrase::ANodeOrRole);
+        const Token t = next(Phrase::ExpectNodeOrRole);
         out.set = set(t.text, t);
     }
-    if (take("not")) {
-        const Token t = next(Phrase::TheNodesToLeaveOut);
+    if (consume("not")) {
+        const Token t = next(Phrase::ExpectExcludedNodes);
         out.except = set(t.text, t);
     }
     return out;
@@ -103,35 +103,36 @@ NodeSelector Parser::selector(std::string_view word, const Token& token) {
         std::ranges::find(RoleLetters, word.empty() ? '?' : word.front(), &std::pair<char, NodeSelector::Kind>::first);
     const bool hasRole = role != RoleLetters.end();
     std::uint32_t id = 0;
-    if (!number(word.substr(hasRole ? 1 : 0), id) || id < 1 || id > NodeId::MaxTraced) fail(token, Phrase::ANodeOfList);
+    if (!number(word.substr(hasRole ? 1 : 0), id) || id < 1 || id > NodeId::MaxTraced)
+        fail(token, Phrase::ExpectKnownNode);
     return {hasRole ? role->second : NodeSelector::Kind::Node, NodeId{static_cast<std::uint8_t>(id)}};
 }
 
 Command Parser::disk() {
     DiskFault out;
     out.nodes = nodes();
-    const Token what = keyword(Phrase::ADiskFault);
-    const auto known = parseEnum<DiskFault::What>(what.text);
+    const Token what = keyword(Phrase::ExpectDiskFault);
+    const auto known = parseEnum<DiskFault::Kind>(what.text);
     if (!known) {
-        fail(what, Phrase::ADiskFault);
+        fail(what, Phrase::ExpectDiskFault);
         return out;
     }
-    out.what = *known;
-    if (out.what == DiskFault::What::Rot && !atEnd()) out.zxid = zxidIn(next("zxid="));
-    if (out.what == DiskFault::What::Swap) out.other = nodes();
+    out.kind = *known;
+    if (out.kind == DiskFault::Kind::Rot && !atEnd()) out.zxid = zxidOption(next("zxid="));
+    if (out.kind == DiskFault::Kind::Swap) out.other = nodes();
     if (!out.hasNumber()) return out;
-    const Token n = next(Phrase::ANumber);
-    const bool isFactor = out.what == DiskFault::What::Slow;
+    const Token n = next(Phrase::ExpectNumber);
+    const bool isFactor = out.kind == DiskFault::Kind::Slow;
     if (!number(n.text, out.number) || out.number > (isFactor ? 1000 : 1000000) || (isFactor && out.number < 2))
-        fail(n, isFactor ? Phrase::AFactor : Phrase::ANumberOfOperations);
+        fail(n, isFactor ? Phrase::ExpectFactor : Phrase::ExpectOperationCount);
     return out;
 }
 
 Command Parser::fire() {
     FireTimer out;
-    const Token timer = keyword(Phrase::TheNameOfATimer);
+    const Token timer = keyword(Phrase::ExpectTimerName);
     const auto kind = parseTimerKind(timer.text);
-    if (!kind) fail(timer, Phrase::TheNameOfATimer);
+    if (!kind) fail(timer, Phrase::ExpectTimerName);
     out.timer = kind.value_or(out.timer);
     out.nodes = nodes();
     return out;
@@ -139,30 +140,30 @@ Command Parser::fire() {
 
 Command Parser::propose() {
     Propose out{nodes(), {}};
-    const Token value = next(Phrase::AValue);
-    if (value.text.empty() || value.text.size() > MaxValueBytes) fail(value, Phrase::AValue);
+    const Token value = next(Phrase::ExpectValue);
+    if (value.text.empty() || value.text.size() > MaxValueBytes) fail(value, Phrase::ExpectValue);
     out.value = value.text;
     return out;
 }
 
 ConnectionId Parser::connectionId() {
-    const Token t = next(Phrase::TheNumberOfAConnection);
+    const Token t = next(Phrase::ExpectConnectionNumber);
     std::uint32_t id = 0;
-    if (!number(t.text, id) || id == 0) fail(t, Phrase::TheNumberOfAConnection);
+    if (!number(t.text, id) || id == 0) fail(t, Phrase::ExpectConnectionNumber);
     return ConnectionId{id};
 }
 
 Command Parser::connection() {
     const ConnectionId id = connectionId();
-    const Token what = keyword(Phrase::AConnectionAct);
+    const Token what = keyword(Phrase::ExpectConnectionAction);
     if (what.text == "open") {
-        const Token node = next(Phrase::ANode);
+        const Token node = next(Phrase::ExpectNode);
         const NodeSelector s = selector(node.text, node);
-        if (s.kind != NodeSelector::Kind::Node) fail(node, Phrase::TheNumberOfANode);
+        if (s.kind != NodeSelector::Kind::Node) fail(node, Phrase::ExpectNodeNumber);
         return ConnectionOpen{id, s.node};
     }
-    if (what.text == "send") return ConnectionSend{id, hexBytes(next(Phrase::BytesInHex))};
-    if (what.text != "close") fail(what, Phrase::AConnectionAct);
+    if (what.text == "send") return ConnectionSend{id, hexBytes(next(Phrase::ExpectHexBytes))};
+    if (what.text != "close") fail(what, Phrase::ExpectConnectionAction);
     return ConnectionClose{id};
 }
 
@@ -182,7 +183,7 @@ std::string Parser::hexBytes(const Token& token) {
         if (high < 0 || low < 0) break;
         out += static_cast<char>(high * 16 + low);
     }
-    if (out.empty() || out.size() * 2 != token.text.size()) fail(token, Phrase::BytesInHex);
+    if (out.empty() || out.size() * 2 != token.text.size()) fail(token, Phrase::ExpectHexBytes);
     return out;
 }
 

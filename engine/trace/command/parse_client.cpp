@@ -18,7 +18,7 @@ std::optional<ClientVerb> verbOf(std::string_view word) {
     return known == ClientVerbs.end() ? std::nullopt : std::optional(known->second);
 }
 
-bool isPart(ClientVerb verb) {
+bool isAllowedInMulti(ClientVerb verb) {
     using enum ClientVerb;
     return verb == Create || verb == Set || verb == Delete || verb == Check;
 }
@@ -32,35 +32,35 @@ bool isClientName(std::string_view word) {
 }
 
 Command Parser::client() {
-    const Token name = next(Phrase::TheNameOfAClient);
+    const Token name = next(Phrase::ExpectClientName);
     if (!name.text.empty() && name.text.back() == ':') return request(name);
     checkName(name, name.text);
     const Token at = keyword("at");
     if (at.text != "at") fail(at, "at");
     ClientStart out{name.text, nodes()};
-    if (take("chroot")) {
-        const Token chroot = next(Phrase::APath);
-        if (tree::pathProblem(chroot.text) || chroot.text == "/") fail(chroot, Phrase::APathBelowRoot);
+    if (consume("chroot")) {
+        const Token chroot = next(Phrase::ExpectPath);
+        if (tree::validatePath(chroot.text) || chroot.text == "/") fail(chroot, Phrase::ExpectNonRootPath);
         out.chroot = chroot.text;
     }
-    out.readOnly = take("readonly");
-    out.rude = take("misbehaving");
-    if (take("send-timeout")) out.sendTimeout = duration();
+    out.readOnly = consume("readonly");
+    out.misbehaving = consume("misbehaving");
+    if (consume("send-timeout")) out.sendTimeout = duration();
     return out;
 }
 
 void Parser::checkName(const Token& token, std::string_view name) {
-    if (!isClientName(name)) fail(token, Phrase::AClientName);
+    if (!isClientName(name)) fail(token, Phrase::ExpectValidClientName);
 }
 
 Command Parser::request(const Token& name) {
     ClientRequest out;
     out.client = name.text.substr(0, name.text.size() - 1);
     checkName(name, out.client);
-    const Token word = keyword(Phrase::AClientVerb);
+    const Token word = keyword(Phrase::ExpectClientVerb);
     const auto verb = verbOf(word.text);
     if (!verb || *verb == ClientVerb::Check) {
-        fail(word, Phrase::AClientVerb);
+        fail(word, Phrase::ExpectClientVerb);
         return out;
     }
     out.verb = *verb;
@@ -71,13 +71,14 @@ Command Parser::request(const Token& name) {
         const Token scheme = keyword("digest");
         out.hashed = scheme.text == "hashed";
         if (!out.hashed && scheme.text != "digest") fail(scheme, "digest");
-        const Token proof = next(out.hashed ? "user:hash" : "user:password");
-        std::size_t room = proof.text.size() + 100;
-        if (out.hashed && !tree::resolveAcl({{0, "digest", proof.text}}, {}, room)) fail(proof, "user:hash");
-        out.data = proof.text;
+        const Token credentials = next(out.hashed ? "user:hash" : "user:password");
+        std::size_t budget = credentials.text.size() + 100;
+        if (out.hashed && !tree::resolveAcl({{0, "digest", credentials.text}}, {}, budget))
+            fail(credentials, "user:hash");
+        out.data = credentials.text;
     } else {
         flags(out);
-        out.path = next(Phrase::APath).text;
+        out.path = next(Phrase::ExpectPath).text;
         operands(out);
     }
     return out;
@@ -86,10 +87,10 @@ Command Parser::request(const Token& name) {
 /// Parses the words after the path: data, ACL and version.
 void Parser::operands(ClientRequest& out) {
     if (out.verb == ClientVerb::Create && !atEnd()) {
-        out.data = next(Phrase::SomeData).text;
+        out.data = next(Phrase::ExpectData).text;
         if (!atEnd()) acl(out);
     }
-    if (out.verb == ClientVerb::Set) out.data = next(Phrase::SomeData).text;
+    if (out.verb == ClientVerb::Set) out.data = next(Phrase::ExpectData).text;
     if (out.verb == ClientVerb::SetAcl) acl(out);
     using enum ClientVerb;
     const bool versioned = out.verb == Set || out.verb == Delete || out.verb == SetAcl;
@@ -97,15 +98,15 @@ void Parser::operands(ClientRequest& out) {
 }
 
 void Parser::version(std::int32_t& out) {
-    const Token token = next(Phrase::AVersion);
-    if (!number(token.text, out)) fail(token, Phrase::AVersion);
+    const Token token = next(Phrase::ExpectVersion);
+    if (!number(token.text, out)) fail(token, Phrase::ExpectVersion);
 }
 
 void Parser::acl(ClientRequest& out) {
-    const Token token = next(Phrase::AnAcl);
+    const Token token = next(Phrase::ExpectAcl);
     const auto acl = tree::parseAcl(token.text);
     if (!acl) {
-        fail(token, Phrase::AnAclOfEitherForm);
+        fail(token, Phrase::ExpectValidAcl);
         return;
     }
     out.acl = tree::formatAcl(*acl);
@@ -113,8 +114,8 @@ void Parser::acl(ClientRequest& out) {
 
 /// Parses the parts of a multi. A semicolon separates them, as a word of its own or at the end of an unquoted word.
 void Parser::multi(ClientRequest& out) {
-    std::vector<Token> tokens(m_tokens.begin(), m_tokens.begin() + static_cast<std::ptrdiff_t>(m_at));
-    for (std::size_t i = m_at; i < m_tokens.size(); ++i) {
+    std::vector<Token> tokens(m_tokens.begin(), m_tokens.begin() + static_cast<std::ptrdiff_t>(m_position));
+    for (std::size_t i = m_position; i < m_tokens.size(); ++i) {
         Token t = m_tokens[i];
         const bool ends = !t.quoted && t.text.size() > 1 && t.text.back() == ';';
         if (ends) t.text.pop_back();
@@ -124,22 +125,22 @@ void Parser::multi(ClientRequest& out) {
     }
     m_tokens = std::move(tokens);
     do {
-        const Token word = keyword(Phrase::APartVerb);
+        const Token word = keyword(Phrase::ExpectMultiVerb);
         const auto verb = verbOf(word.text);
-        if (!verb || !isPart(*verb)) return fail(word, Phrase::APartVerb);
+        if (!verb || !isAllowedInMulti(*verb)) return fail(word, Phrase::ExpectMultiVerb);
         part(out, *verb);
-    } while (take(";"));
+    } while (consume(";"));
 }
 
 void Parser::part(ClientRequest& out, ClientVerb verb) {
-    const auto ends = [this] { return atEnd() || (nextIs(";") && !m_tokens[m_at].quoted); };
+    const auto ends = [this] { return atEnd() || (nextIs(";") && !m_tokens[m_position].quoted); };
     ClientRequest flagged;
     flagged.verb = verb;
     flags(flagged);
-    if (flagged.container || flagged.ttlMs != 0) fail(m_tokens[m_at - 1], Phrase::AFlagOfPart);
-    ClientPart p{verb, {}, {}, -1, flagged.ephemeral, flagged.sequential};
-    p.path = next(Phrase::APath).text;
-    if (verb == ClientVerb::Set || (verb == ClientVerb::Create && !ends())) p.data = next(Phrase::SomeData).text;
+    if (flagged.container || flagged.ttlMs != 0) fail(m_tokens[m_position - 1], Phrase::ExpectMultiFlag);
+    MultiOperation p{verb, {}, {}, -1, flagged.ephemeral, flagged.sequential};
+    p.path = next(Phrase::ExpectPath).text;
+    if (verb == ClientVerb::Set || (verb == ClientVerb::Create && !ends())) p.data = next(Phrase::ExpectData).text;
     if (verb != ClientVerb::Create && !ends()) version(p.version);
     out.parts.push_back(std::move(p));
 }
@@ -148,13 +149,13 @@ void Parser::flags(ClientRequest& out) {
     using enum ClientVerb;
     const bool creates = out.verb == Create;
     const bool reads = out.verb == Get || out.verb == Exists || out.verb == List;
-    while (!atEnd() && !m_tokens[m_at].quoted && m_tokens[m_at].text.starts_with('-')) {
-        const Token t = next(Phrase::AFlag);
+    while (!atEnd() && !m_tokens[m_position].quoted && m_tokens[m_position].text.starts_with('-')) {
+        const Token t = next(Phrase::ExpectFlag);
         // A container goes with no other flag, and an ephemeral has no TTL, as in zkCli.
-        const bool clashes =
+        const bool conflicts =
             t.text == "-c" ? out.ephemeral || out.sequential || out.ttlMs != 0
                            : out.container || (t.text == "-t" && out.ephemeral) || (t.text == "-e" && out.ttlMs != 0);
-        if (clashes) return fail(t, Phrase::APath);
+        if (conflicts) return fail(t, Phrase::ExpectPath);
         if (t.text == "-e" && creates) {
             out.ephemeral = true;
         } else if (t.text == "-s" && creates) {
@@ -162,17 +163,17 @@ void Parser::flags(ClientRequest& out) {
         } else if (t.text == "-c" && creates) {
             out.container = true;
         } else if (t.text == "-t" && creates) {
-            const Token ms = next(Phrase::Milliseconds);
-            if (!number(ms.text, out.ttlMs) || out.ttlMs < 1) fail(ms, Phrase::Milliseconds);
+            const Token ms = next(Phrase::ExpectMilliseconds);
+            if (!number(ms.text, out.ttlMs) || out.ttlMs < 1) fail(ms, Phrase::ExpectMilliseconds);
         } else if (t.text == "-w" && reads) {
             out.watch = true;
         } else if (t.text == "-r" && out.verb == AddWatch) {
             out.recursive = true;
         } else {
-            if (creates) return fail(t, Phrase::AFlagOfCreate);
+            if (creates) return fail(t, Phrase::ExpectCreateFlag);
             if (reads) return fail(t, "-w");
             if (out.verb == AddWatch) return fail(t, "-r");
-            return fail(t, Phrase::APath);
+            return fail(t, Phrase::ExpectPath);
         }
     }
 }

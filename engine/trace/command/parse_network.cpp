@@ -5,18 +5,18 @@
 namespace qs::command {
 
 namespace {
-constexpr std::uint32_t FarthestEnd = 1U << 20U;
+constexpr std::uint32_t MaxAfterCount = 1U << 20U;
 }
 
 VirtualTime Parser::duration() {
-    const Token t = next(Phrase::ADuration);
+    const Token t = next(Phrase::ExpectDuration);
     const auto time = parseDuration(t.text);
-    if (!time) fail(t, Phrase::ADurationOfEitherForm);
+    if (!time) fail(t, Phrase::ExpectValidDuration);
     return time.value_or(VirtualTime{});
 }
 
 /// Parses `zxid=EPOCH:COUNTER`.
-std::optional<Zxid> Parser::zxidIn(const Token& token) {
+std::optional<Zxid> Parser::zxidOption(const Token& token) {
     const std::string_view text = token.text;
     const auto out = text.starts_with("zxid=") ? parseZxid(text.substr(5)) : std::nullopt;
     if (!out) fail(token, "zxid=EPOCH:COUNTER");
@@ -26,9 +26,9 @@ std::optional<Zxid> Parser::zxidIn(const Token& token) {
 /// Parses `after N`, if it is there; otherwise returns 0.
 std::uint32_t Parser::after(Phrase what) {
     std::uint32_t out = 0;
-    if (!take("after")) return out;
+    if (!consume("after")) return out;
     const Token n = next(what);
-    if (!number(n.text, out) || out > FarthestEnd) fail(n, Phrase::ADistance);
+    if (!number(n.text, out) || out > MaxAfterCount) fail(n, Phrase::ExpectAfterCount);
     return out;
 }
 
@@ -37,43 +37,43 @@ std::uint32_t Parser::after(Phrase what) {
 MessageSelector Parser::messages(std::string_view verb) {
     const bool byContent = verb != "deliver";
     const bool byRecord = verb != "hold" && verb != "release";
-    Token t = keyword(Phrase::ALinkOrKind);
+    Token t = keyword(Phrase::ExpectLinkOrKind);
     std::optional<MessageKind> kind;
     if (!isLink(t.text)) {
         kind = parseMessageKind(t.text);
-        if (!kind) fail(t, Phrase::ALinkOrKnownKind);
-        t = keyword(Phrase::ALink);
+        if (!kind) fail(t, Phrase::ExpectLinkOrKnownKind);
+        t = keyword(Phrase::ExpectLink);
     }
     auto out = link<MessageSelector>(t);
     out.kind = kind;
     while (!atEnd() && !m_failed) {
-        const Token key = next(Phrase::AMessageDetail);
+        const Token key = next(Phrase::ExpectMessageFilter);
         const std::string_view text = key.text;
         if (byContent && text.starts_with("zxid=") && !out.zxid) {
-            out.zxid = zxidIn(key);
+            out.zxid = zxidOption(key);
         } else if (byContent && text.starts_with("path=/") && out.path.empty()) {
             out.path = text.substr(5);
-        } else if (byRecord && text.starts_with("sent=") && out.sent == 0) {
-            if (!number(text.substr(5), out.sent) || out.sent == 0) fail(key, Phrase::ARecordOfMessage);
+        } else if (byRecord && text.starts_with("sent=") && out.sentSeq == 0) {
+            if (!number(text.substr(5), out.sentSeq) || out.sentSeq == 0) fail(key, Phrase::ExpectRecordFilter);
         } else {
-            byContent ? fail(key, Phrase::AMessageContent) : fail(key, "sent=RECORD");
+            byContent ? fail(key, Phrase::ExpectContentFilter) : fail(key, "sent=RECORD");
         }
     }
     return out;
 }
 
 Command Parser::hold(std::string_view verb) {
-    if (verb == "drop" && take("client")) return ResetClient{clientName(), 0};
-    if (verb == "release" && take("all")) return ReleaseAll{};
-    if (verb == "hold" && take("timers")) return HoldTimers{nodes()};
-    if (verb == "release" && take("timers")) return ReleaseTimers{nodes()};
-    const Token kind = atEnd() ? Token{"", m_endColumn, false} : m_tokens[m_at];
+    if (verb == "drop" && consume("client")) return ResetClient{clientName(), 0};
+    if (verb == "release" && consume("all")) return ReleaseAll{};
+    if (verb == "hold" && consume("timers")) return HoldTimers{nodes()};
+    if (verb == "release" && consume("timers")) return ReleaseTimers{nodes()};
+    const Token kind = atEnd() ? Token{"", m_endColumn, false} : m_tokens[m_position];
     const MessageSelector selected = messages(verb);
     // TCP repeats a lost FIN, so the end of a connection always arrives.
     if (verb == "drop" && selected.kind == MessageKind::End)
-        failAt(kind.column, say<Phrase::EndCannotBeLost>(quote(kind.text)));
+        failAt(kind.column, makeText<Phrase::CannotDropEnd>(quote(kind.text)));
     if (verb == "duplicate" && selected.kind == MessageKind::End)
-        failAt(kind.column, say<Phrase::EndComesOnce>(quote(kind.text)));
+        failAt(kind.column, makeText<Phrase::CannotDuplicateEnd>(quote(kind.text)));
     if (verb == "hold") return Hold{selected};
     if (verb == "release") return Release{selected};
     if (verb == "drop") return Drop{selected};
@@ -82,78 +82,79 @@ Command Parser::hold(std::string_view verb) {
 }
 
 Command Parser::delay() {
-    if (take("client")) {
+    if (consume("client")) {
         DelayClient out{clientName(), {}};
-        if (!take("ok")) out.by = duration();
+        if (!consume("ok")) out.latency = duration();
         return out;
     }
-    auto out = link<Delay>(keyword(Phrase::ALink));
-    if (take("ok")) return out;
-    out.by = duration();
+    auto out = link<Delay>(keyword(Phrase::ExpectLink));
+    if (consume("ok")) return out;
+    out.latency = duration();
     if (atEnd()) return out;
-    const Token t = keyword(Phrase::ADistribution);
-    out.spread = parseEnum<Spread>(t.text).value_or(Spread::None);
-    if (out.spread == Spread::None) fail(t, Phrase::ADistribution);
-    if (out.by.us == 0) out.spread = Spread::None;  // a delay of 0 has no distribution
+    const Token t = keyword(Phrase::ExpectDistribution);
+    out.distribution = parseEnum<LatencyDistribution>(t.text).value_or(LatencyDistribution::None);
+    if (out.distribution == LatencyDistribution::None) fail(t, Phrase::ExpectDistribution);
+    if (out.latency.us == 0) out.distribution = LatencyDistribution::None;  // a delay of 0 has no distribution
     return out;
 }
 
 Command Parser::clog() {
-    auto out = link<Clog>(keyword(Phrase::ALink));
+    auto out = link<Clog>(keyword(Phrase::ExpectLink));
     out.time = duration();
     return out;
 }
 
 Command Parser::reset() {
-    const Token t = keyword(Phrase::ALinkOrClient);
+    const Token t = keyword(Phrase::ExpectLinkOrClient);
     if (t.text != "client") {
         auto out = link<Reset>(t);
-        out.after = after(Phrase::ANumberOfMessages);
+        out.after = after(Phrase::ExpectMessageCount);
         return out;
     }
     const std::string name = clientName();
-    return ResetClient{name, after(Phrase::ANumberOfBytes)};
+    return ResetClient{name, after(Phrase::ExpectByteCount)};
 }
 
 std::string Parser::clientName() {
-    const Token name = next(Phrase::TheNameOfAClient);
+    const Token name = next(Phrase::ExpectClientName);
     checkName(name, name.text);
     return name.text;
 }
 
 Command Parser::expire() {
-    const Token what = keyword(Phrase::AClientOrSession);
+    const Token what = keyword(Phrase::ExpectClientOrSession);
     if (what.text == "client") return ExpireSession{clientName(), {}};
-    if (what.text != "session") fail(what, Phrase::AClientOrSession);
-    const Token id = next(Phrase::TheIdOfASession);
+    if (what.text != "session") fail(what, Phrase::ExpectClientOrSession);
+    const Token id = next(Phrase::ExpectSessionId);
     const auto session = parseSession(id.text);
-    if (!session) fail(id, Phrase::TheIdOfASession);
+    if (!session) fail(id, Phrase::ExpectSessionId);
     return ExpireSession{{}, session.value_or(SessionId{})};
 }
 
 Command Parser::slow() {
     Slow out{nodes(), {}};
-    if (!take("ok")) out.cost = duration();
+    if (!consume("ok")) out.cost = duration();
     return out;
 }
 
 Command Parser::skew() {
     Skew out{nodes(), {}};
-    const Token t = next(Phrase::ADifference);
+    const Token t = next(Phrase::ExpectOffset);
     const bool behind = t.text.starts_with('-');
     const auto time = parseDuration(std::string_view(t.text).substr(behind ? 1 : 0));
     if (!time) {
-        fail(t, Phrase::ADifference);
+        fail(t, Phrase::ExpectOffset);
         return out;
     }
-    out.ahead = VirtualTime{behind ? -time->us : time->us};
+    out.offset = VirtualTime{behind ? -time->us : time->us};
     return out;
 }
 
 Command Parser::drift() {
     Drift out{nodes(), 1000};
-    const Token t = next(Phrase::ANumberOfThousandths);
-    if (!number(t.text, out.perMille) || out.perMille < 500 || out.perMille > 2000) fail(t, Phrase::ARate);
+    const Token t = next(Phrase::ExpectClockRate);
+    if (!number(t.text, out.perMille) || out.perMille < 500 || out.perMille > 2000)
+        fail(t, Phrase::ExpectClockRateInRange);
     return out;
 }
 

@@ -7,18 +7,18 @@ namespace qs::command {
 
 namespace {
 
-Phrase settingsOf(Recipe recipe) {
+Phrase expectedSettings(Recipe recipe) {
     switch (recipe) {
         case Recipe::Lock:
-            return Phrase::ALockSetting;
+            return Phrase::ExpectLockSetting;
         case Recipe::Election:
-            return Phrase::AnElectionSetting;
+            return Phrase::ExpectElectionSetting;
         case Recipe::Registry:
-            return Phrase::ARegistrySetting;
+            return Phrase::ExpectRegistrySetting;
         case Recipe::Config:
-            return Phrase::AConfigSetting;
+            return Phrase::ExpectConfigSetting;
         case Recipe::Names:
-            return Phrase::ANamesSetting;
+            return Phrase::ExpectNamesSetting;
     }
     return Phrase::None;
 }
@@ -26,16 +26,16 @@ Phrase settingsOf(Recipe recipe) {
 }  // namespace
 
 Command Parser::recipe() {
-    const Token kind = keyword(Phrase::ARecipe);
+    const Token kind = keyword(Phrase::ExpectRecipe);
     const auto known = parseEnum<Recipe>(kind.text);
     if (!known) {
-        fail(kind, Phrase::ARecipe);
+        fail(kind, Phrase::ExpectRecipe);
         return HealAll{};
     }
-    const Token path = next(Phrase::APath);
+    const Token path = next(Phrase::ExpectPath);
     // Names may stand below the root, whose first number a scenario can choose.
     const bool isRoot = path.text == "/" && *known != Recipe::Names;
-    if (tree::pathProblem(path.text) || isRoot) fail(path, Phrase::APathBelowRoot);
+    if (tree::validatePath(path.text) || isRoot) fail(path, Phrase::ExpectNonRootPath);
     RunRecipe out{*known, path.text};
     while (!atEnd() && !m_failed)
         recipeSetting(out);
@@ -43,23 +43,23 @@ Command Parser::recipe() {
 }
 
 void Parser::recipeSetting(RunRecipe& out) {
-    const Phrase expected = settingsOf(out.recipe);
+    const Phrase expected = expectedSettings(out.recipe);
     const Token token = next(expected);
     const std::string_view text = token.text;
     const bool isQueue = out.recipe == Recipe::Lock || out.recipe == Recipe::Election;
     /// Takes the number behind `name`, if the word begins so and the setting has no value yet.
-    const auto takeNumber = [&](std::string_view name, std::optional<std::uint32_t>& setting, std::uint32_t limit) {
+    const auto parseSetting = [&](std::string_view name, std::optional<std::uint32_t>& setting, std::uint32_t limit) {
         std::uint32_t count = 0;
         if (setting || !text.starts_with(name) || !number(text.substr(name.size()), count)) return false;
         if (count >= 1 && count <= limit) setting = count;
         return setting.has_value();
     };
-    if (takeNumber("clients=", out.clients, RunRecipe::MaxClients)) return;
-    if (out.recipe == Recipe::Names && takeNumber("each=", out.each, RunRecipe::MaxNames)) return;
+    if (parseSetting("clients=", out.clients, RunRecipe::MaxClients)) return;
+    if (out.recipe == Recipe::Names && parseSetting("each=", out.namesPerClient, RunRecipe::MaxNames)) return;
     if (isQueue && !out.wakesAll && (text == "wake=next" || text == "wake=all")) {
         out.wakesAll = text == "wake=all";
-    } else if (out.recipe == Recipe::Lock && !out.hasFence && (text == "fence=on" || text == "fence=off")) {
-        out.hasFence = text == "fence=on";
+    } else if (out.recipe == Recipe::Lock && !out.usesFencing && (text == "fence=on" || text == "fence=off")) {
+        out.usesFencing = text == "fence=on";
     } else if (out.recipe == Recipe::Config && !out.value && text.starts_with("value=") && text.size() > 6 &&
                text.size() <= 6 + MaxValueBytes) {
         out.value = text.substr(6);
@@ -70,15 +70,15 @@ void Parser::recipeSetting(RunRecipe& out) {
 
 /// Parses an act on a client, such as `kill holder` or `freeze client ada`. None: another command. A scenario may have
 /// bound the words `holder` and `client` to nodes.
-std::optional<Command> Parser::clientAct(std::string_view verb) {
-    using enum ClientAct::What;
-    if (verb == "release" && take("lock")) return ClientAct{Release, {}};
+std::optional<Command> Parser::clientAction(std::string_view verb) {
+    using enum ClientAction::Kind;
+    if (verb == "release" && consume("lock")) return ClientAction{Release, {}};
     if (verb != "kill" && verb != "freeze" && verb != "thaw" && verb != "release") return std::nullopt;
-    const ClientAct::What what = verb == "kill" ? Kill : verb == "freeze" ? Freeze : verb == "thaw" ? Thaw : Release;
+    const ClientAction::Kind what = verb == "kill" ? Kill : verb == "freeze" ? Freeze : verb == "thaw" ? Thaw : Release;
     const bool hasHolder = what == Kill || what == Freeze;
-    if (hasHolder && !m_bindings.contains("holder") && take("holder")) return ClientAct{what, {}};
-    if (m_bindings.contains("client") || !take("client")) return std::nullopt;
-    return ClientAct{what, clientName()};
+    if (hasHolder && !m_bindings.contains("holder") && consume("holder")) return ClientAction{what, {}};
+    if (m_bindings.contains("client") || !consume("client")) return std::nullopt;
+    return ClientAction{what, clientName()};
 }
 
 }  // namespace qs::command

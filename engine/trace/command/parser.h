@@ -35,10 +35,10 @@ private:
     void acl(ClientRequest& out);
     void multi(ClientRequest& out);
     void part(ClientRequest& out, ClientVerb verb);
-    // The functions from recipe() to clientAct() are defined in parse_recipe.cpp.
+    // The functions from recipe() to clientAction() are defined in parse_recipe.cpp.
     Command recipe();
     void recipeSetting(RunRecipe& out);
-    std::optional<Command> clientAct(std::string_view verb);
+    std::optional<Command> clientAction(std::string_view verb);
     // The functions from hold() to after() are defined in parse_network.cpp.
     Command hold(std::string_view verb);
     Command delay();
@@ -48,9 +48,9 @@ private:
     std::string clientName();
     /// Parses `NAME [at NODES]`. C: CutClient or HealClient.
     template <class C>
-    Command ofClient() {
+    Command clientLink() {
         C out{clientName(), {}};
-        if (take("at")) out.nodes = nodes();
+        if (consume("at")) out.nodes = nodes();
         return out;
     }
     Command slow();
@@ -58,12 +58,12 @@ private:
     Command drift();
     MessageSelector messages(std::string_view verb);
     VirtualTime duration();
-    std::optional<Zxid> zxidIn(const Token& token);
+    std::optional<Zxid> zxidOption(const Token& token);
     std::uint32_t after(Phrase what);
 
     template <class T>
     Result<T> finish(T out) {
-        if (!m_failed && m_at < m_tokens.size()) fail(m_tokens[m_at], Phrase::TheEndOfTheCommand);
+        if (!m_failed && m_position < m_tokens.size()) fail(m_tokens[m_position], Phrase::ExpectEndOfCommand);
         if (m_failed) return m_error;
         return out;
     }
@@ -71,27 +71,27 @@ private:
     /// command language.
     template <class E>
     Token next(E expected) {
-        if (m_at < m_tokens.size()) return m_tokens[m_at++];
-        if (!m_failed) failAt(m_endColumn, say<Phrase::ExpectedFoundEnd>(textOf(expected)));
+        if (m_position < m_tokens.size()) return m_tokens[m_position++];
+        if (!m_failed) failAt(m_endColumn, makeText<Phrase::ExpectedFoundEnd>(textOf(expected)));
         return {"", m_endColumn, false};
     }
     /// The next word, which must be one of the command language: what stands in quotes is a text.
     template <class E>
     Token keyword(E expected) {
         Token out = next(expected);
-        if (out.quoted) failAt(out.column, say<Phrase::ExpectedFound>(textOf(expected), quote(quote(out.text))));
+        if (out.quoted) failAt(out.column, makeText<Phrase::ExpectedFound>(textOf(expected), quote(quote(out.text))));
         return out;
     }
-    bool atEnd() const { return m_at >= m_tokens.size(); }
+    bool atEnd() const { return m_position >= m_tokens.size(); }
     /// A word in quotes is a value, and never a word of the command language.
     bool nextIs(std::string_view word) const {
-        return !atEnd() && !m_tokens[m_at].quoted && m_tokens[m_at].text == word;
+        return !atEnd() && !m_tokens[m_position].quoted && m_tokens[m_position].text == word;
     }
-    bool take(std::string_view word);
+    bool consume(std::string_view word);
     /// Notes that something else than `token` was expected.
     template <class E>
     void fail(const Token& token, E expected) {
-        if (!m_failed) failAt(token.column, say<Phrase::ExpectedFound>(textOf(expected), quote(token.text)));
+        if (!m_failed) failAt(token.column, makeText<Phrase::ExpectedFound>(textOf(expected), quote(token.text)));
     }
     void failAt(int column, Text text);
     static Text textOf(Phrase phrase) { return {phrase, {}}; }
@@ -111,7 +111,7 @@ private:
     }
 
     static bool isLink(std::string_view text) { return text.find("->") != std::string_view::npos; }
-    /// Splits a link such as 1->2 into its fields from, to and bothWays.
+    /// Splits a link such as 1->2 into its fields from, to and bidirectional.
     template <class L>
     L link(const Token& token) {
         L out;
@@ -119,11 +119,11 @@ private:
         const auto both = text.find("<->");
         const auto one = text.find("->");
         if (one == std::string_view::npos) {
-            fail(token, Phrase::ALinkOfEitherForm);
+            fail(token, Phrase::ExpectAnyLink);
             return out;
         }
-        out.bothWays = both != std::string_view::npos;
-        out.from.set = set(text.substr(0, out.bothWays ? both : one), token);
+        out.bidirectional = both != std::string_view::npos;
+        out.from.set = set(text.substr(0, out.bidirectional ? both : one), token);
         out.to.set = set(text.substr(one + 2), token);
         return out;
     }
@@ -131,7 +131,7 @@ private:
     std::vector<Token> m_tokens;
     int m_endColumn;
     const Bindings& m_bindings;
-    std::size_t m_at = 0;
+    std::size_t m_position = 0;
     bool m_failed = false;
     Error m_error;
 };

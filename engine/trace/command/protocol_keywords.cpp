@@ -48,7 +48,7 @@ constexpr Row Table[] = {
 };
 
 /// The protocols that know the word, as bits; 0: all.
-unsigned ownersOf(KeywordKind kind, std::string_view keyword) {
+unsigned supportingProtocols(KeywordKind kind, std::string_view keyword) {
     for (const Row& row : Table) {
         if (row.kind != kind) continue;
         for (std::string_view rest = row.keywords; !rest.empty();) {
@@ -75,24 +75,26 @@ unsigned bitOf(Protocol protocol) {
 
 Text namesOf(unsigned protocols) {
     Text out;
-    const std::pair<unsigned, Text> names[] = {{Zab, "ZAB"}, {Paxos, "Paxos"}, {Store, say<Phrase::TheApStore>()}};
+    const std::pair<unsigned, Text> names[] = {
+        {Zab, "ZAB"}, {Paxos, "Paxos"}, {Store, makeText<Phrase::ApStoreName>()}};
     for (const auto& [bit, name] : names)
-        if ((protocols & bit) != 0) out = out.empty() ? name : say<Phrase::OneAndAnother>(out, name);
+        if ((protocols & bit) != 0) out = out.empty() ? name : makeText<Phrase::Conjunction>(out, name);
     return out;
 }
 
 /// `table`: the word as the table has it, such as acceptors for A2.
-std::optional<UnsupportedKeyword> foreign(Protocol protocol, KeywordKind kind, std::string_view table,
-                                          const std::string& keyword) {
-    if (knows(protocol, kind, table)) return std::nullopt;
+std::optional<UnsupportedKeyword> checkKeyword(Protocol protocol, KeywordKind kind, std::string_view canonical,
+                                               const std::string& keyword) {
+    if (supportsKeyword(protocol, kind, canonical)) return std::nullopt;
     return UnsupportedKeyword{
-        keyword, say<Phrase::OfAnotherProtocol>(keyword, namesOf(ownersOf(kind, table)), namesOf(bitOf(protocol)))};
+        keyword, makeText<Phrase::UnsupportedByProtocol>(keyword, namesOf(supportingProtocols(kind, canonical)),
+                                                         namesOf(bitOf(protocol)))};
 }
 
 /// Finds the first word of a command that the protocol does not know.
-class Search {
+class KeywordScanner {
 public:
-    explicit Search(Protocol protocol) : m_protocol(protocol) {}
+    explicit KeywordScanner(Protocol protocol) : m_protocol(protocol) {}
 
     void verb(const Command& command) {
         const std::string_view keyword = std::visit(
@@ -100,8 +102,8 @@ public:
                 [](const Propose&) { return "propose"; }, [](const Reset&) { return "reset"; },
                 [](const ExpireSession&) { return "expire"; }, [](const Skew&) { return "skew"; },
                 [](const RunRecipe&) { return "recipe"; },
-                [](const ClientAct& c) {
-                    return c.what == ClientAct::What::Release ? "lock" : c.client.empty() ? "holder" : "client";
+                [](const ClientAction& c) {
+                    return c.kind == ClientAction::Kind::Release ? "lock" : c.client.empty() ? "holder" : "client";
                 },
                 [](const ClientStart&) { return "client"; }, [](const ClientRequest&) { return "client"; },
                 [](const ResetClient&) { return "client"; }, [](const NameClient&) { return "name"; },
@@ -111,26 +113,26 @@ public:
                 [](const auto&) { return ""; },  // every protocol has computers, disks, links and messages
             },
             command);
-        look(KeywordKind::Verb, keyword, keyword);
+        check(KeywordKind::Verb, keyword, keyword);
     }
     void nodes(const Selection& selection) {
         for (const auto* set : {&selection.set, &selection.except})
             for (const NodeSelector& each : *set)
-                look(KeywordKind::Nodes, toString(NodeSelector{each.kind, {}}), toString(each));
+                check(KeywordKind::Nodes, toString(NodeSelector{each.kind, {}}), toString(each));
     }
     void messages(const MessageSelector& selected) {
-        if (selected.kind) look(KeywordKind::Message, toString(*selected.kind), toString(*selected.kind));
-        if (selected.zxid) look(KeywordKind::Content, "zxid", "zxid");
-        if (!selected.path.empty()) look(KeywordKind::Content, "path", "path");
+        if (selected.kind) check(KeywordKind::Message, toString(*selected.kind), toString(*selected.kind));
+        if (selected.zxid) check(KeywordKind::Content, "zxid", "zxid");
+        if (!selected.path.empty()) check(KeywordKind::Content, "path", "path");
         nodes(selected.from);
         nodes(selected.to);
     }
-    void timer(TimerKind timer) { look(KeywordKind::Timer, toString(timer), toString(timer)); }
+    void timer(TimerKind timer) { check(KeywordKind::Timer, toString(timer), toString(timer)); }
     const std::optional<UnsupportedKeyword>& found() const { return m_found; }
 
 private:
-    void look(KeywordKind kind, std::string_view table, std::string_view keyword) {
-        if (!m_found) m_found = foreign(m_protocol, kind, table, std::string(keyword));
+    void check(KeywordKind kind, std::string_view canonical, std::string_view keyword) {
+        if (!m_found) m_found = checkKeyword(m_protocol, kind, canonical, std::string(keyword));
     }
 
     Protocol m_protocol;
@@ -139,37 +141,37 @@ private:
 
 }  // namespace
 
-bool knows(Protocol protocol, KeywordKind kind, std::string_view keyword) {
-    const unsigned owners = ownersOf(kind, keyword);
+bool supportsKeyword(Protocol protocol, KeywordKind kind, std::string_view keyword) {
+    const unsigned owners = supportingProtocols(kind, keyword);
     return owners == 0 || bitOf(protocol) == 0 || (owners & bitOf(protocol)) != 0;
 }
 
 std::optional<UnsupportedKeyword> findUnsupportedKeyword(Protocol protocol, KeywordKind kind,
                                                          const std::string& keyword) {
-    return foreign(protocol, kind, keyword, keyword);
+    return checkKeyword(protocol, kind, keyword, keyword);
 }
 
 std::optional<UnsupportedKeyword> findUnsupportedKeyword(Protocol protocol, const Command& command) {
-    Search search(protocol);
-    search.verb(command);
+    KeywordScanner scanner(protocol);
+    scanner.verb(command);
     std::visit(
         [&](const auto& c) {
-            if constexpr (requires { c.messages; }) search.messages(c.messages);
-            if constexpr (requires { c.timer; }) search.timer(c.timer);
-            if constexpr (requires { c.nodes.set; }) search.nodes(c.nodes);
+            if constexpr (requires { c.messages; }) scanner.messages(c.messages);
+            if constexpr (requires { c.timer; }) scanner.timer(c.timer);
+            if constexpr (requires { c.nodes.set; }) scanner.nodes(c.nodes);
             if constexpr (requires { c.from.set; }) {
-                search.nodes(c.from);
-                search.nodes(c.to);
+                scanner.nodes(c.from);
+                scanner.nodes(c.to);
             }
         },
         command);
-    return search.found();
+    return scanner.found();
 }
 
 std::optional<UnsupportedKeyword> findUnsupportedKeyword(Protocol protocol, const Selection& nodes) {
-    Search search(protocol);
-    search.nodes(nodes);
-    return search.found();
+    KeywordScanner scanner(protocol);
+    scanner.nodes(nodes);
+    return scanner.found();
 }
 
 }  // namespace qs::command

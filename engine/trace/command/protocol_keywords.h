@@ -25,12 +25,12 @@ enum class KeywordKind : std::uint8_t {
 };
 
 /// Whether an ensemble of the protocol knows the word. A word that is not in the table belongs to all protocols.
-bool knows(Protocol protocol, KeywordKind kind, std::string_view keyword);
+bool supportsKeyword(Protocol protocol, KeywordKind kind, std::string_view keyword);
 
 /// A word that an ensemble does not know.
 struct UnsupportedKeyword {
     std::string keyword;
-    Text problem;  ///< "PROMISE belongs to Paxos, and this ensemble runs ZAB"
+    Text error;  ///< "PROMISE belongs to Paxos, and this ensemble runs ZAB"
 };
 /// The word itself, if the protocol does not know it.
 std::optional<UnsupportedKeyword> findUnsupportedKeyword(Protocol protocol, KeywordKind kind,

@@ -10,132 +10,132 @@ using Kind = NodeSelector::Kind;
 
 class Selector {
 public:
-    explicit Selector(const Standing& standing) : m_standing(standing) {}
+    explicit Selector(const NodeRoles& roles) : m_roles(roles) {}
 
-    NodeSet of(const std::vector<NodeSelector>& set) {
+    NodeSet resolve(const std::vector<NodeSelector>& set) {
         NodeSet out;
         for (const NodeSelector& s : set)
-            out = out.unite(one(s));
+            out = out.unite(resolveOne(s));
         return out;
     }
     /// Reason why the selection cannot be resolved; empty if it can.
-    const Text& problem() const { return m_problem; }
+    const Text& error() const { return m_error; }
 
 private:
-    NodeSet one(const NodeSelector& s) {
+    NodeSet resolveOne(const NodeSelector& s) {
         switch (s.kind) {
             case Kind::Node:
-                return known(s.node);
+                return member(s.node);
             case Kind::Leader:
                 return leader();
             case Kind::Follower:
-                return first(m_standing.following, Phrase::NoFollowerNow);
+                return first(m_roles.following, Phrase::NoFollowers);
             case Kind::Followers:
-                return some(m_standing.following, Phrase::NoFollowerNow);
+                return requireNonEmpty(m_roles.following, Phrase::NoFollowers);
             case Kind::Observers:
                 // Proposers and learners of Paxos do not vote, but they do not observe, either.
-                return some(m_standing.paxos.all().empty() ? m_standing.membership.observers : NodeSet(),
-                            Phrase::NoObserverNow);
+                return requireNonEmpty(m_roles.paxos.all().empty() ? m_roles.membership.observers : NodeSet(),
+                                       Phrase::NoObservers);
             case Kind::Minority:
                 return minority();
             case Kind::Majority:
-                return m_standing.membership.voters.without(minority());
+                return m_roles.membership.voters.without(minority());
             case Kind::All:
-                return m_standing.membership.all();
+                return m_roles.membership.all();
             case Kind::Proposer:
-                return withRole(m_standing.paxos.proposers, s);
+                return withRole(m_roles.paxos.proposers, s);
             case Kind::Acceptor:
-                return withRole(m_standing.paxos.acceptors, s);
+                return withRole(m_roles.paxos.acceptors, s);
             case Kind::Learner:
-                return withRole(m_standing.paxos.learners, s);
+                return withRole(m_roles.paxos.learners, s);
         }
         return {};
     }
 
-    NodeSet known(NodeId node) {
-        return m_standing.membership.all().contains(node) ? NodeSet::of(node) : fail(say<Phrase::NoSuchNode>(node));
+    NodeSet member(NodeId node) {
+        return m_roles.membership.all().contains(node) ? NodeSet::of(node) : fail(makeText<Phrase::NoSuchNode>(node));
     }
     /// The node with the number s.node among those with the role; all of them if there is no number.
     NodeSet withRole(const NodeSet& role, const NodeSelector& s) {
-        if (!s.node) return some(role, Phrase::NoSuchRole);
+        if (!s.node) return requireNonEmpty(role, Phrase::NoSuchRole);
         const std::vector<NodeId> nodes = role.nodes();
-        if (s.node.value > nodes.size()) return fail(say<Phrase::NoSuchNode>(toString(s)));
+        if (s.node.value > nodes.size()) return fail(makeText<Phrase::NoSuchNode>(toString(s)));
         return NodeSet::of(nodes[s.node.value - std::size_t{1}]);
     }
-    NodeSet leader() { return m_standing.leader ? NodeSet::of(m_standing.leader) : fail(say<Phrase::NoLeaderNow>()); }
-    NodeSet some(NodeSet set, Phrase none) { return set.empty() ? fail({none, {}}) : set; }
-    NodeSet first(NodeSet set, Phrase none) {
-        return set.empty() ? fail({none, {}}) : NodeSet::of(set.nodes().front());
+    NodeSet leader() { return m_roles.leader ? NodeSet::of(m_roles.leader) : fail(makeText<Phrase::NoLeader>()); }
+    NodeSet requireNonEmpty(NodeSet set, Phrase emptyError) { return set.empty() ? fail({emptyError, {}}) : set; }
+    NodeSet first(NodeSet set, Phrase emptyError) {
+        return set.empty() ? fail({emptyError, {}}) : NodeSet::of(set.nodes().front());
     }
     /// A set of voters that is no quorum, while the remaining voters form one. Takes the leader first, if there is one,
     /// then further voters in order of their numbers, as long as the remaining voters form a quorum.
     NodeSet minority() const {
-        const Membership& membership = m_standing.membership;
+        const Membership& membership = m_roles.membership;
         NodeSet out;
         const auto add = [&](NodeId n) {
             NodeSet more = out;
             more.insert(n);
             if (!membership.isQuorum(more) && membership.isQuorum(membership.voters.without(more))) out = more;
         };
-        if (m_standing.leader) add(m_standing.leader);
+        if (m_roles.leader) add(m_roles.leader);
         for (const NodeId n : membership.voters.nodes())
             add(n);
         return out;
     }
     /// Records the first problem, and returns an empty set.
     NodeSet fail(Text text) {
-        if (m_problem.empty()) m_problem = std::move(text);
+        if (m_error.empty()) m_error = std::move(text);
         return {};
     }
 
-    const Standing& m_standing;
-    Text m_problem;
+    const NodeRoles& m_roles;
+    Text m_error;
 };
 
 }  // namespace
 
-Result<std::vector<NodeId>> select(const Standing& standing, const Selection& selection) {
-    Selector selector(standing);
-    const NodeSet set = selector.of(selection.set);
-    const NodeSet except = selector.of(selection.except);
-    if (!selector.problem().empty()) return Error{{}, selector.problem()};
+Result<std::vector<NodeId>> select(const NodeRoles& roles, const Selection& selection) {
+    Selector selector(roles);
+    const NodeSet set = selector.resolve(selection.set);
+    const NodeSet except = selector.resolve(selection.except);
+    if (!selector.error().empty()) return Error{{}, selector.error()};
     const NodeSet left = set.without(except);
-    if (left.empty()) return Error{{}, say<Phrase::NoNodeLeft>()};
+    if (left.empty()) return Error{{}, makeText<Phrase::EmptySelection>()};
     return left.nodes();
 }
 
-Result<std::vector<NodeId>> choose(const Standing& standing, const Selection& selection,
-                                   const std::function<bool(NodeId)>& fits, Phrase misfit) {
-    const auto nodes = select(standing, selection);
+Result<std::vector<NodeId>> selectEligible(const NodeRoles& roles, const Selection& selection,
+                                           const std::function<bool(NodeId)>& isEligible, Phrase reason) {
+    const auto nodes = select(roles, selection);
     if (!nodes) return nodes.error();
     std::vector<NodeId> chosen;
     for (const NodeId n : *nodes) {
-        if (fits(n)) {
+        if (isEligible(n)) {
             chosen.push_back(n);
         } else if (!selection.isGroup()) {
-            return Error{{}, say<Phrase::NodeIs>(standing.paxos.nameOf(n), Text(misfit, {}))};
+            return Error{{}, makeText<Phrase::NodeNotEligible>(roles.paxos.nameOf(n), Text(reason, {}))};
         }
     }
-    if (chosen.empty()) return Error{{}, say<Phrase::NoNodeFits>(Text(misfit, {}))};
+    if (chosen.empty()) return Error{{}, makeText<Phrase::NoEligibleNode>(Text(reason, {}))};
     if (selection.any) chosen.resize(1);
     return chosen;
 }
 
-Result<std::vector<std::pair<NodeId, NodeId>>> links(const Standing& standing, const Selection& from,
-                                                     const Selection& to, bool bothWays) {
-    const auto senders = select(standing, from);
+Result<std::vector<std::pair<NodeId, NodeId>>> selectLinks(const NodeRoles& roles, const Selection& from,
+                                                           const Selection& to, bool bidirectional) {
+    const auto senders = select(roles, from);
     if (!senders) return senders.error();
-    const auto receivers = select(standing, to);
+    const auto receivers = select(roles, to);
     if (!receivers) return receivers.error();
     std::vector<std::pair<NodeId, NodeId>> out;
     for (const NodeId a : *senders) {
         for (const NodeId b : *receivers) {
             if (a == b) continue;
             out.emplace_back(a, b);
-            if (bothWays) out.emplace_back(b, a);
+            if (bidirectional) out.emplace_back(b, a);
         }
     }
-    if (out.empty()) return Error{{}, say<Phrase::LinkNeedsTwo>()};
+    if (out.empty()) return Error{{}, makeText<Phrase::LinkNeedsTwoNodes>()};
     return out;
 }
 

@@ -61,10 +61,10 @@ Result<Token> readQuoted(std::string_view line, std::size_t& i) {
         }
         const std::size_t at = i - 1;
         if (!readEscape(line, i, token.text)) {
-            return errorAt(columnOf(at), say<Phrase::ExpectedEscape>("\\\" \\\\ \\n \\t \\xHH"));
+            return errorAt(columnOf(at), makeText<Phrase::ExpectedEscape>("\\\" \\\\ \\n \\t \\xHH"));
         }
     }
-    return errorAt(token.column, say<Phrase::QuoteNotClosed>());
+    return errorAt(token.column, makeText<Phrase::QuoteNotClosed>());
 }
 
 /// Bytes of the letter in UTF-8 with which the text begins: Latin with a mark, Greek, Cyrillic or Chinese. 0: it begins
@@ -82,7 +82,7 @@ std::size_t letterLength(std::string_view text) {
 }  // namespace
 
 Error errorAt(int column, Text text) {
-    return {say<Phrase::Column>(column), std::move(text)};
+    return {makeText<Phrase::Column>(column), std::move(text)};
 }
 
 Result<std::vector<Token>> tokenize(std::string_view line, bool comments) {

@@ -20,7 +20,7 @@ struct Violation {
 };
 
 /// A sentence that a running scenario shows to the user: the text of a `say` step, or the reason of a failure.
-struct Saying {
+struct Narration {
     VirtualTime at;
     std::uint64_t after = 0;  ///< seq of the last record before the saying; 0: none
     BilingualText message;
@@ -37,13 +37,13 @@ struct CheckerStatus {
 };
 
 struct Batch {
-    VirtualTime upTo;  ///< time at the end of the batch; may be later than the last record
+    VirtualTime endTime;  ///< time at the end of the batch; may be later than the last record
     std::vector<Record> records;
     std::vector<Text> texts;     ///< new entries of the text table
     std::vector<TxnEntry> txns;  ///< new entries of the transaction table
     std::vector<Violation> violations;
-    std::vector<Saying> sayings;
-    std::vector<CheckerStatus> checks;  ///< status of every check at the end of the batch; empty: unchanged
+    std::vector<Narration> narrations;
+    std::vector<CheckerStatus> checkers;  ///< status of every check at the end of the batch; empty: unchanged
 };
 using BatchPtr = std::shared_ptr<const Batch>;
 

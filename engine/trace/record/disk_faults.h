@@ -11,9 +11,9 @@ namespace qs::trace {
 class DiskFaults {
 public:
     /// Adds the fault, or ends all of them: Ok. A second Slow replaces the factor of the first.
-    constexpr void change(DiskChanged what) {
-        m_faults = what.state == DiskState::Ok ? 0 : m_faults | bit(what.state);
-        if (what.state == DiskState::Slow) m_factor = what.factor;
+    constexpr void apply(DiskChanged event) {
+        m_faults = event.state == DiskState::Ok ? 0 : m_faults | bit(event.state);
+        if (event.state == DiskState::Slow) m_factor = event.factor;
         if (!has(DiskState::Slow)) m_factor = 1;
     }
     constexpr bool any() const { return m_faults != 0; }

@@ -5,7 +5,7 @@
 
 namespace qs::trace {
 
-Event resolve(const Emitted& emitted, Interner& tables, TxnRef previous) {
+Event resolve(const EmittedEvent& emitted, Interner& tables, TxnRef previous) {
     Event out = emitted.event;
     const auto fill = [&](const char*, auto& field) {
         using Field = std::remove_reference_t<decltype(field)>;
@@ -29,12 +29,12 @@ Event withTexts(Event event, TextRef first, TextRef second) {
 }
 
 void setContentFor(MessageSent& message) {
-    const auto needs = [&]<class Content>(Content) {
+    const auto ensureContent = [&]<class Content>(Content) {
         if (!std::holds_alternative<Content>(message.content)) message.content = Content{};
     };
     switch (message.kind) {
         case MessageKind::Notification:
-            return needs(SentVote{});
+            return ensureContent(SentVote{});
         case MessageKind::FollowerInfo:
         case MessageKind::ObserverInfo:
         case MessageKind::LeaderInfo:
@@ -54,7 +54,7 @@ void setContentFor(MessageSent& message) {
         case MessageKind::Sync:
         case MessageKind::SnapData:
         case MessageKind::End:
-            return needs(SentPacket{});
+            return ensureContent(SentPacket{});
         case MessageKind::Prepare:
         case MessageKind::Promise:
         case MessageKind::Reject:
@@ -62,13 +62,13 @@ void setContentFor(MessageSent& message) {
         case MessageKind::Accepted:
         case MessageKind::Chosen:
         case MessageKind::Ask:
-            return needs(SentBallot{});
+            return ensureContent(SentBallot{});
         case MessageKind::Write:
         case MessageKind::Kept:
         case MessageKind::Read:
         case MessageKind::Digest:
         case MessageKind::List:
-            return needs(SentVersion{});
+            return ensureContent(SentVersion{});
     }
 }
 

@@ -1,7 +1,7 @@
 // Generic access to the fields of an event, through the QS_FIELDS lists (field_list.h).
 #pragma once
 
-#include "engine/trace/record/emitted.h"
+#include "engine/trace/record/emitted_event.h"
 #include "engine/trace/record/tables.h"
 
 namespace qs::trace {
@@ -25,7 +25,7 @@ void visitFields(Event& event, Visit&& visit) {
 
 /// The event with its TextRef and TxnRef fields set to the interned `emitted.text` and `emitted.txn`. `previous`: the
 /// transaction before `emitted.txn`, used when `tables` does not hold `emitted.txn` yet.
-Event resolve(const Emitted& emitted, Interner& tables, TxnRef previous);
+Event resolve(const EmittedEvent& emitted, Interner& tables, TxnRef previous);
 /// The event with `first` in its first TextRef field, and `second` in the other one, if it has such fields.
 Event withTexts(Event event, TextRef first, TextRef second);
 

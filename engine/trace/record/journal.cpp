@@ -9,17 +9,17 @@ std::uint64_t Journal::write(NodeId node, const Event& event) {
     return m_seq;
 }
 
-std::uint64_t Journal::write(NodeId node, const Emitted& emitted, TxnRef previous) {
+std::uint64_t Journal::write(NodeId node, const EmittedEvent& emitted, TxnRef previous) {
     return write(node, resolve(emitted, m_tables, previous));
 }
 
-Batch Journal::take() {
+Batch Journal::takeBatch() {
     Batch batch;
-    batch.upTo = m_now;
+    batch.endTime = m_now;
     batch.records = std::exchange(m_records, {});
     m_records.reserve(batch.records.size());
     for (; m_textsTaken < m_tables.textCount(); ++m_textsTaken) {
-        batch.texts.push_back(m_tables.said({static_cast<std::uint32_t>(m_textsTaken)}));
+        batch.texts.push_back(m_tables.translatableText({static_cast<std::uint32_t>(m_textsTaken)}));
     }
     for (; m_txnsTaken < m_tables.txnCount(); ++m_txnsTaken) {
         const TxnRef ref{static_cast<std::uint32_t>(m_txnsTaken)};

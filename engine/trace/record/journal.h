@@ -3,7 +3,7 @@
 #pragma once
 
 #include "engine/trace/record/batch.h"
-#include "engine/trace/record/emitted.h"
+#include "engine/trace/record/emitted_event.h"
 
 namespace qs::trace {
 
@@ -17,9 +17,9 @@ public:
 
     /// Appends a record; returns its seq.
     std::uint64_t write(NodeId node, const Event& event);
-    std::uint64_t write(NodeId node, const Emitted& emitted, TxnRef previous = {});
-    /// Records since the last call of take().
-    const std::vector<Record>& fresh() const { return m_records; }
+    std::uint64_t write(NodeId node, const EmittedEvent& emitted, TxnRef previous = {});
+    /// Records since the last call of takeBatch().
+    const std::vector<Record>& pendingRecords() const { return m_records; }
     void setRoles(const PaxosRules& roles) { m_tables.setRoles(roles); }
     TextRef text(const Text& text) { return m_tables.intern(text); }
     TxnRef txn(const tree::TxnPtr& txn, TxnRef previous, const TreePtr& state = nullptr) {
@@ -27,10 +27,10 @@ public:
     }
     const Interner& tables() const { return m_tables; }
     /// Records and table entries since the last call.
-    Batch take();
-    /// Lets the tables forget old entries, so that they stay small (Interner::forget()). To be called before each
-    /// take(). Requires: nobody reads the last batch with tables() any more, or keeps references to texts.
-    void forget() { m_tables.forget(); }
+    Batch takeBatch();
+    /// Lets the tables forget old entries, so that they stay small (Interner::evict()). To be called before each
+    /// takeBatch(). Requires: nobody reads the last batch with tables() any more, or keeps references to texts.
+    void evict() { m_tables.evict(); }
 
 private:
     VirtualTime m_now;

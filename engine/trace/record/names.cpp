@@ -60,36 +60,36 @@ std::string_view toString(LinkState v) {
     return enumName(v, Names);
 }
 
-std::string_view toString(Refusal v) {
+std::string_view toString(RejectReason v) {
     const Phrase phrase = phraseOf(v);
-    return phrase == Phrase::None ? "?" : englishOf(phrase);
+    return phrase == Phrase::None ? "?" : englishTemplate(phrase);
 }
 
-Phrase phraseOf(Refusal v) {
+Phrase phraseOf(RejectReason v) {
     switch (v) {
-        case Refusal::Stale:
+        case RejectReason::Stale:
             return Phrase::RefusedStale;
-        case Refusal::OutOfTurn:
-            return Phrase::RefusedOutOfTurn;
-        case Refusal::Impossible:
+        case RejectReason::OutOfOrder:
+            return Phrase::RefusedOutOfOrder;
+        case RejectReason::Inconsistent:
             return Phrase::RefusedImpossible;
-        case Refusal::LowEpoch:
+        case RejectReason::LowEpoch:
             return Phrase::RefusedLowEpoch;
-        case Refusal::NoVote:
-            return Phrase::RefusedNoVote;
-        case Refusal::NotLooking:
+        case RejectReason::NonVoter:
+            return Phrase::RefusedNonVoter;
+        case RejectReason::NotLooking:
             return Phrase::RefusedNotLooking;
     }
     return Phrase::None;
 }
 
-std::string_view toString(GivenUp v) {
+std::string_view toString(AbandonReason v) {
     static constexpr std::string_view Names[] = {"the outcome is unknown", "the node is not responding",
                                                  "the node has no quorum", "the node has no leader yet"};
     return enumName(v, Names);
 }
 
-std::string_view toString(ClientState v) {
+std::string_view toString(ClientProcessState v) {
     static constexpr std::string_view Names[] = {"running", "frozen", "dead"};
     return enumName(v, Names);
 }

@@ -9,7 +9,7 @@
 
 namespace qs::trace {
 
-enum class ClientState : std::uint8_t { Running, Frozen, Dead };
+enum class ClientProcessState : std::uint8_t { Running, Frozen, Dead };
 
 /// The session belongs to the client of this program that has this name, and runs this recipe.
 struct SessionNamed {
@@ -25,37 +25,37 @@ struct RecipeChanged {
     TextRef path;
     std::uint32_t clients;  ///< number of clients that run
     bool wakesAll;          ///< Lock, Election: a release wakes all that wait, not the next alone
-    bool hasFence;          ///< Lock: the file of the holder refuses a token below the highest one that it has seen
-    std::uint32_t each;     ///< Names: names that each client takes
+    bool usesFencing;       ///< Lock: the file of the holder refuses a token below the highest one that it has seen
+    std::uint32_t namesPerClient;  ///< Names: names that each client takes
 };
-QS_FIELDS(RecipeChanged, recipe, path, clients, wakesAll, hasFence, each);
+QS_FIELDS(RecipeChanged, recipe, path, clients, wakesAll, usesFencing, namesPerClient);
 /// The client takes the lock for its own, or itself for the leader, from here on, whether or not the ensemble agrees.
-struct LockBelieved {
+struct ClientLockChanged {
     TextRef client;
     command::Recipe recipe;  ///< Lock or Election
     Zxid token;  ///< czxid of the znode by which the client holds the lock; 0: the client does not hold it any more
 };
-QS_FIELDS(LockBelieved, client, recipe, token);
+QS_FIELDS(ClientLockChanged, client, recipe, token);
 /// The client takes this for true from here on. Registry: the names of the services, joined by blanks. Config: the
 /// value. Names: the path of a znode that it has got as a name.
 struct ClientLearned {
     TextRef client;
     command::Recipe recipe;
-    TextRef what;
+    TextRef cachedValue;
 };
-QS_FIELDS(ClientLearned, client, recipe, what);
+QS_FIELDS(ClientLearned, client, recipe, cachedValue);
 /// The client writes to the file that the lock protects.
-struct FileWritten {
+struct ResourceWritten {
     TextRef client;
     Zxid token;    ///< token of the client
     Zxid highest;  ///< highest token that the file had seen before; 0: none
     bool refused;  ///< the fence kept the write out
 };
-QS_FIELDS(FileWritten, client, token, highest, refused);
+QS_FIELDS(ResourceWritten, client, token, highest, refused);
 /// The process of the client was frozen, goes on, or was killed.
 struct ClientChanged {
     TextRef client;
-    ClientState state;
+    ClientProcessState state;
 };
 QS_FIELDS(ClientChanged, client, state);
 /// From here on bytes between the client and the nodes `cutFrom` (NodeSet bits) wait, and those between it and the

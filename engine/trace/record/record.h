@@ -45,20 +45,20 @@ enum class DiskState : std::uint8_t { Ok, Full, Failing, Lying, Slow, Held, NoFi
 enum class SyncMode : std::uint8_t { Diff, Trunc, Snap };
 enum class CommandSource : std::uint8_t { User, Scenario, ExternalClient, Campaign };
 enum class DropReason : std::uint8_t { ConnectionBroken, ReceiverDown, Superseded, Lost };
-using command::Spread;
+using command::LatencyDistribution;
 enum class LinkState : std::uint8_t { Up, Cut };
 /// Reason why a replica refused a message.
-enum class Refusal : std::uint8_t {
-    Stale,       ///< the connection is closed, or the receiver has left the role that the message is for
-    OutOfTurn,   ///< the protocol does not allow the packet at this point
-    Impossible,  ///< the message does not fit the receiver's own history, configuration or ensemble
-    LowEpoch,    ///< LEADERINFO: the epoch is below the receiver's acceptedEpoch, or an observer's currentEpoch
-    NoVote,      ///< Notification: the sender is not a voter, or its vote names no voter
-    NotLooking,  ///< Notification: neither sender nor receiver is LOOKING
+enum class RejectReason : std::uint8_t {
+    Stale,         ///< the connection is closed, or the receiver has left the role that the message is for
+    OutOfOrder,    ///< the protocol does not allow the packet at this point
+    Inconsistent,  ///< the message does not fit the receiver's own history, configuration or ensemble
+    LowEpoch,      ///< LEADERINFO: the epoch is below the receiver's acceptedEpoch, or an observer's currentEpoch
+    NonVoter,      ///< Notification: the sender is not a voter, or its vote names no voter
+    NotLooking,    ///< Notification: neither sender nor receiver is LOOKING
 };
 /// Outcome of a request that a client of this program gave up. All but Unknown: the client had never sent it, so it was
 /// not and will not be carried out. The enumerator says why the node gave no service then.
-enum class GivenUp : std::uint8_t {
+enum class AbandonReason : std::uint8_t {
     Unknown,   ///< the connection was lost after the request was sent: it may or may not be carried out
     NoServer,  ///< the node is dead or frozen
     NoQuorum,  ///< the node reaches no quorum
@@ -78,9 +78,9 @@ struct NodeStarted {
 QS_FIELDS(NodeStarted, incarnation);
 struct NodeKilled {
     std::uint32_t incarnation;
-    bool power = false;  ///< power failure of the whole computer: peers and clients see no connection closed
+    bool powerFailure = false;  ///< power failure of the whole computer: peers and clients see no connection closed
 };
-QS_FIELDS(NodeKilled, incarnation, power);
+QS_FIELDS(NodeKilled, incarnation, powerFailure);
 struct NodeFrozen {};
 QS_FIELDS(NodeFrozen);
 struct NodeThawed {};
@@ -118,11 +118,11 @@ struct SentBallot {
     /// PROMISE: ballot of the accepted proposal that it reports; no ballot: it reports none. REJECT: the promised
     /// ballot.
     Ballot other;
-    TextRef value;    ///< value of the proposal in the message, for PROMISE of the reported one; 0: none
-    bool isFaulty;    ///< PROMISE: the acceptor cannot read what it has accepted, so the promise does not count
-    bool asksBallot;  ///< ASK: the learner asks a proposer for a ballot, not an acceptor for its vote
+    TextRef value;        ///< value of the proposal in the message, for PROMISE of the reported one; 0: none
+    bool isFaulty;        ///< PROMISE: the acceptor cannot read what it has accepted, so the promise does not count
+    bool requestsBallot;  ///< ASK: the learner asks a proposer for a ballot, not an acceptor for its vote
 };
-QS_FIELDS(SentBallot, ballot, other, value, isFaulty, asksBallot);
+QS_FIELDS(SentBallot, ballot, other, value, isFaulty, requestsBallot);
 struct MessageSent {
     NodeId to;
     Channel channel;
@@ -358,9 +358,9 @@ struct SessionOpened {
     SessionId session;
     std::int32_t timeoutMs;
     bool resumed;
-    Zxid seen = {};  ///< last zxid that the client has seen, as it says when it connects
+    Zxid lastZxidSeen = {};  ///< last zxid that the client has seen, as it says when it connects
 };
-QS_FIELDS(SessionOpened, connection, session, timeoutMs, resumed, seen);
+QS_FIELDS(SessionOpened, connection, session, timeoutMs, resumed, lastZxidSeen);
 /// Leader: the session was silent for longer than its timeout; a closeSession transaction follows.
 struct SessionExpired {
     SessionId session;
@@ -378,12 +378,12 @@ struct ResponseReceived {
 QS_FIELDS(ResponseReceived, session, error, zxid);
 /// A client run by this program has ended a request to the node without a reply: it lost the connection, or its
 /// patience (client::ClientConfig) was over.
-struct RequestGivenUp {
+struct RequestAbandoned {
     TextRef client;         ///< name of the client
     std::uint64_t request;  ///< number of the request: 1, 2 ... in the order of the client's commands
-    GivenUp outcome;
+    AbandonReason outcome;
 };
-QS_FIELDS(RequestGivenUp, client, request, outcome);
+QS_FIELDS(RequestAbandoned, client, request, outcome);
 /// A starting process has read its disk.
 struct DiskRead {
     Zxid snapshot;       ///< zxid of the snapshot that was loaded; 0: none
@@ -412,10 +412,10 @@ struct DiskLost {
 };
 QS_FIELDS(DiskLost, reason);
 /// The replica begins to save a snapshot of its state at `zxid`.
-struct SnapshotBegun {
+struct SnapshotStarted {
     Zxid zxid;
 };
-QS_FIELDS(SnapshotBegun, zxid);
+QS_FIELDS(SnapshotStarted, zxid);
 /// A hold on messages from `from` to `to` begins (`on`) or ends. It covers the messages of `kind`, or of every kind but
 /// END if `anyKind`; only those with `zxid`, unless that is 0; only those about `path`, unless that is empty.
 struct HoldChanged {
@@ -433,9 +433,9 @@ struct LinkDelayed {
     NodeId from;
     NodeId to;
     VirtualTime by;
-    Spread spread;
+    LatencyDistribution distribution;
 };
-QS_FIELDS(LinkDelayed, from, to, by, spread);
+QS_FIELDS(LinkDelayed, from, to, by, distribution);
 /// No message from `from` to `to` arrives before `until`.
 struct LinkClogged {
     NodeId from;
@@ -451,17 +451,17 @@ QS_FIELDS(NodeSlowed, cost);
 /// The node's wall clock is `ahead` of the true time (negative: behind it), and its clocks run at `perMille`
 /// thousandths of the true speed.
 struct ClockChanged {
-    VirtualTime ahead;
+    VirtualTime offset;
     std::uint32_t perMille;
 };
-QS_FIELDS(ClockChanged, ahead, perMille);
+QS_FIELDS(ClockChanged, offset, perMille);
 /// The replica refused the message whose MessageReceived record is the cause.
-struct PacketRefused {
+struct PacketRejected {
     NodeId from;
     MessageKind kind;
-    Refusal reason;
+    RejectReason reason;
 };
-QS_FIELDS(PacketRefused, from, kind, reason);
+QS_FIELDS(PacketRejected, from, kind, reason);
 /// The client of the connection proved one more identity. `identity`: its tree::identityHash. A server with skipACL
 /// counts every client as the superuser, from the start of the connection.
 struct Authenticated {
@@ -499,30 +499,30 @@ struct TimersHeld {
 };
 QS_FIELDS(TimersHeld, on);
 /// The network carries the message `sent` a second time; `copy` is the MessageSent record of the second copy.
-struct MessageRepeated {
+struct MessageDuplicated {
     std::uint64_t sent;
     std::uint64_t copy;
     Channel channel = Channel::Quorum;
 };
-QS_FIELDS(MessageRepeated, sent, copy, channel);
+QS_FIELDS(MessageDuplicated, sent, copy, channel);
 /// A remark in words, for an event without a type of its own.
-struct Noted {
+struct Notice {
     TextRef text;
 };
-QS_FIELDS(Noted, text);
+QS_FIELDS(Notice, text);
 
 // --- Paxos events --------------------------------------------------------------------------------------------------
 
 /// Proposer: a client has handed it a value.
-struct ValueOffered {
+struct ValueSubmitted {
     TextRef value;
 };
-QS_FIELDS(ValueOffered, value);
+QS_FIELDS(ValueSubmitted, value);
 /// Proposer: begins a ballot, and will ask the acceptors for promises.
-struct BallotBegun {
+struct BallotStarted {
     Ballot ballot;
 };
-QS_FIELDS(BallotBegun, ballot);
+QS_FIELDS(BallotStarted, ballot);
 /// Proposer: a quorum has promised, and `value` goes out in the ballot. `reporter`: the acceptor whose promise
 /// prescribes the value, because it has accepted it in the ballot `from`; no node: the proposer was free to choose.
 struct ValueProposed {
@@ -585,23 +585,24 @@ struct Family {
 using DriverEvents =
     Family<CommandIssued, NodeStarted, NodeKilled, NodeFrozen, NodeThawed, NodeSlowed, ClockChanged, LinkChanged,
            HoldChanged, LinkDelayed, LinkClogged, MessageSent, MessageHeld, MessageReleased, MessageReceived,
-           MessageDropped, MessageRepeated, ConnectionOpened, ConnectionClosed, TimerSet, TimerFired, TimersHeld,
-           DiskRead, DiskFailed, DiskLost, DiskChanged, DiskDamaged, Noted>;
+           MessageDropped, MessageDuplicated, ConnectionOpened, ConnectionClosed, TimerSet, TimerFired, TimersHeld,
+           DiskRead, DiskFailed, DiskLost, DiskChanged, DiskDamaged, Notice>;
 /// The replicated log, its way to the disk, and the tree that follows from it. Any protocol that replicates a log of
 /// transactions emits these.
-using LogEvents = Family<TxnLogged, Persisted, SnapshotBegun, Proposed, Committed, Applied, TreeReset, ServingStarted,
+using LogEvents = Family<TxnLogged, Persisted, SnapshotStarted, Proposed, Committed, Applied, TreeReset, ServingStarted,
                          ServingStopped>;
 /// Clients, sessions and watches.
 using ClientEvents =
     Family<ClientConnected, ClientDisconnected, ClientCall, ClientReturn, UnsupportedOpcode, Authenticated, WatchSet,
-           WatchFired, WatchRemoved, WatchRestored, SessionOpened, SessionExpired, ResponseReceived, RequestGivenUp>;
+           WatchFired, WatchRemoved, WatchRestored, SessionOpened, SessionExpired, ResponseReceived, RequestAbandoned>;
 /// Elections, discovery and synchronization of ZAB.
 using ZabEvents = Family<RoleChanged, VoteChanged, EpochProposed, EpochEstablished, SyncChosen, ProposalAcked,
-                         PacketRefused, ReadOnlyChanged>;
-using PaxosEvents = Family<ValueOffered, BallotBegun, ValueProposed, BallotAbandoned, BallotPromised, ValueAccepted,
+                         PacketRejected, ReadOnlyChanged>;
+using PaxosEvents = Family<ValueSubmitted, BallotStarted, ValueProposed, BallotAbandoned, BallotPromised, ValueAccepted,
                            ValueChosen, ValueLearned, VotesRead>;
-using RecipeEvents = Family<SessionNamed, RecipeChanged, LockBelieved, ClientLearned, FileWritten, ClientChanged>;
-using StoreEvents = Family<VersionStored, DeletionForgotten, VersionsRead, HandoffChanged, RequestDeclined>;
+using RecipeEvents =
+    Family<SessionNamed, RecipeChanged, ClientLockChanged, ClientLearned, ResourceWritten, ClientChanged>;
+using StoreEvents = Family<VersionStored, TombstonePurged, VersionsRead, HandoffChanged, RequestDeclined>;
 /// Faults between clients and nodes. They stand last, so that files with earlier events can still be read.
 using ClientFaultEvents = Family<ClientLinkChanged>;
 
@@ -616,7 +617,7 @@ using Event = decltype(anyOf(DriverEvents() + LogEvents() + ClientEvents() + Zab
 /// An event of the family F. In an overload set for std::visit, a function that takes `const Of<F> auto&` answers every
 /// event of the family that has no function of its own; an event of a family without an answer does not compile.
 template <class E, class F>
-concept Of = F::template Has<E>;
+concept InFamily = F::template Has<E>;
 
 struct Record {
     std::uint64_t seq = 0;    ///< number of the record: 1, 2, 3 ... without a hole
@@ -644,17 +645,17 @@ std::string_view toString(SyncMode v);
 std::string_view toString(CommandSource v);
 std::string_view toString(DropReason v);
 std::string_view toString(LinkState v);
-std::string_view toString(Refusal v);
-Phrase phraseOf(Refusal v);  ///< the reason in words; Phrase{}: the value is none of the enum
-std::string_view toString(GivenUp v);
-std::string_view toString(ClientState v);  ///< "running", "frozen", "dead"
+std::string_view toString(RejectReason v);
+Phrase phraseOf(RejectReason v);  ///< the reason in words; Phrase{}: the value is none of the enum
+std::string_view toString(AbandonReason v);
+std::string_view toString(ClientProcessState v);  ///< "running", "frozen", "dead"
 /// State of one replica as the command `status` prints it: "2 following epoch 1 zxid 1:5 serving frozen"; "2 down".
 std::string formatNodeStatus(NodeId node, Role role, Epoch epoch, Zxid lastZxid, bool serving, bool frozen);
 /// Name of the event's type, such as "MessageSent".
 std::string_view eventName(const Event& event);
 
 /// Whether the fault model allows that single messages of the channel are lost or come twice (verification.md 3).
-constexpr bool losesMessages(Channel channel) {
+constexpr bool isLossy(Channel channel) {
     return channel != Channel::Quorum;
 }
 

@@ -25,10 +25,10 @@ struct VersionStored {
 QS_FIELDS(VersionStored, txn, replaced);
 /// The server has forgotten that a znode was deleted, because every server has the deletion, or because its time of
 /// grace is over.
-struct DeletionForgotten {
+struct TombstonePurged {
     TxnRef txn;
 };
-QS_FIELDS(DeletionForgotten, txn);
+QS_FIELDS(TombstonePurged, txn);
 /// Summary of what a starting process has found on its disk.
 struct VersionsRead {
     std::uint32_t count;   ///< number of znodes and deletions
@@ -38,10 +38,10 @@ QS_FIELDS(VersionsRead, count, digest);
 /// The server begins (`away`) to keep writes for another one that does not answer, or hands them over.
 struct HandoffChanged {
     NodeId peer;
-    bool away;
+    bool unreachable;
     std::uint32_t pending;  ///< number of znodes whose last write the other server has not confirmed
 };
-QS_FIELDS(HandoffChanged, peer, away, pending);
+QS_FIELDS(HandoffChanged, peer, unreachable, pending);
 /// The server refuses a request that an AP store cannot serve. An answer with the error -6 (UNIMPLEMENTED) follows.
 struct RequestDeclined {
     ConnectionId connection;

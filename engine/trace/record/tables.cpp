@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "engine/zookeeper/tree/stand_in.h"
+#include "engine/zookeeper/tree/placeholder_txn.h"
 
 namespace qs::trace {
 
 Tables::Tables() : m_txns(1) {}
 
-const Text& Tables::noText() {
+const Text& Tables::emptyText() {
     static const Text none;
     return none;
 }
@@ -19,9 +19,9 @@ void Tables::append(const std::vector<Text>& texts, const std::vector<TxnEntry>&
     m_txns.insert(m_txns.end(), txns.begin(), txns.end());
 }
 
-const TxnEntry& Tables::pastEntry(TxnRef ref) const {
-    const auto again = m_again.find(ref.index);
-    return again == m_again.end() ? m_txns.front() : again->second;
+const TxnEntry& Tables::evictedEntry(TxnRef ref) const {
+    const auto restored = m_restored.find(ref.index);
+    return restored == m_restored.end() ? m_txns.front() : restored->second;
 }
 
 // --- Texts ---------------------------------------------------------------------------------------------------------
@@ -48,7 +48,7 @@ void Interner::retireTexts() {
     const auto newest = static_cast<std::uint32_t>(textCount() - 1);
     const auto isFull = [this] { return m_textIndex.size() > MaxTexts / 2 || m_textBytes > MaxTextBytes / 2; };
     while (isFull() && m_textsRetired + 1 < newest) {
-        const Text& oldest = said({++m_textsRetired});
+        const Text& oldest = translatableText({++m_textsRetired});
         m_textBytes -= oldest.english.size();
         m_textIndex.erase(oldest);
     }
@@ -57,21 +57,21 @@ void Interner::retireTexts() {
 // --- Transactions --------------------------------------------------------------------------------------------------
 
 TxnRef Interner::intern(const tree::TxnPtr& txn, TxnRef previous, const TreePtr& state) {
-    if (tree::isStandIn(*txn)) {
+    if (tree::isPlaceholder(*txn)) {
         if (const TxnRef known = find(txn->zxid)) return known;
     }
     const auto seen = [this](std::uint32_t index) {
-        m_unheld = std::min(m_unheld, index - 1);
+        m_unreferencedUpTo = std::min(m_unreferencedUpTo, index - 1);
         return TxnRef{index};
     };
     if (const std::uint32_t known = indexOfObject(txn)) return seen(known);
     const TxnKey key{txn->zxid, tree::contentHash(*txn)};
     if (const std::uint32_t* known = m_txnIndex.find(key)) {
-        if (!isHeldElsewhere(*known)) m_txns[*known - m_past.size()].txn = txn;
+        if (!isHeldElsewhere(*known)) m_txns[*known - m_evicted.size()].txn = txn;
         return seen(*known);
     }
-    if (const TxnRef old = m_past.find(txn->zxid)) {
-        m_again.insert_or_assign(old.index, Again{{txn, m_past.previous(old)}});
+    if (const TxnRef old = m_evicted.find(txn->zxid)) {
+        m_restored.insert_or_assign(old.index, RestoredEntry{{txn, m_evicted.previous(old)}});
         return old;
     }
     const auto index = static_cast<std::uint32_t>(txnCount());
@@ -85,7 +85,7 @@ TxnRef Interner::intern(const tree::TxnPtr& txn, TxnRef previous, const TreePtr&
 std::uint32_t Interner::indexOfObject(const tree::TxnPtr& txn) const {
     std::uint32_t out = 0;
     m_txnIndex.forEachFrom(TxnKey{txn->zxid, 0}, [&](const TxnKey& key, std::uint32_t each) {
-        if (key.first == txn->zxid && m_txns[each - m_past.size()].txn == txn) out = each;
+        if (key.first == txn->zxid && m_txns[each - m_evicted.size()].txn == txn) out = each;
         return key.first == txn->zxid && out == 0;
     });
     return out;
@@ -94,42 +94,42 @@ std::uint32_t Interner::indexOfObject(const tree::TxnPtr& txn) const {
 TxnRef Interner::find(Zxid zxid) const {
     TxnRef out;
     m_txnIndex.forEachFrom(TxnKey{zxid, 0}, [&](const TxnKey& key, std::uint32_t each) {
-        if (key.first == zxid && !tree::isStandIn(*txn({each}))) out = {each};
+        if (key.first == zxid && !tree::isPlaceholder(*txn({each}))) out = {each};
         return key.first == zxid && !out;
     });
-    return out ? out : m_past.find(zxid);
+    return out ? out : m_evicted.find(zxid);
 }
 
-void Interner::forget() {
-    if (m_retiredBefore > m_textsGone) {
-        m_texts.dropFront(m_retiredBefore - m_textsGone);
-        m_textsGone = m_retiredBefore;
+void Interner::evict() {
+    if (m_retiredBefore > m_evictedTextCount) {
+        m_texts.dropFront(m_retiredBefore - m_evictedTextCount);
+        m_evictedTextCount = m_retiredBefore;
     }
     m_retiredBefore = m_textsRetired;
 
-    constexpr std::uint32_t AtOnce = 4'096;
-    if (m_unheld >= m_past.size() + AtOnce) forgetTxns();
-    while (m_unheld + MinRetainedTxns + 1 < txnCount() && !isHeldElsewhere(m_unheld + 1))
-        ++m_unheld;
+    constexpr std::uint32_t EvictionBatchSize = 4'096;
+    if (m_unreferencedUpTo >= m_evicted.size() + EvictionBatchSize) evictTxns();
+    while (m_unreferencedUpTo + MinRetainedTxns + 1 < txnCount() && !isHeldElsewhere(m_unreferencedUpTo + 1))
+        ++m_unreferencedUpTo;
 }
 
-/// Forgets the oldest transactions up to m_unheld, or up to the first one that somebody else holds again.
-void Interner::forgetTxns() {
-    const std::uint32_t before = m_past.size();
+/// Forgets the oldest transactions up to m_unreferencedUpTo, or up to the first one that somebody else holds again.
+void Interner::evictTxns() {
+    const std::uint32_t before = m_evicted.size();
     std::ptrdiff_t count = 0;
-    while (before + count < m_unheld && m_txns[static_cast<std::size_t>(count) + 1].txn.use_count() == 1)
+    while (before + count < m_unreferencedUpTo && m_txns[static_cast<std::size_t>(count) + 1].txn.use_count() == 1)
         ++count;
     for (std::ptrdiff_t i = 1; i <= count; ++i) {
         const TxnEntry& entry = m_txns[static_cast<std::size_t>(i)];
         m_txnIndex.erase(TxnKey{entry.txn->zxid, tree::contentHash(*entry.txn)});
-        m_past.add(entry.txn->zxid, entry.previous, !tree::isStandIn(*entry.txn));
+        m_evicted.add(entry.txn->zxid, entry.previous, !tree::isPlaceholder(*entry.txn));
     }
     m_txns.erase(m_txns.begin() + 1, m_txns.begin() + 1 + count);
-    m_unheld = m_past.size();
-    for (auto each = m_again.begin(); each != m_again.end();) {
-        const bool isUnheld = each->second.txn.use_count() == 1;
-        const bool wasUnheld = std::exchange(each->second.isUnheld, isUnheld);
-        each = wasUnheld && isUnheld ? m_again.erase(each) : std::next(each);
+    m_unreferencedUpTo = m_evicted.size();
+    for (auto each = m_restored.begin(); each != m_restored.end();) {
+        const bool isUnreferenced = each->second.txn.use_count() == 1;
+        const bool wasUnreferenced = std::exchange(each->second.isUnreferenced, isUnreferenced);
+        each = wasUnreferenced && isUnreferenced ? m_restored.erase(each) : std::next(each);
     }
 }
 

@@ -13,7 +13,7 @@
 #include "engine/base/persistent_map.h"
 #include "engine/base/persistent_vector.h"
 #include "engine/base/text.h"
-#include "engine/trace/record/past_txns.h"
+#include "engine/trace/record/evicted_txns.h"
 #include "engine/trace/record/record.h"
 
 namespace qs::tree {
@@ -38,49 +38,49 @@ class Tables {
 public:
     Tables();
     /// The English words of the text.
-    const std::string& text(TextRef ref) const { return said(ref).english; }
+    const std::string& text(TextRef ref) const { return translatableText(ref).english; }
     /// The text that `ref` names; empty for 0 and for a text that is forgotten.
-    const Text& said(TextRef ref) const {
-        return ref.index > m_textsGone ? m_texts[ref.index - m_textsGone - 1] : noText();
+    const Text& translatableText(TextRef ref) const {
+        return ref.index > m_evictedTextCount ? m_texts[ref.index - m_evictedTextCount - 1] : emptyText();
     }
     /// The transaction that `ref` names; null for 0 and for a transaction that is forgotten.
     const tree::TxnPtr& txn(TxnRef ref) const { return entry(ref).txn; }
     const TreePtr& state(TxnRef ref) const { return entry(ref).state; }
     // The tables know predecessor and zxid of each transaction, also of those that are forgotten.
     TxnRef previous(TxnRef ref) const {
-        return ref.index > m_past.size() ? m_txns.at(ref.index - m_past.size()).previous : pastPrevious(ref);
+        return ref.index > m_evicted.size() ? m_txns.at(ref.index - m_evicted.size()).previous : evictedPrevious(ref);
     }
     Zxid zxid(TxnRef ref) const {
-        return ref.index > m_past.size() ? m_txns.at(ref.index - m_past.size()).txn->zxid : pastZxid(ref);
+        return ref.index > m_evicted.size() ? m_txns.at(ref.index - m_evicted.size()).txn->zxid : evictedZxid(ref);
     }
     /// Name of a node in texts: its number or, in a Paxos ensemble with one role a node, "P1", "A2" or "L1".
     std::string nameOf(NodeId node) const { return m_roles.nameOf(node); }
     void setRoles(const PaxosRules& roles) { m_roles = roles; }
     /// Number of texts and transactions so far, those that are forgotten included, and the entries for 0.
-    std::size_t textCount() const { return 1 + m_textsGone + m_texts.size(); }
-    std::size_t txnCount() const { return m_past.size() + m_txns.size(); }
+    std::size_t textCount() const { return 1 + m_evictedTextCount + m_texts.size(); }
+    std::size_t txnCount() const { return m_evicted.size() + m_txns.size(); }
     void append(const std::vector<Text>& texts, const std::vector<TxnEntry>& txns);
 
 protected:
-    PersistentVector<Text> m_texts;  ///< [i] is the text with the index m_textsGone + 1 + i
-    std::uint32_t m_textsGone = 0;   ///< number of texts that are forgotten
-    std::vector<TxnEntry> m_txns;    ///< [0] is the empty history; [i] has the index m_past.size() + i
-    PastTxns m_past;                 ///< the transactions that are forgotten
+    PersistentVector<Text> m_texts;        ///< [i] is the text with the index m_evictedTextCount + 1 + i
+    std::uint32_t m_evictedTextCount = 0;  ///< number of texts that are forgotten
+    std::vector<TxnEntry> m_txns;          ///< [0] is the empty history; [i] has the index m_evicted.size() + i
+    EvictedTxns m_evicted;                 ///< the transactions that are forgotten
     /// A forgotten transaction that was interned again.
-    struct Again : TxnEntry {
-        bool isUnheld = false;  ///< nobody else held it when transactions were forgotten last
+    struct RestoredEntry : TxnEntry {
+        bool isUnreferenced = false;  ///< nobody else held it when transactions were forgotten last
     };
-    std::map<std::uint32_t, Again> m_again;  ///< by index
-    PaxosRules m_roles;                      ///< without nodes for other protocols
+    std::map<std::uint32_t, RestoredEntry> m_restored;  ///< by index
+    PaxosRules m_roles;                                 ///< without nodes for other protocols
 
 private:
-    static const Text& noText();
+    static const Text& emptyText();
     const TxnEntry& entry(TxnRef ref) const {
-        return ref.index > m_past.size() ? m_txns.at(ref.index - m_past.size()) : pastEntry(ref);
+        return ref.index > m_evicted.size() ? m_txns.at(ref.index - m_evicted.size()) : evictedEntry(ref);
     }
-    const TxnEntry& pastEntry(TxnRef ref) const;
-    TxnRef pastPrevious(TxnRef ref) const { return ref ? m_past.previous(ref) : TxnRef{}; }
-    Zxid pastZxid(TxnRef ref) const { return ref ? m_past.zxid(ref) : Zxid{}; }
+    const TxnEntry& evictedEntry(TxnRef ref) const;
+    TxnRef evictedPrevious(TxnRef ref) const { return ref ? m_evicted.previous(ref) : TxnRef{}; }
+    Zxid evictedZxid(TxnRef ref) const { return ref ? m_evicted.zxid(ref) : Zxid{}; }
 };
 
 /// Writing side of the tables: finds an entry, or adds it.
@@ -103,13 +103,13 @@ public:
 
     /// Frees texts that are looked up no more, and old transactions that nobody else holds. What the records since the
     /// last call name stays until the next one.
-    void forget();
+    void evict();
 
 private:
     void retireTexts();
     std::uint32_t indexOfObject(const tree::TxnPtr& txn) const;
-    void forgetTxns();
-    bool isHeldElsewhere(std::uint32_t index) const { return m_txns[index - m_past.size()].txn.use_count() > 1; }
+    void evictTxns();
+    bool isHeldElsewhere(std::uint32_t index) const { return m_txns[index - m_evicted.size()].txn.use_count() > 1; }
 
     /// An order of texts that tells most of them apart by their length.
     struct TextLess {
@@ -121,10 +121,10 @@ private:
     PersistentMap<Text, std::uint32_t, TextLess> m_textIndex;
     std::size_t m_textBytes = 0;        ///< length of the English words in m_textIndex
     std::uint32_t m_textsRetired = 0;   ///< texts up to this index are looked up no more
-    std::uint32_t m_retiredBefore = 0;  ///< the value of m_textsRetired at the last call of forget()
+    std::uint32_t m_retiredBefore = 0;  ///< the value of m_textsRetired at the last call of evict()
     PersistentMap<TxnKey, std::uint32_t> m_txnIndex;
-    /// Nobody else held the transactions up to this index at the last call of forget(), and none was interned since.
-    std::uint32_t m_unheld = 0;
+    /// Nobody else held the transactions up to this index at the last call of evict(), and none was interned since.
+    std::uint32_t m_unreferencedUpTo = 0;
 };
 
 }  // namespace qs::trace

@@ -10,7 +10,7 @@ namespace qs::trace {
 
 class StreamHash {
 public:
-    explicit StreamHash(const Setting& setting);
+    explicit StreamHash(const EnsembleSettings& settings);
     StreamHash(const StreamHash&) = delete;
     StreamHash& operator=(const StreamHash&) = delete;
 
@@ -20,7 +20,7 @@ public:
     std::uint64_t value() const { return m_value; }
 
 private:
-    void take();
+    void hashPendingBytes();
 
     std::string m_bytes;
     StreamWriter m_writer;

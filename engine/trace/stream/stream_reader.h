@@ -9,7 +9,7 @@
 
 #include "engine/base/result.h"
 #include "engine/trace/record/batch.h"
-#include "engine/trace/record/setting.h"
+#include "engine/trace/record/ensemble_settings.h"
 
 namespace qs::trace {
 
@@ -18,7 +18,7 @@ public:
     /// Requires: `bytes` outlive the reader. Errors: not a trace stream, another version, or a damaged header.
     static Result<StreamReader> open(std::string_view bytes);
 
-    const Setting& setting() const { return m_setting; }
+    const EnsembleSettings& settings() const { return m_settings; }
     /// The next records, at most `limit`, with the table entries that precede them. A batch without records marks the
     /// end of the stream.
     /// Errors: "byte N: WHAT". N is the offset of the invalid value, or of its section if only the checksum is wrong.
@@ -26,14 +26,14 @@ public:
     Result<Batch> next(std::size_t limit);
     /// Continues the stream with `bytes`, which begin with a section. Requires: next() has read all earlier bytes.
     /// Offsets in the errors of next() then count from the start of `bytes`.
-    void goOn(std::string_view bytes);
+    void continueWith(std::string_view bytes);
 
 private:
-    StreamReader(std::string_view bytes, Setting setting, std::size_t at)
-        : m_bytes(bytes), m_setting(std::move(setting)), m_at(at) {}
+    StreamReader(std::string_view bytes, EnsembleSettings settings, std::size_t at)
+        : m_bytes(bytes), m_settings(std::move(settings)), m_at(at) {}
 
     std::string_view m_bytes;
-    Setting m_setting;
+    EnsembleSettings m_settings;
     std::size_t m_at;  ///< offset of the next section in m_bytes
     std::uint32_t m_texts = 1;
     std::uint32_t m_txns = 1;

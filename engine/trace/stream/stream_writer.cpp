@@ -76,66 +76,66 @@ void writeRecord(const Record& record, LittleEndian& le) {
 
 /// Appends the bytes that `write` produces, then their seal.
 template <class Write>
-void sealed(std::string& out, Write write) {
+void writeSection(std::string& out, Write write) {
     const std::size_t begin = out.size();
     LittleEndian le(out);
     write(le);
-    le.integer(sealOf(std::string_view(out).substr(begin)));
+    le.integer(sectionChecksum(std::string_view(out).substr(begin)));
 }
 
 }  // namespace
 
-std::uint32_t sealOf(std::string_view bytes) {
+std::uint32_t sectionChecksum(std::string_view bytes) {
     return libdeflate_crc32(0, bytes.data(), bytes.size());
 }
 
-StreamWriter::StreamWriter(std::string& out, const Setting& setting) : m_out(out) {
-    sealed(m_out, [&](LittleEndian& le) {
+StreamWriter::StreamWriter(std::string& out, const EnsembleSettings& settings) : m_out(out) {
+    writeSection(m_out, [&](LittleEndian& le) {
         m_out += StreamMagic;
-        le.integer(setting.membership.voters.bits());
-        le.integer(setting.membership.observers.bits());
-        le.integer(static_cast<std::uint32_t>(setting.membership.weights.size()));
-        for (const auto& [node, weight] : setting.membership.weights) {
+        le.integer(settings.membership.voters.bits());
+        le.integer(settings.membership.observers.bits());
+        le.integer(static_cast<std::uint32_t>(settings.membership.weights.size()));
+        for (const auto& [node, weight] : settings.membership.weights) {
             le.field(node);
             le.integer(weight);
         }
-        le.integer(static_cast<std::uint32_t>(setting.membership.groups.size()));
-        for (const NodeSet group : setting.membership.groups)
+        le.integer(static_cast<std::uint32_t>(settings.membership.groups.size()));
+        for (const NodeSet group : settings.membership.groups)
             le.integer(group.bits());
-        const TimeLimits& limits = setting.limits;
+        const TimeLimits& limits = settings.limits;
         le.field(limits.tick);
         le.integer(static_cast<std::uint32_t>(limits.initLimit));
         le.integer(static_cast<std::uint32_t>(limits.syncLimit));
         for (const VirtualTime t : {limits.finalizeWait, limits.maxNotificationInterval, limits.connectTimeout})
             le.field(t);
-        le.integer(setting.startCounter);
-        le.integer(setting.firstSequence);
-        le.field(setting.protocol);
-        le.field(setting.variant);
-        le.integer(setting.paxos.proposers.bits());
-        le.integer(setting.paxos.learners.bits());
-        for (const int servers : {setting.store.reads, setting.store.writes})
+        le.integer(settings.startCounter);
+        le.integer(settings.firstSequence);
+        le.field(settings.protocol);
+        le.field(settings.variant);
+        le.integer(settings.paxos.proposers.bits());
+        le.integer(settings.paxos.learners.bits());
+        for (const int servers : {settings.store.readQuorum, settings.store.writeQuorum})
             le.integer(static_cast<std::uint8_t>(servers));
-        le.field(setting.store.keepsSiblings);
+        le.field(settings.store.keepsSiblings);
     });
 }
 
 void StreamWriter::write(const Batch& batch) {
     for (const Text& text : batch.texts)
-        sealed(m_out, [&](LittleEndian& le) { writeText(text, le); });
+        writeSection(m_out, [&](LittleEndian& le) { writeText(text, le); });
     for (const TxnEntry& entry : batch.txns) {
-        sealed(m_out, [&](LittleEndian& le) {
+        writeSection(m_out, [&](LittleEndian& le) {
             m_out += 'X';
             writeTxn(entry, le);
         });
         if (!entry.state) continue;
-        sealed(m_out, [&](LittleEndian& le) {
+        writeSection(m_out, [&](LittleEndian& le) {
             m_out += 'S';
             le.text(codec::encodeSnapshot(*entry.state));
         });
     }
     for (const Record& record : batch.records) {
-        sealed(m_out, [&](LittleEndian& le) {
+        writeSection(m_out, [&](LittleEndian& le) {
             m_out += 'R';
             writeRecord(record, le);
         });

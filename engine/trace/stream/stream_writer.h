@@ -31,7 +31,7 @@
 #include <string_view>
 
 #include "engine/trace/record/batch.h"
-#include "engine/trace/record/setting.h"
+#include "engine/trace/record/ensemble_settings.h"
 
 namespace qs::trace {
 
@@ -40,7 +40,7 @@ inline constexpr std::string_view StreamMagic = "QSTRACE7";
 class StreamWriter {
 public:
     /// Appends the header to `out`, and later each batch. Requires: `out` outlives the writer.
-    StreamWriter(std::string& out, const Setting& setting);
+    StreamWriter(std::string& out, const EnsembleSettings& settings);
     /// Appends the texts and transactions of the batch, then its records.
     void write(const Batch& batch);
 
@@ -49,6 +49,6 @@ private:
 };
 
 /// The checksum that follows a header or section with these bytes.
-std::uint32_t sealOf(std::string_view bytes);
+std::uint32_t sectionChecksum(std::string_view bytes);
 
 }  // namespace qs::trace

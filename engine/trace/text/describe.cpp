@@ -78,7 +78,7 @@ public:
     Description operator()(const NodeStarted& e) const {
         return e.incarnation == 1 ? tr("started") : tr("restarted from disk");
     }
-    Description operator()(const NodeKilled& e) const { return e.power ? tr("lost power") : tr("crashed"); }
+    Description operator()(const NodeKilled& e) const { return e.powerFailure ? tr("lost power") : tr("crashed"); }
     Description operator()(const NodeFrozen&) const { return tr("was frozen"); }
     Description operator()(const NodeThawed&) const { return tr("was thawed"); }
     Description operator()(const NodeSlowed& e) const {
@@ -86,8 +86,8 @@ public:
     }
     Description operator()(const ClockChanged& e) const {
         Description out = tr("wall clock is correct");
-        if (e.ahead.us < 0) out = tr("wall clock is %1 behind", formatDuration(VirtualTime{-e.ahead.us}));
-        if (e.ahead.us > 0) out = tr("wall clock is %1 ahead", formatDuration(e.ahead));
+        if (e.offset.us < 0) out = tr("wall clock is %1 behind", formatDuration(VirtualTime{-e.offset.us}));
+        if (e.offset.us > 0) out = tr("wall clock is %1 ahead", formatDuration(e.offset));
         return e.perMille == 1000 ? out : tr("%1, clock rate is %2/1000", out, e.perMille);
     }
     Description operator()(const TimerSet& e) const { return tr("timer %1 set", e.timer); }
@@ -95,7 +95,7 @@ public:
     Description operator()(const TimersHeld& e) const {
         return e.on ? tr("timers held until fired manually") : tr("timers released");
     }
-    Description operator()(const Noted& e) const { return phrase(e.text); }
+    Description operator()(const Notice& e) const { return phrase(e.text); }
 
     // --- Links and messages ----------------------------------------------------------------------------------------
 
@@ -114,8 +114,9 @@ public:
     Description operator()(const LinkDelayed& e) const {
         if (e.by.us == 0) return tr("link %1->%2 no longer delayed", name(e.from), name(e.to));
         const std::string delay = formatDuration(e.by);
-        if (e.spread == Spread::None) return tr("link %1->%2 delayed by %3", name(e.from), name(e.to), delay);
-        return tr("link %1->%2 delayed by %3 on average (%4)", name(e.from), name(e.to), delay, e.spread);
+        if (e.distribution == LatencyDistribution::None)
+            return tr("link %1->%2 delayed by %3", name(e.from), name(e.to), delay);
+        return tr("link %1->%2 delayed by %3 on average (%4)", name(e.from), name(e.to), delay, e.distribution);
     }
     Description operator()(const LinkClogged& e) const {
         return tr("link %1->%2 clogged until %3", name(e.from), name(e.to), e.until);
@@ -148,7 +149,7 @@ public:
         return concat(ballotMessage(kind, b), " -> ", to);
     }
     Description ballotMessage(MessageKind kind, const SentBallot& b) const {
-        if (b.asksBallot) return tr("%1 for a new ballot", kind);
+        if (b.requestsBallot) return tr("%1 for a new ballot", kind);
         if (!b.ballot) return concat(kind);
         const Description head = concat(kind, " ", b.ballot);
         if (b.isFaulty) return tr("%1, accepted value unreadable", head);
@@ -173,7 +174,7 @@ public:
         }
         return {};
     }
-    Description operator()(const MessageRepeated& e) const {
+    Description operator()(const MessageDuplicated& e) const {
         return tr("message #%1 is a duplicate of message #%2", e.copy, e.sent);
     }
 
@@ -195,7 +196,7 @@ public:
         }
         return {};
     }
-    Description operator()(const SnapshotBegun& e) const { return tr("started a snapshot at %1", e.zxid); }
+    Description operator()(const SnapshotStarted& e) const { return tr("started a snapshot at %1", e.zxid); }
     Description operator()(const DiskRead& e) const {
         if (e.last == Zxid{} && !e.torn && !e.unfinished) return tr("found an empty disk");
         Description out = tr("recovered its log up to %1", e.last);
@@ -269,7 +270,7 @@ public:
         if (e.mode == SyncMode::Snap) out = tr("sent SNAP to %1 at %2", e.learner, e.zxid);
         return e.replayed == 0 ? out : trPlural("%1, then %n transaction(s)", e.replayed, out);
     }
-    Description operator()(const PacketRefused& e) const {
+    Description operator()(const PacketRejected& e) const {
         return tr("rejected %1 from %2: %3", e.kind, e.from, Text(phraseOf(e.reason), {}));
     }
     Description operator()(const Proposed& e) const { return tr("proposed %1", txnWithClient(e.txn)); }
@@ -287,8 +288,8 @@ public:
 
     // --- Paxos -----------------------------------------------------------------------------------------------------
 
-    Description operator()(const ValueOffered& e) const { return tr("was asked to propose \"%1\"", text(e.value)); }
-    Description operator()(const BallotBegun& e) const { return tr("started ballot %1", e.ballot); }
+    Description operator()(const ValueSubmitted& e) const { return tr("was asked to propose \"%1\"", text(e.value)); }
+    Description operator()(const BallotStarted& e) const { return tr("started ballot %1", e.ballot); }
     Description operator()(const ValueProposed& e) const {
         if (!e.reporter)
             return tr("proposed \"%1\" in ballot %2; no promise reported an accepted value", text(e.value), e.ballot);
@@ -320,12 +321,12 @@ public:
         if (e.replaced == Zxid{}) return tr("stored %1", txn(e.txn));
         return tr("stored %1, replacing %2", txn(e.txn), e.replaced);
     }
-    Description operator()(const DeletionForgotten& e) const { return tr("purged the tombstone for %1", txn(e.txn)); }
+    Description operator()(const TombstonePurged& e) const { return tr("purged the tombstone for %1", txn(e.txn)); }
     Description operator()(const VersionsRead& e) const {
         return e.count == 0 ? tr("found no znodes on disk") : trPlural("loaded %n znode(s) from disk", e.count);
     }
     Description operator()(const HandoffChanged& e) const {
-        if (e.away) return tr("cannot reach node %1; storing writes for it (hinted handoff)", e.peer);
+        if (e.unreachable) return tr("cannot reach node %1; storing writes for it (hinted handoff)", e.peer);
         return trPlural("can reach node %1 again; replaying %n write(s) (hinted handoff)", e.pending, e.peer);
     }
     Description operator()(const RequestDeclined& e) const { return tr("rejected a request: %1", phrase(e.reason)); }
@@ -358,19 +359,19 @@ public:
     Description operator()(const ResponseReceived& e) const {
         return tr("%1 received a response: %2 at %3", session(e.session), e.error, e.zxid);
     }
-    Description operator()(const RequestGivenUp& e) const {
-        const std::string& who = text(e.client);
+    Description operator()(const RequestAbandoned& e) const {
+        const std::string& clientName = text(e.client);
         const auto withdrawn = [&](const Description& reason) {
-            return tr("client %1 canceled unsent request %2: %3", who, e.request, reason);
+            return tr("client %1 canceled unsent request %2: %3", clientName, e.request, reason);
         };
         switch (e.outcome) {
-            case GivenUp::Unknown:
-                return tr("client %1 got no response to request %2; the outcome is unknown", who, e.request);
-            case GivenUp::NoServer:
+            case AbandonReason::Unknown:
+                return tr("client %1 got no response to request %2; the outcome is unknown", clientName, e.request);
+            case AbandonReason::NoServer:
                 return withdrawn(tr("the node is not responding"));
-            case GivenUp::NoQuorum:
+            case AbandonReason::NoQuorum:
                 return withdrawn(tr("the node has no quorum"));
-            case GivenUp::NoLeader:
+            case AbandonReason::NoLeader:
                 return withdrawn(tr("the node has no leader yet"));
         }
         return {};
@@ -393,12 +394,12 @@ public:
         return tr("%1 restored its watch on %2 (last seen zxid %3)", session(e.session), text(e.path), e.zxid);
     }
     Description operator()(const ClientLinkChanged& e) const {
-        const std::string who = m_presentation.currentName(text(e.client));
+        const std::string clientName = m_presentation.currentName(text(e.client));
         const std::string nodes = names(e.cutFrom, ", ");
-        if (nodes.empty() && e.delay.us == 0) return tr("client %1 is no longer cut off or delayed", who);
-        if (nodes.empty()) return tr("client %1 is delayed by %2", who, formatDuration(e.delay));
-        if (e.delay.us == 0) return tr("client %1 is cut off from %2", who, nodes);
-        return tr("client %1 is cut off from %2 and delayed by %3", who, nodes, formatDuration(e.delay));
+        if (nodes.empty() && e.delay.us == 0) return tr("client %1 is no longer cut off or delayed", clientName);
+        if (nodes.empty()) return tr("client %1 is delayed by %2", clientName, formatDuration(e.delay));
+        if (e.delay.us == 0) return tr("client %1 is cut off from %2", clientName, nodes);
+        return tr("client %1 is cut off from %2 and delayed by %3", clientName, nodes, formatDuration(e.delay));
     }
 
     // --- Recipes ---------------------------------------------------------------------------------------------------
@@ -414,7 +415,8 @@ public:
             case command::Recipe::Config:
                 return tr("configuration at %1 (clients: %2)", path, e.clients);
             case command::Recipe::Names:
-                return tr("naming service at %1 (clients: %2, names per client: %3)", path, e.clients, e.each);
+                return tr("naming service at %1 (clients: %2, names per client: %3)", path, e.clients,
+                          e.namesPerClient);
             case command::Recipe::Election:
                 if (e.wakesAll)
                     return tr("election at %1 (candidates: %2), resigning wakes all candidates", path, e.clients);
@@ -425,42 +427,43 @@ public:
         const Description lock = e.wakesAll
                                      ? tr("lock at %1 (clients: %2), releasing wakes all waiters", path, e.clients)
                                      : tr("lock at %1 (clients: %2), releasing wakes the next waiter", path, e.clients);
-        return e.hasFence ? lock : tr("%1, fencing disabled", lock);
+        return e.usesFencing ? lock : tr("%1, fencing disabled", lock);
     }
-    Description operator()(const LockBelieved& e) const {
-        const std::string& who = text(e.client);
+    Description operator()(const ClientLockChanged& e) const {
+        const std::string& clientName = text(e.client);
         const bool lost = e.token == Zxid{};
         if (e.recipe == command::Recipe::Election)
-            return lost ? tr("client %1 is no longer the leader", who)
-                        : tr("client %1 became the leader with token %2", who, e.token);
-        if (lost) return tr("client %1 no longer holds the lock", who);
-        return tr("client %1 acquired the lock with token %2", who, e.token);
+            return lost ? tr("client %1 is no longer the leader", clientName)
+                        : tr("client %1 became the leader with token %2", clientName, e.token);
+        if (lost) return tr("client %1 no longer holds the lock", clientName);
+        return tr("client %1 acquired the lock with token %2", clientName, e.token);
     }
     Description operator()(const ClientLearned& e) const {
-        const std::string& who = text(e.client);
-        const std::string& what = text(e.what);
-        if (e.recipe == command::Recipe::Names) return tr("client %1 was assigned the name %2", who, what);
+        const std::string& clientName = text(e.client);
+        const std::string& what = text(e.cachedValue);
+        if (e.recipe == command::Recipe::Names) return tr("client %1 was assigned the name %2", clientName, what);
         if (e.recipe == command::Recipe::Registry) {
-            if (what.empty()) return tr("client %1 discovered no services", who);
-            return tr("client %1 discovered these services: %2", who, what);
+            if (what.empty()) return tr("client %1 discovered no services", clientName);
+            return tr("client %1 discovered these services: %2", clientName, what);
         }
-        return what.empty() ? tr("client %1 has no configuration value", who)
-                            : tr("client %1 has the configuration value %2", who, what);
+        return what.empty() ? tr("client %1 has no configuration value", clientName)
+                            : tr("client %1 has the configuration value %2", clientName, what);
     }
-    Description operator()(const FileWritten& e) const {
-        const std::string& who = text(e.client);
-        if (e.refused) return tr("client %1 was fenced off: token %2 is older than %3", who, e.token, e.highest);
-        if (e.token >= e.highest) return tr("client %1 wrote to the shared resource with token %2", who, e.token);
+    Description operator()(const ResourceWritten& e) const {
+        const std::string& clientName = text(e.client);
+        if (e.refused) return tr("client %1 was fenced off: token %2 is older than %3", clientName, e.token, e.highest);
+        if (e.token >= e.highest)
+            return tr("client %1 wrote to the shared resource with token %2", clientName, e.token);
         return tr("client %1 wrote to the shared resource with stale token %2, overwriting the write with token %3",
-                  who, e.token, e.highest);
+                  clientName, e.token, e.highest);
     }
     Description operator()(const ClientChanged& e) const {
         switch (e.state) {
-            case ClientState::Running:
+            case ClientProcessState::Running:
                 return tr("client %1 was thawed", text(e.client));
-            case ClientState::Frozen:
+            case ClientProcessState::Frozen:
                 return tr("client %1 was frozen", text(e.client));
-            case ClientState::Dead:
+            case ClientProcessState::Dead:
                 return tr("client %1 crashed", text(e.client));
         }
         return {};
@@ -470,7 +473,7 @@ private:
     /// Returns a text that is never translated, such as a path.
     const std::string& text(TextRef ref) const { return m_tables.text(ref); }
     /// Returns a text that may consist of phrases, which the GUI translates.
-    Description phrase(TextRef ref) const { return Description(m_tables.said(ref)); }
+    Description phrase(TextRef ref) const { return Description(m_tables.translatableText(ref)); }
     std::string name(NodeId node) const { return m_tables.nameOf(node); }
     std::string names(std::uint64_t nodeBits, const char* separator) const {
         std::string out;

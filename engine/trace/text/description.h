@@ -54,7 +54,7 @@ Description concat(Args&&... args) {
         if constexpr (std::is_convertible_v<T, Description>) {
             out.arguments.push_back(std::forward<T>(value));
         } else {
-            out.arguments.push_back(Description(partOf(std::forward<T>(value))));
+            out.arguments.push_back(Description(toTextArgument(std::forward<T>(value))));
         }
     };
     (add(std::forward<Args>(args)), ...);

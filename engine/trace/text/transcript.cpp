@@ -13,29 +13,29 @@ bool isNotable(const Record& record) {
     using Always =
         Family<NodeStarted, NodeKilled, NodeFrozen, NodeThawed, LinkChanged, RoleChanged, VoteChanged, EpochProposed,
                EpochEstablished, SyncChosen, Proposed, Committed, ClientDisconnected, ClientCall, ClientReturn,
-               UnsupportedOpcode, WatchSet, WatchFired, WatchRemoved, SessionOpened, SessionExpired, Noted, DiskFailed,
-               DiskLost, DiskChanged, SnapshotBegun, HoldChanged, LinkDelayed, LinkClogged, NodeSlowed, ClockChanged,
-               ReadOnlyChanged, DiskDamaged, TimersHeld, MessageRepeated, RequestGivenUp, LockBelieved, ClientLearned,
-               ClientChanged, ClientLinkChanged>;
+               UnsupportedOpcode, WatchSet, WatchFired, WatchRemoved, SessionOpened, SessionExpired, Notice, DiskFailed,
+               DiskLost, DiskChanged, SnapshotStarted, HoldChanged, LinkDelayed, LinkClogged, NodeSlowed, ClockChanged,
+               ReadOnlyChanged, DiskDamaged, TimersHeld, MessageDuplicated, RequestAbandoned, ClientLockChanged,
+               ClientLearned, ClientChanged, ClientLinkChanged>;
     using Never = Family<MessageSent, MessageHeld, MessageReleased, MessageReceived, MessageDropped, ConnectionOpened,
                          ConnectionClosed, TimerSet, TimerFired, TxnLogged, ProposalAcked, Applied, TreeReset,
                          ServingStarted, ServingStopped, ClientConnected, ResponseReceived, Authenticated,
                          WatchRestored, SessionNamed, RecipeChanged>;
     return std::visit(
         overload{
-            [](const Of<Always> auto&) { return true; },
-            [](const Of<PaxosEvents> auto&) { return true; },
-            [](const Of<StoreEvents> auto&) { return true; },
-            [](const Of<Never> auto&) { return false; },
+            [](const InFamily<Always> auto&) { return true; },
+            [](const InFamily<PaxosEvents> auto&) { return true; },
+            [](const InFamily<StoreEvents> auto&) { return true; },
+            [](const InFamily<Never> auto&) { return false; },
             [](const CommandIssued& e) { return e.source != CommandSource::ExternalClient; },
             [](const Persisted& e) { return e.what == DurableKind::Truncation || e.what == DurableKind::Snapshot; },
             // The first start of a replica finds an empty disk, which is not notable.
             [](const DiskRead& e) { return e.last != Zxid{} || e.torn || e.unfinished; },
-            [](const PacketRefused& e) { return e.kind != MessageKind::Notification; },
+            [](const PacketRejected& e) { return e.kind != MessageKind::Notification; },
             [](const VotesRead& e) { return e.promised || e.isFaulty; },
             // A holder writes again and again. Its first write shows its token, and a write with an old token is a
             // fault.
-            [](const FileWritten& e) { return e.token != e.highest; },
+            [](const ResourceWritten& e) { return e.token != e.highest; },
             [](const VersionsRead& e) { return e.count > 0; },
         },
         record.event);

@@ -161,7 +161,7 @@ struct SetWatchesRequest {
     std::vector<std::string> child;
     std::vector<std::string> persistent{};
     std::vector<std::string> persistentRecursive{};
-    bool second = false;  ///< setWatches2: the request contains the last two lists, too
+    bool isSetWatches2 = false;  ///< setWatches2: the request contains the last two lists, too
 };
 struct AddWatchRequest {
     std::string path;
@@ -198,7 +198,7 @@ struct SaslRequest {};
 struct UnsupportedRequest {};
 /// A request whose body cannot be decoded; it is answered with MarshallingError.
 struct MalformedRequest {
-    std::string problem;
+    std::string error;
 };
 using Request = std::variant<tree::CreateRequest, tree::DeleteRequest, tree::SetDataRequest, tree::SetAclRequest,
                              tree::MultiRequest, tree::DeleteContainerRequest, tree::CloseSessionRequest, SyncRequest,
@@ -222,7 +222,7 @@ std::int32_t opcodeOf(const tree::MultiRequest::Part& part);
 /// Opcode in front of the part's result: create2 for every create that is answered with a Stat.
 std::int32_t resultOpcodeOf(const tree::MultiRequest::Part& part);
 /// Whether the request changes what the server keeps for this client: its watches or its identities.
-bool changesClient(const Request& request);
+bool changesClientState(const Request& request);
 /// Path of the znode that a request concerns; empty for requests that may concern none or several, such as a multi. For
 /// getEphemerals, the prefix.
 std::string_view pathOf(const Request& request);

@@ -53,8 +53,8 @@ Request readBody(Reader& r, Opcode opcode) {
         case Opcode::SetWatches2: {
             SetWatchesRequest out{
                 .relativeZxid = r.zxid(), .data = r.strings(), .exist = r.strings(), .child = r.strings()};
-            out.second = opcode == Opcode::SetWatches2;
-            if (!out.second) return out;
+            out.isSetWatches2 = opcode == Opcode::SetWatches2;
+            if (!out.isSetWatches2) return out;
             out.persistent = r.strings();
             out.persistentRecursive = r.strings();
             return out;
@@ -129,7 +129,7 @@ void writeBody(Writer& w, const Request& request) {
                        w.strings(r.data);
                        w.strings(r.exist);
                        w.strings(r.child);
-                       if (!r.second) return;
+                       if (!r.isSetWatches2) return;
                        w.strings(r.persistent);
                        w.strings(r.persistentRecursive);
                    },
@@ -205,7 +205,7 @@ std::int32_t opcodeOf(const Request& request) {
             [](const GetAclRequest&) { return Opcode::GetAcl; },
             [](const GetChildrenRequest& r) { return r.withStat ? Opcode::GetChildren2 : Opcode::GetChildren; },
             [](const PingRequest&) { return Opcode::Ping; },
-            [](const SetWatchesRequest& r) { return r.second ? Opcode::SetWatches2 : Opcode::SetWatches; },
+            [](const SetWatchesRequest& r) { return r.isSetWatches2 ? Opcode::SetWatches2 : Opcode::SetWatches; },
             [](const AuthRequest&) { return Opcode::Auth; },
             [](const UnsupportedRequest&) { return Opcode{}; },
             [](const MalformedRequest&) { return Opcode{}; },
@@ -222,7 +222,7 @@ std::string encodeRequest(std::int32_t xid, const Request& request) {
     return w.frame();
 }
 
-bool changesClient(const Request& request) {
+bool changesClientState(const Request& request) {
     if (const auto* r = std::get_if<ExistsRequest>(&request)) return r->watch;
     if (const auto* r = std::get_if<GetDataRequest>(&request)) return r->watch;
     if (const auto* r = std::get_if<GetChildrenRequest>(&request)) return r->watch;

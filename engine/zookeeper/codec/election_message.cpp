@@ -10,24 +10,24 @@ constexpr std::int64_t OneAddress = -65536;
 constexpr std::int64_t SeveralAddresses = -65535;
 constexpr std::size_t MaxAddressBytes = 2048;
 constexpr std::int32_t NotificationVersion = 2;
-constexpr std::size_t WithoutEpoch = 28;
+constexpr std::size_t SizeWithoutEpoch = 28;
 
 }  // namespace
 
-std::string encodeGreeting(const ElectionGreeting& greeting) {
+std::string encodeElectionHandshake(const ElectionHandshake& handshake) {
     Writer w;
     w.i64(OneAddress);
-    w.i64(greeting.sid);
-    w.string(greeting.addresses);
+    w.i64(handshake.sid);
+    w.string(handshake.addresses);
     return w.take();
 }
 
-Result<std::optional<ElectionGreeting>> readGreeting(std::string_view bytes, std::size_t& used) {
-    using Out = std::optional<ElectionGreeting>;
+Result<std::optional<ElectionHandshake>> readElectionHandshake(std::string_view bytes, std::size_t& used) {
+    using Out = std::optional<ElectionHandshake>;
     used = 0;
     if (bytes.size() < 8) return Out();
     Reader r(bytes);
-    ElectionGreeting out;
+    ElectionHandshake out;
     const std::int64_t version = r.i64();
     if (version >= 0) {
         out.sid = version;
@@ -67,9 +67,9 @@ Result<ElectionNotification> decodeNotification(std::string_view payload) {
     out.leader = r.i64();
     out.zxid = r.i64();
     out.round = r.i64();
-    if (r.ok() && (state < 0 || state > 3)) r.refuse("invalid server state");
+    if (r.ok() && (state < 0 || state > 3)) r.setError("invalid server state");
     out.state = static_cast<ServerState>(state);
-    out.peerEpoch = payload.size() > WithoutEpoch ? r.i64() : out.zxid >> 32;
+    out.peerEpoch = payload.size() > SizeWithoutEpoch ? r.i64() : out.zxid >> 32;
     if (r.ok() && r.remaining() > 0) {
         r.i32();
         out.config = r.remaining() > 0 ? r.stringOrNull() : std::string();

@@ -19,15 +19,15 @@ namespace qs::codec {
 
 inline constexpr std::size_t MaxNotificationBytes = 524288;
 
-struct ElectionGreeting {
+struct ElectionHandshake {
     std::int64_t sid = 0;
     std::string addresses;  ///< election addresses of the sender; empty from a server before 3.5
 };
-std::string encodeGreeting(const ElectionGreeting& greeting);
+std::string encodeElectionHandshake(const ElectionHandshake& handshake);
 /// Reads the greeting at the front of `bytes`; nullopt while it is incomplete. `used`: length of the greeting in bytes,
 /// 0 while it is incomplete.
 /// Errors: unknown version, impossible length.
-Result<std::optional<ElectionGreeting>> readGreeting(std::string_view bytes, std::size_t& used);
+Result<std::optional<ElectionHandshake>> readElectionHandshake(std::string_view bytes, std::size_t& used);
 
 enum class ServerState : std::int32_t { Looking = 0, Following = 1, Leading = 2, Observing = 3 };
 

@@ -7,11 +7,12 @@ namespace qs::codec {
 
 namespace {
 
-constexpr std::size_t RoomBytes = std::size_t{64} * 1024;  ///< initial size of m_room, which doubles when it is full
+constexpr std::size_t InitialBufferBytes =
+    std::size_t{64} * 1024;  ///< initial size of m_buffer, which doubles when it is full
 
 }  // namespace
 
-NextBytes bytesOf(std::string_view file) {
+ByteSource memorySource(std::string_view file) {
     return [file](std::span<char> into) mutable -> Result<std::size_t> {
         const std::size_t count = file.copy(into.data(), into.size());
         file.remove_prefix(count);
@@ -19,22 +20,22 @@ NextBytes bytesOf(std::string_view file) {
     };
 }
 
-FileWindow::FileWindow(NextBytes next) : m_next(std::move(next)), m_room(RoomBytes, '\0') {}
+FileWindow::FileWindow(ByteSource source) : m_source(std::move(source)), m_buffer(InitialBufferBytes, '\0') {}
 
 bool FileWindow::fill(std::size_t count) {
     while (bytes().size() < count)
-        if (!more()) return false;
+        if (!readMore()) return false;
     return true;
 }
 
-bool FileWindow::more() {
+bool FileWindow::readMore() {
     if (m_ended || m_error) return false;
     if (m_begin > 0) {
-        std::ranges::copy(bytes(), m_room.begin());
+        std::ranges::copy(bytes(), m_buffer.begin());
         m_end -= std::exchange(m_begin, 0);
     }
-    if (m_end == m_room.size()) m_room.resize(2 * m_end);
-    const auto count = m_next(std::span(m_room).subspan(m_end));
+    if (m_end == m_buffer.size()) m_buffer.resize(2 * m_end);
+    const auto count = m_source(std::span(m_buffer).subspan(m_end));
     if (!count) {
         m_error = count.error();
         return false;

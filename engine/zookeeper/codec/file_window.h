@@ -15,17 +15,17 @@ namespace qs::codec {
 
 /// Function that copies the next bytes of a file to the front of `into` and returns their number, which is 0 only at
 /// the end of the file. Requires: `into` is not empty.
-using NextBytes = std::function<Result<std::size_t>(std::span<char> into)>;
+using ByteSource = std::function<Result<std::size_t>(std::span<char> into)>;
 
 /// Reads the bytes of `file`, which must outlive the function returned.
-NextBytes bytesOf(std::string_view file);
+ByteSource memorySource(std::string_view file);
 
 class FileWindow {
 public:
-    explicit FileWindow(NextBytes next);
+    explicit FileWindow(ByteSource source);
 
-    /// The piece in memory: bytes of the file from offset() on. Valid until more().
-    std::string_view bytes() const { return std::string_view(m_room).substr(m_begin, m_end - m_begin); }
+    /// The piece in memory: bytes of the file from offset() on. Valid until readMore().
+    std::string_view bytes() const { return std::string_view(m_buffer).substr(m_begin, m_end - m_begin); }
     std::size_t offset() const { return m_offset; }
     /// Removes the first `count` bytes from bytes().
     void drop(std::size_t count) {
@@ -33,19 +33,19 @@ public:
         m_offset += count;
     }
     /// Reads more of the file and appends it to bytes(). Returns false at the end of the file and after a read error.
-    bool more();
+    bool readMore();
     /// Reads until bytes() has at least `count` bytes. Returns false if the file ends earlier or a read fails.
     bool fill(std::size_t count);
     /// Reads the rest of the file into bytes(), up to a read error.
-    void toTheEnd() { fill(SIZE_MAX); }
-    /// Read error, as NextBytes returned it; nullopt: none.
+    void readAll() { fill(SIZE_MAX); }
+    /// Read error, as ByteSource returned it; nullopt: none.
     const std::optional<Error>& error() const { return m_error; }
 
 private:
-    NextBytes m_next;
-    std::string m_room;
-    std::size_t m_begin = 0;   ///< begin of bytes() in m_room
-    std::size_t m_end = 0;     ///< end of bytes() in m_room
+    ByteSource m_source;
+    std::string m_buffer;
+    std::size_t m_begin = 0;   ///< begin of bytes() in m_buffer
+    std::size_t m_end = 0;     ///< end of bytes() in m_buffer
     std::size_t m_offset = 0;  ///< offset of bytes() in the file
     bool m_ended = false;
     std::optional<Error> m_error;

@@ -37,14 +37,14 @@ public:
     /// Bytes received that next() has not returned yet. In a broken stream they begin with the invalid length.
     const std::string& buffered() const;
     /// The length of buffered(), in constant time.
-    std::size_t bufferedSize() const { return m_buffer.size() - m_handedOut; }
+    std::size_t bufferedSize() const { return m_buffer.size() - m_consumed; }
 
 private:
     std::size_t m_maxFrame = MaxFrame;
     // Erasing the front of a string costs its whole length. Returned frames are therefore erased only when buffered()
     // is called or no whole frame is left; otherwise many small frames in one read would take quadratic time.
     mutable std::string m_buffer;
-    mutable std::size_t m_handedOut = 0;  ///< bytes of m_buffer already returned. Invariant: at most m_buffer.size()
+    mutable std::size_t m_consumed = 0;  ///< bytes of m_buffer already returned. Invariant: at most m_buffer.size()
     bool m_broken = false;
 };
 

@@ -6,7 +6,7 @@
 
 namespace qs::codec {
 
-Result<std::string> unpacked(std::string_view file) {
+Result<std::string> gunzip(std::string_view file) {
     constexpr std::size_t MinFileSize = 18;            // header and trailer of a member
     constexpr std::size_t MaxCompressionRatio = 1032;  // the greatest ratio of the compression
     const Error damaged{{}, "corrupt or truncated gzip file"};
@@ -16,11 +16,11 @@ Result<std::string> unpacked(std::string_view file) {
         size = size << 8U | static_cast<unsigned char>(file[file.size() - static_cast<std::size_t>(i)]);
     if (size / MaxCompressionRatio > file.size()) return damaged;
     std::string out(size, '\0');
-    const std::unique_ptr<libdeflate_decompressor, decltype(&libdeflate_free_decompressor)> work(
+    const std::unique_ptr<libdeflate_decompressor, decltype(&libdeflate_free_decompressor)> decompressor(
         libdeflate_alloc_decompressor(), libdeflate_free_decompressor);
-    const libdeflate_result done =
-        libdeflate_gzip_decompress(work.get(), file.data(), file.size(), out.data(), out.size(), nullptr);
-    if (done != LIBDEFLATE_SUCCESS) return damaged;
+    const libdeflate_result status =
+        libdeflate_gzip_decompress(decompressor.get(), file.data(), file.size(), out.data(), out.size(), nullptr);
+    if (status != LIBDEFLATE_SUCCESS) return damaged;
     return out;
 }
 

@@ -10,6 +10,6 @@ namespace qs::codec {
 
 /// The content of a gzip file with one member of less than 4 GiB, as Java's GZIPOutputStream writes it. Errors: the
 /// file is damaged.
-Result<std::string> unpacked(std::string_view file);
+Result<std::string> gunzip(std::string_view file);
 
 }  // namespace qs::codec

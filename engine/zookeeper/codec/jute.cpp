@@ -73,9 +73,9 @@ void Writer::stat(const tree::Stat& v) {
 
 void Writer::identities(const tree::Identities& v) {
     i32(static_cast<std::int32_t>(v.size()));
-    for (const tree::Identity& who : v) {
-        string(who.scheme);
-        string(who.id);
+    for (const tree::Identity& identity : v) {
+        string(identity.scheme);
+        string(identity.id);
     }
 }
 

@@ -80,7 +80,7 @@ public:
     /// All remaining bytes.
     std::string rest() { return std::string(take(remaining())); }
     /// Reports an invalid value that was read. Only the first error is kept.
-    void refuse(const char* problem) { fail(problem); }
+    void setError(const char* problem) { fail(problem); }
 
     bool ok() const { return m_problem == nullptr; }
     /// The first error, as "byte 12: WHAT: why". Requires: !ok().

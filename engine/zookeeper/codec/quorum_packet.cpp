@@ -14,7 +14,7 @@ constexpr std::string_view Signature = "BenWasHere";
 /// identities of a client.
 constexpr std::size_t Slack = 1U << 20U;
 
-bool isType(std::int32_t type) {
+bool isValidType(std::int32_t type) {
     return type >= static_cast<std::int32_t>(PacketType::ForwardedRequest) &&
            type <= static_cast<std::int32_t>(PacketType::InformAndActivate);
 }
@@ -22,21 +22,21 @@ bool isType(std::int32_t type) {
 }  // namespace
 
 std::string encodePacket(const RawPacket& packet) {
-    constexpr std::size_t AllButData = 64;  // usual size of a packet without its data, but with one identity
+    constexpr std::size_t TypicalOverhead = 64;  // usual size of a packet without its data, but with one identity
     Writer w;
-    w.reserve(AllButData + packet.data.size());
+    w.reserve(TypicalOverhead + packet.data.size());
     w.i32(static_cast<std::int32_t>(packet.type));
     w.zxid(packet.zxid);
     w.buffer(packet.data);
-    packet.origin.empty() ? w.i32(-1) : w.identities(packet.origin);
+    packet.authInfo.empty() ? w.i32(-1) : w.identities(packet.authInfo);
     return w.take();
 }
 
 std::string encodeSnapshotStream(const tree::Tree& tree) {
     std::string out;
-    SnapshotStream pieces(tree);
-    while (const auto piece = pieces.next())
-        out += *piece;
+    SnapshotStream chunks(tree);
+    while (const auto chunk = chunks.next())
+        out += *chunk;
     return out;
 }
 
@@ -49,23 +49,23 @@ std::optional<std::string> SnapshotStream::next() {
 }
 
 void PacketReader::feed(std::string_view bytes) {
-    m_buffer.erase(0, m_taken);
-    m_offset += std::exchange(m_taken, 0);
+    m_buffer.erase(0, m_consumed);
+    m_offset += std::exchange(m_consumed, 0);
     m_buffer += bytes;
 }
 
 void PacketReader::fail(std::size_t at, std::string text) {
-    m_problem = errorAtByte(m_offset + at, std::move(text));
+    m_error = errorAtByte(m_offset + at, std::move(text));
 }
 
 std::optional<RawPacket> PacketReader::next() {
-    if (m_problem || m_snapshot) return std::nullopt;
-    const std::string_view left = std::string_view(m_buffer).substr(m_taken);
+    if (m_error || m_snapshot) return std::nullopt;
+    const std::string_view left = std::string_view(m_buffer).substr(m_consumed);
     Reader r(left);
     RawPacket out;
     const std::int32_t type = r.i32();
-    if (r.ok() && !isType(type)) {
-        fail(m_taken, fmt::format("unknown packet type {}", type));
+    if (r.ok() && !isValidType(type)) {
+        fail(m_consumed, fmt::format("unknown packet type {}", type));
         return std::nullopt;
     }
     out.type = static_cast<PacketType>(type);
@@ -73,16 +73,16 @@ std::optional<RawPacket> PacketReader::next() {
     Reader ahead = r;
     const std::int32_t length = ahead.i32();
     if (ahead.ok() && (length < -1 || length > static_cast<std::int64_t>(m_maxDataBytes))) {
-        fail(m_taken + r.offset(), fmt::format("invalid data length {}", length));
+        fail(m_consumed + r.offset(), fmt::format("invalid data length {}", length));
         return std::nullopt;
     }
     out.data = r.buffer();
-    out.origin = r.identities();
+    out.authInfo = r.identities();
     if (!r.ok()) {
-        if (left.size() > m_maxDataBytes + Slack) fail(m_taken, "packet exceeds the size limit");
+        if (left.size() > m_maxDataBytes + Slack) fail(m_consumed, "packet exceeds the size limit");
         return std::nullopt;
     }
-    m_taken += r.offset();
+    m_consumed += r.offset();
     return out;
 }
 
@@ -91,27 +91,27 @@ void PacketReader::expectSnapshot(Zxid zxid) {
 }
 
 std::optional<tree::Tree> PacketReader::nextSnapshot() {
-    while (!m_problem && m_snapshot && !m_snapshot->done()) {
-        const std::string_view left = std::string_view(m_buffer).substr(m_taken);
+    while (!m_error && m_snapshot && !m_snapshot->done()) {
+        const std::string_view left = std::string_view(m_buffer).substr(m_consumed);
         Reader r(left);
-        if (m_snapshot->takeItem(r)) {
-            m_taken += r.offset();
-        } else if (!m_snapshot->problem().empty()) {
-            fail(m_taken, m_snapshot->problem());
+        if (m_snapshot->readItem(r)) {
+            m_consumed += r.offset();
+        } else if (!m_snapshot->error().empty()) {
+            fail(m_consumed, m_snapshot->error());
         } else {
-            if (left.size() > m_maxDataBytes + Slack) fail(m_taken, "snapshot item exceeds the size limit");
+            if (left.size() > m_maxDataBytes + Slack) fail(m_consumed, "snapshot item exceeds the size limit");
             return std::nullopt;
         }
     }
-    if (m_problem || !m_snapshot) return std::nullopt;
-    const std::string_view left = std::string_view(m_buffer).substr(m_taken);
+    if (m_error || !m_snapshot) return std::nullopt;
+    const std::string_view left = std::string_view(m_buffer).substr(m_consumed);
     if (left.size() < 4 + Signature.size()) return std::nullopt;
     Reader r(left);
     if (r.string() != Signature) {
-        fail(m_taken, "missing snapshot signature");
+        fail(m_consumed, "missing snapshot signature");
         return std::nullopt;
     }
-    m_taken += r.offset();
+    m_consumed += r.offset();
     auto out = m_snapshot->tree();
     m_snapshot.reset();
     return out;

@@ -41,8 +41,8 @@ enum class PacketType : std::int32_t {
 struct RawPacket {
     PacketType type{};
     Zxid zxid;
-    tree::Data data = {};          ///< null when the packet has none
-    tree::Identities origin = {};  ///< authinfo; an empty list is sent as null
+    tree::Data data = {};            ///< null when the packet has none
+    tree::Identities authInfo = {};  ///< authinfo; an empty list is sent as null
 };
 
 std::string encodePacket(const RawPacket& packet);
@@ -71,7 +71,7 @@ public:
 
     void feed(std::string_view bytes);
     /// Replaces `longest` for the packets that come next.
-    void limit(std::size_t maxDataBytes) { m_maxDataBytes = maxDataBytes; }
+    void setMaxDataBytes(std::size_t maxDataBytes) { m_maxDataBytes = maxDataBytes; }
     /// The next whole packet; nullopt when more bytes are needed, a tree comes first, or the stream is broken.
     std::optional<RawPacket> next();
     /// Announces that a tree comes next in the stream; `zxid` is its last transaction.
@@ -79,7 +79,7 @@ public:
     /// Returns the announced tree once, when all of it has arrived; nullopt before that, and in a broken stream.
     std::optional<tree::Tree> nextSnapshot();
     /// The first error, with its offset in the stream.
-    const std::optional<Error>& problem() const { return m_problem; }
+    const std::optional<Error>& error() const { return m_error; }
 
 private:
     void fail(std::size_t at, std::string text);
@@ -87,10 +87,10 @@ private:
     std::size_t m_maxDataBytes;
     bool m_extendedTypes;
     std::string m_buffer;
-    std::size_t m_taken = 0;     ///< bytes of m_buffer already decoded
+    std::size_t m_consumed = 0;  ///< bytes of m_buffer already decoded
     std::uint64_t m_offset = 0;  ///< offset in the stream at which m_buffer begins
     std::optional<TreeReader> m_snapshot;
-    std::optional<Error> m_problem;
+    std::optional<Error> m_error;
 };
 
 }  // namespace qs::codec

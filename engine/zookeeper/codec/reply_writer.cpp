@@ -4,50 +4,50 @@
 
 namespace qs::codec {
 
-ReplyWriter::ReplyWriter() : m_pieces(1) {
-    constexpr std::size_t Usual = 256;  // bytes
-    m_pieces.front().reserve(Usual);
-    writeFrameHead(m_pieces.front(), 0, {});
+ReplyWriter::ReplyWriter() : m_chunks(1) {
+    constexpr std::size_t TypicalBytes = 256;  // bytes
+    m_chunks.front().reserve(TypicalBytes);
+    writeFrameHead(m_chunks.front(), 0, {});
 }
 
 void ReplyWriter::beginNames() {
-    m_count = {m_pieces.size() - 1, m_pieces.back().bytes().size(), 0};
-    m_pieces.back().i32(0);
+    m_count = {m_chunks.size() - 1, m_chunks.back().bytes().size(), 0};
+    m_chunks.back().i32(0);
 }
 
 void ReplyWriter::name(std::string_view name) {
-    m_pieces.back().string(name);
+    m_chunks.back().string(name);
     ++m_count.names;
 }
 
 void ReplyWriter::endNames() {
     Writer count;
     count.i32(m_count.names);
-    m_pieces[m_count.piece].overwrite(m_count.offset, count);
+    m_chunks[m_count.chunk].overwrite(m_count.offset, count);
 }
 
 void ReplyWriter::result(const ReplyBody::Part& part) {
-    writeResult(m_pieces.back(), part);
+    writeResult(m_chunks.back(), part);
 }
 
 void ReplyWriter::beginChildrenResult() {
-    writeMultiHeader(m_pieces.back(), {static_cast<std::int32_t>(Opcode::GetChildren), false, 0});
+    writeMultiHeader(m_chunks.back(), {static_cast<std::int32_t>(Opcode::GetChildren), false, 0});
 }
 
 void ReplyWriter::endResults() {
-    writeMultiHeader(m_pieces.back(), {});
+    writeMultiHeader(m_chunks.back(), {});
 }
 
 std::list<std::string> ReplyWriter::frame(const ReplyHeader& header) && {
     if (header.error != tree::ErrorCode::Ok) *this = {};
     std::size_t size = 0;
-    for (const Writer& each : m_pieces)
+    for (const Writer& each : m_chunks)
         size += each.bytes().size();
     Writer head;
     writeFrameHead(head, size - LengthSize, header);
-    m_pieces.front().overwrite(0, head);
+    m_chunks.front().overwrite(0, head);
     std::list<std::string> out;
-    for (Writer& each : m_pieces)
+    for (Writer& each : m_chunks)
         if (!each.bytes().empty()) out.push_back(each.take());
     return out;
 }

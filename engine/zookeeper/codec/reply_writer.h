@@ -19,8 +19,8 @@ public:
     void beginNames();
     void name(std::string_view name);
     void endNames();
-    void stat(const tree::Stat& stat) { m_pieces.back().stat(stat); }
-    void number(std::int32_t number) { m_pieces.back().i32(number); }
+    void stat(const tree::Stat& stat) { m_chunks.back().stat(stat); }
+    void number(std::int32_t number) { m_chunks.back().i32(number); }
     /// A whole result of a multiRead.
     void result(const ReplyBody::Part& part);
     /// The result of a getChildren in a multiRead, up to its beginNames().
@@ -28,19 +28,19 @@ public:
     void endResults();
 
     /// Begins a new piece.
-    void cut() { m_pieces.emplace_back(); }
+    void startChunk() { m_chunks.emplace_back(); }
     /// The pieces of the whole frame, in their order; none is empty. A header with an error is the only piece.
     std::list<std::string> frame(const ReplyHeader& header) &&;
 
 private:
     /// The place of the count of the present vector, and its value so far.
     struct Count {
-        std::size_t piece = 0;
+        std::size_t chunk = 0;
         std::size_t offset = 0;
         std::int32_t names = 0;
     };
 
-    std::vector<Writer> m_pieces;  ///< Invariant: the first one begins with room for the length and the header
+    std::vector<Writer> m_chunks;  ///< Invariant: the first one begins with room for the length and the header
     Count m_count;
 };
 

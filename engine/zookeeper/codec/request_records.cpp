@@ -105,7 +105,7 @@ tree::MultiRequest readMulti(Reader& r) {
                 out.parts.emplace_back(tree::CheckRequest{.path = r.string(), .version = r.i32()});
                 break;
             default:
-                r.refuse("operation not allowed in a multi");
+                r.setError("operation not allowed in a multi");
                 break;
         }
     }
@@ -120,7 +120,7 @@ MultiReadRequest readMultiRead(Reader& r) {
         } else if (h.opcode == static_cast<std::int32_t>(Opcode::GetData)) {
             out.parts.emplace_back(GetDataRequest{.path = r.string(), .watch = r.boolean()});
         } else {
-            r.refuse("operation not allowed in a multiRead");
+            r.setError("operation not allowed in a multiRead");
         }
     }
     return out;
@@ -169,7 +169,7 @@ std::vector<ReplyBody::Part> readResults(Reader& r) {
     for (MultiHeader h = readMultiHeader(r); r.ok() && !h.done; h = readMultiHeader(r)) {
         const auto opcode = static_cast<Opcode>(h.opcode);
         if (opcode == Opcode::Multi || opcode == Opcode::MultiRead) {
-            r.refuse("nested multi");
+            r.setError("nested multi");
             break;
         }
         ReplyBody::Part part;

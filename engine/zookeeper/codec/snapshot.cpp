@@ -17,7 +17,7 @@ constexpr std::int32_t Version = 2;
 constexpr std::int64_t DbId = -1;
 constexpr std::int64_t OpenAclKey = -1;
 constexpr std::string_view EndMark = "/";
-constexpr std::size_t SealBytes = 13;
+constexpr std::size_t ChecksumBytes = 13;
 constexpr std::size_t DigestTrailerBytes = 20;
 constexpr std::size_t ZxidTrailerBytes = 8;
 
@@ -59,51 +59,51 @@ void readStat(Reader& r, tree::Znode& n) {
 }
 
 /// Collects the bytes of a file and passes them to the sink in pieces.
-class PieceWriter {
+class ChunkWriter {
 public:
-    explicit PieceWriter(const std::function<bool(std::string_view)>& sink) : m_sink(sink) {}
+    explicit ChunkWriter(const std::function<bool(std::string_view)>& sink) : m_sink(sink) {}
     Writer& writer() { return m_writer; }
-    void giveWhenLarge() {
-        if (m_writer.bytes().size() >= TreeWriter::PieceBytes) give();
+    void flushIfFull() {
+        if (m_writer.bytes().size() >= TreeWriter::ChunkBytes) flush();
     }
-    void seal() {
-        give();
+    void writeChecksum() {
+        flush();
         m_writer.i64(m_checksum.value());
         m_writer.string(EndMark);
     }
     /// Passes the collected bytes on. Returns false once the sink has refused a piece.
-    bool give() {
+    bool flush() {
         m_checksum.add(m_writer.bytes());
-        m_wanted = m_wanted && (m_writer.bytes().empty() || m_sink(m_writer.bytes()));
+        m_ok = m_ok && (m_writer.bytes().empty() || m_sink(m_writer.bytes()));
         m_writer.clear();
-        return m_wanted;
+        return m_ok;
     }
 
 private:
     const std::function<bool(std::string_view)>& m_sink;
     Writer m_writer;
     Checksum m_checksum;
-    bool m_wanted = true;
+    bool m_ok = true;
 };
 
 /// Reads one snapshot file from front to back, up to the first error.
 class SnapshotReader {
 public:
-    SnapshotReader(NextBytes next, Zxid zxid, bool extendedTypes)
+    SnapshotReader(ByteSource next, Zxid zxid, bool extendedTypes)
         : m_file(std::move(next)), m_tree(zxid, extendedTypes) {}
 
     Result<tree::Tree> read() {
-        take([this](Reader& r) { header(r); });
+        readWith([this](Reader& r) { header(r); });
         while (good() && !m_tree.done())
-            take([this](Reader& r) {
-                m_tree.takeItem(r);
-                if (!m_tree.problem().empty()) fail(m_tree.problem(), r.offset());
+            readWith([this](Reader& r) {
+                m_tree.readItem(r);
+                if (!m_tree.error().empty()) fail(m_tree.error(), r.offset());
             });
         verifyChecksum();
         // The digest is not compared. It is advisory in ZooKeeper too: a snapshot taken under load may hold newer
         // znodes than its digest.
-        if (has(DigestTrailerBytes + SealBytes)) skipSealed(DigestTrailerBytes);
-        if (has(1)) skipSealed(ZxidTrailerBytes);
+        if (has(DigestTrailerBytes + ChecksumBytes)) skipTrailer(DigestTrailerBytes);
+        if (has(1)) skipTrailer(ZxidTrailerBytes);
         if (has(1)) fail("trailing data after the end of the snapshot", 0);
         if (m_file.error()) return *m_file.error();
         if (m_error) return *m_error;
@@ -112,13 +112,13 @@ public:
 
 private:
     bool good() const { return !m_error && !m_file.error(); }
-    void fail(std::string problem, std::size_t offset) {
-        if (good()) m_error = errorAtByte(m_file.offset() + offset, std::move(problem));
+    void fail(std::string message, std::size_t offset) {
+        if (good()) m_error = errorAtByte(m_file.offset() + offset, std::move(message));
     }
 
     /// Calls f(Reader&) to read one item, and calls it again with more bytes while the item is incomplete.
     template <class F>
-    void take(F&& f) {
+    void readWith(F&& f) {
         while (good()) {
             Reader r(m_file.bytes());
             f(r);
@@ -128,13 +128,13 @@ private:
                 m_file.drop(r.offset());
                 return;
             }
-            if (!m_file.more()) fail(r.error("snapshot").text.english, r.offset());
+            if (!m_file.readMore()) fail(r.error("snapshot").text.english, r.offset());
         }
     }
     /// Whether at least that many bytes of the file are left, and nothing was wrong before them.
     bool has(std::size_t bytes) { return good() && m_file.fill(bytes); }
-    void skipSealed(std::size_t bytes) {
-        take([bytes](Reader& r) { r.skip(bytes); });
+    void skipTrailer(std::size_t bytes) {
+        readWith([bytes](Reader& r) { r.skip(bytes); });
         verifyChecksum();
     }
 
@@ -145,7 +145,7 @@ private:
     }
     void verifyChecksum() {
         const std::int64_t expected = m_checksum.value();
-        take([&](Reader& r) {
+        readWith([&](Reader& r) {
             const std::int64_t found = r.i64();
             const std::string mark = r.string();
             if (r.ok() && found != expected) fail("checksum mismatch", r.offset());
@@ -167,60 +167,60 @@ TreeReader::TreeReader(Zxid zxid, bool extendedTypes) : m_zxid(zxid), m_extended
     m_acls.emplace(OpenAclKey, tree::openAcl());
 }
 
-bool TreeReader::takeItem(Reader& r) {
-    switch (m_part) {
-        case Part::SessionCount:
-            takeCount(r, Part::Sessions);
+bool TreeReader::readItem(Reader& r) {
+    switch (m_section) {
+        case Section::SessionCount:
+            readCount(r, Section::Sessions);
             break;
-        case Part::Sessions:
-            takeSession(r);
+        case Section::Sessions:
+            readSession(r);
             break;
-        case Part::AclCount:
-            takeCount(r, Part::Acls);
+        case Section::AclCount:
+            readCount(r, Section::Acls);
             break;
-        case Part::Acls:
-            takeAcl(r);
+        case Section::Acls:
+            readAclEntry(r);
             break;
-        case Part::Znodes:
-            takeZnode(r);
+        case Section::Znodes:
+            readZnode(r);
             break;
-        case Part::Done:
+        case Section::Done:
             return false;
     }
-    return r.ok() && m_problem.empty();
+    return r.ok() && m_error.empty();
 }
 
-void TreeReader::takeCount(Reader& r, Part next) {
+void TreeReader::readCount(Reader& r, Section next) {
     const std::int32_t count = r.i32();
     if (!r.ok()) return;
-    m_left = std::int64_t{count} + 1;
-    m_part = next;
-    goOn();
+    m_remaining = std::int64_t{count} + 1;
+    m_section = next;
+    advance();
 }
 
 /// Counts one item, and goes to the next part of the snapshot after the last item of the present part.
-void TreeReader::goOn() {
-    if (--m_left > 0) return;
-    m_part = m_part == Part::Sessions ? Part::AclCount : Part::Znodes;
+void TreeReader::advance() {
+    if (--m_remaining > 0) return;
+    m_section = m_section == Section::Sessions ? Section::AclCount : Section::Znodes;
 }
 
-void TreeReader::takeSession(Reader& r) {
+void TreeReader::readSession(Reader& r) {
     const SessionId id{r.i64()};
     const tree::SessionInfo info{r.i32()};
     if (!r.ok()) return;
-    m_parts.addSession(id, info);
-    goOn();
+    m_builder.addSession(id, info);
+    advance();
 }
 
-void TreeReader::takeAcl(Reader& r) {
+void TreeReader::readAclEntry(Reader& r) {
     const std::int64_t key = r.i64();
     tree::AclList list = tree::makeAcl(r.acl());
     if (!r.ok()) return;
     m_acls.emplace(key, std::move(list));
-    goOn();
+    advance();
 }
 
-void TreeReader::takeZnode(Reader& r) {
+void TreeReader::readZnode(Reader& r) {
     std::string path = r.string();
     if (!r.ok()) return;
     if (path == EndMark) {
@@ -235,18 +235,18 @@ void TreeReader::takeZnode(Reader& r) {
     const auto acl = m_acls.find(aclKey);
     if (path.empty()) path = "/";
     // Characters are not checked: ZooKeeper 3.4 took some in names that later releases forbid.
-    if (tree::shapeProblem(path)) m_problem = "invalid path: " + path;
-    if (!m_problem.empty()) return;
+    if (tree::validatePathStructure(path)) m_error = "invalid path: " + path;
+    if (!m_error.empty()) return;
     node.acl = acl == m_acls.end() ? tree::unknownAcl() : acl->second;
     node.kind = tree::kindOf(node.owner, m_extendedTypes);
-    m_parts.add(path, std::move(node));
+    m_builder.add(path, std::move(node));
 }
 
 void TreeReader::finish() {
-    auto tree = std::move(m_parts).build(m_zxid);
-    m_part = Part::Done;
+    auto tree = std::move(m_builder).build(m_zxid);
+    m_section = Section::Done;
     if (!tree) {
-        m_problem = tree.error().text.english;
+        m_error = tree.error().text.english;
         return;
     }
     m_tree = std::move(tree).value();
@@ -273,7 +273,7 @@ void TreeWriter::writeSessions(Writer& w) const {
 }
 
 bool TreeWriter::next(Writer& w) {
-    const std::size_t full = w.bytes().size() + PieceBytes;
+    const std::size_t full = w.bytes().size() + ChunkBytes;
     while (m_hasAcls && m_aclsWritten < m_acls.size()) {
         if (w.bytes().size() >= full) return true;
         const tree::AclList& acl = m_acls[m_aclsWritten++];
@@ -282,11 +282,11 @@ bool TreeWriter::next(Writer& w) {
     }
     std::size_t seen = 0;
     std::size_t encoded = 0;  // bytes of the ACLs that this step has looked up
-    bool isAll = true;
-    m_tree.forEachFrom(m_at, [&](std::string_view path, const tree::Znode& node) {
-        isAll = seen < MaxZnodesPerStep && w.bytes().size() + encoded < full;
-        if (!isAll) {
-            m_at = path;
+    bool reachedEnd = true;
+    m_tree.forEachFrom(m_nextPath, [&](std::string_view path, const tree::Znode& node) {
+        reachedEnd = seen < MaxZnodesPerStep && w.bytes().size() + encoded < full;
+        if (!reachedEnd) {
+            m_nextPath = path;
             return false;
         }
         ++seen;
@@ -294,12 +294,12 @@ bool TreeWriter::next(Writer& w) {
         if (m_hasAcls) writeZnode(w, path, node, key);
         return true;
     });
-    if (!isAll) return true;
+    if (!reachedEnd) return true;
     if (m_hasAcls) {
         w.string(EndMark);
         return false;
     }
-    m_at = "/";
+    m_nextPath = "/";
     m_hasAcls = true;
     writeSessions(w);
     w.i32(static_cast<std::int32_t>(m_acls.size()));
@@ -309,36 +309,36 @@ bool TreeWriter::next(Writer& w) {
 // --- The snapshot file ---------------------------------------------------------------------------------------------
 
 bool writeSnapshot(const tree::Tree& tree, const std::function<bool(std::string_view)>& sink) {
-    PieceWriter out(sink);
+    ChunkWriter out(sink);
     Writer& w = out.writer();
     w.i32(Magic);
     w.i32(Version);
     w.i64(DbId);
-    for (TreeWriter pieces(tree); pieces.next(w);)
-        out.giveWhenLarge();
-    out.seal();
+    for (TreeWriter treeWriter(tree); treeWriter.next(w);)
+        out.flushIfFull();
+    out.writeChecksum();
     w.zxid(tree.lastZxid());
     w.i32(DigestVersion);
     w.i64(static_cast<std::int64_t>(tree.digest()));
-    out.seal();
-    return out.give();
+    out.writeChecksum();
+    return out.flush();
 }
 
 std::string encodeSnapshot(const tree::Tree& tree) {
     std::string out;
-    writeSnapshot(tree, [&out](std::string_view piece) {
-        out += piece;
+    writeSnapshot(tree, [&out](std::string_view chunk) {
+        out += chunk;
         return true;
     });
     return out;
 }
 
-Result<tree::Tree> readSnapshot(NextBytes next, Zxid zxid, bool extendedTypes) {
+Result<tree::Tree> readSnapshot(ByteSource next, Zxid zxid, bool extendedTypes) {
     return SnapshotReader(std::move(next), zxid, extendedTypes).read();
 }
 
 Result<tree::Tree> decodeSnapshot(std::string_view file, Zxid zxid, bool extendedTypes) {
-    return readSnapshot(bytesOf(file), zxid, extendedTypes);
+    return readSnapshot(memorySource(file), zxid, extendedTypes);
 }
 
 }  // namespace qs::codec

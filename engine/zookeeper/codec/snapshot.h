@@ -35,7 +35,7 @@ std::string encodeSnapshot(const tree::Tree& tree);
 /// Reads a snapshot file. `zxid`: zxid in the file's name, which becomes Tree::lastZxid(). The file's content may lack
 /// it. `extendedTypes`: see tree::kindOf().
 /// Errors: damage, with its byte offset, and errors of `next`.
-Result<tree::Tree> readSnapshot(NextBytes next, Zxid zxid, bool extendedTypes = true);
+Result<tree::Tree> readSnapshot(ByteSource next, Zxid zxid, bool extendedTypes = true);
 Result<tree::Tree> decodeSnapshot(std::string_view file, Zxid zxid, bool extendedTypes = true);
 
 /// Writes sessions, ACLs and znodes up to the end mark "/": the part that a snapshot file and the stream to a learner
@@ -43,7 +43,7 @@ Result<tree::Tree> decodeSnapshot(std::string_view file, Zxid zxid, bool extende
 class TreeWriter {
 public:
     static constexpr std::size_t MaxZnodesPerStep = 4096;  ///< most znodes that one step looks at
-    static constexpr std::size_t PieceBytes =
+    static constexpr std::size_t ChunkBytes =
         std::size_t{256} * 1024;  ///< bytes after which a step takes no further znode or ACL
 
     explicit TreeWriter(const tree::Tree& tree) : m_tree(tree) {}
@@ -56,8 +56,8 @@ private:
     void writeSessions(Writer& w) const;
 
     tree::Tree m_tree;
-    std::string m_at = "/";  ///< path of the znode with which the next step begins
-    bool m_hasAcls = false;  ///< the ACLs of all znodes are collected
+    std::string m_nextPath = "/";  ///< path of the znode with which the next step begins
+    bool m_hasAcls = false;        ///< the ACLs of all znodes are collected
     // Keys of the encoded ACLs, which count from 1 in the order of the first znode with each.
     std::map<std::string, std::int64_t> m_keys;
     std::vector<tree::AclList> m_acls;  ///< ACLs in the order of their keys
@@ -71,31 +71,31 @@ public:
 
     /// Reads one item: a count, a session, an ACL, a znode or the end mark. Returns false if `r` has too few bytes for
     /// it; the next call then expects the same item from its beginning. Also returns false if the item is invalid;
-    /// problem() then describes it. Requires: !done().
-    bool takeItem(Reader& r);
-    bool done() const { return m_part == Part::Done; }
+    /// error() then describes it. Requires: !done().
+    bool readItem(Reader& r);
+    bool done() const { return m_section == Section::Done; }
     /// Describes the first invalid item; empty: none.
-    const std::string& problem() const { return m_problem; }
-    /// Requires: done(), and problem() is empty.
+    const std::string& error() const { return m_error; }
+    /// Requires: done(), and error() is empty.
     const tree::Tree& tree() const { return *m_tree; }
 
 private:
-    enum class Part : std::uint8_t { SessionCount, Sessions, AclCount, Acls, Znodes, Done };
+    enum class Section : std::uint8_t { SessionCount, Sessions, AclCount, Acls, Znodes, Done };
 
-    void takeCount(Reader& r, Part next);
-    void takeSession(Reader& r);
-    void takeAcl(Reader& r);
-    void takeZnode(Reader& r);
-    void goOn();
+    void readCount(Reader& r, Section next);
+    void readSession(Reader& r);
+    void readAclEntry(Reader& r);
+    void readZnode(Reader& r);
+    void advance();
     void finish();
 
     Zxid m_zxid;
     bool m_extendedTypes;
-    Part m_part = Part::SessionCount;
-    std::int64_t m_left = 0;
-    std::string m_problem;
+    Section m_section = Section::SessionCount;
+    std::int64_t m_remaining = 0;
+    std::string m_error;
     std::map<std::int64_t, tree::AclList> m_acls;
-    tree::Tree::Builder m_parts;
+    tree::Tree::Builder m_builder;
     std::optional<tree::Tree> m_tree;  ///< the whole tree; nullopt until done()
 };
 

@@ -25,41 +25,41 @@ bool allZero(std::string_view bytes) {
 }
 
 /// Result of reading a record at one offset.
-struct Slot {
+struct ParsedRecord {
     std::uint64_t checksum = 0;
     std::int64_t length = 0;
-    std::string_view entry;         ///< empty unless the whole record lies in the file
-    std::size_t end = 0;            ///< length of the whole record in bytes; 0: it is cut off, or its length is invalid
-    bool cut = false;               ///< the record may become whole with more bytes of the file
-    const char* problem = nullptr;  ///< description of the damage; null: the record is valid
+    std::string_view entry;       ///< empty unless the whole record lies in the file
+    std::size_t end = 0;          ///< length of the whole record in bytes; 0: it is cut off, or its length is invalid
+    bool incomplete = false;      ///< the record may become whole with more bytes of the file
+    const char* error = nullptr;  ///< description of the damage; null: the record is valid
 };
 
-Slot slotAt(std::string_view rest) {
-    Slot s;
+ParsedRecord parseRecord(std::string_view rest) {
+    ParsedRecord s;
     if (rest.size() < RecordHeadBytes) {
-        s.problem = "truncated record header";
-        s.cut = true;
+        s.error = "truncated record header";
+        s.incomplete = true;
         return s;
     }
     Reader r(rest);
     s.checksum = static_cast<std::uint64_t>(r.i64());
     s.length = r.i32();
     if (s.length <= 0) {
-        s.problem = s.length == 0 ? "zero-length record" : "negative record length";
+        s.error = s.length == 0 ? "zero-length record" : "negative record length";
         return s;
     }
     const auto length = static_cast<std::size_t>(s.length);
     if (rest.size() - RecordHeadBytes < length + 1) {
-        s.problem = "record extends past the end of the file";
-        s.cut = true;
+        s.error = "record extends past the end of the file";
+        s.incomplete = true;
         return s;
     }
     s.entry = rest.substr(RecordHeadBytes, length);
     s.end = RecordHeadBytes + length + 1;
     if (adler32Of(s.entry) != s.checksum) {
-        s.problem = "checksum mismatch";
+        s.error = "checksum mismatch";
     } else if (rest[s.end - 1] != EndOfRecord) {
-        s.problem = "missing end-of-record marker 'B'";
+        s.error = "missing end-of-record marker 'B'";
     }
     return s;
 }
@@ -67,24 +67,24 @@ Slot slotAt(std::string_view rest) {
 /// Reads a create of ZooKeeper 3.3, which lacks the last field. Errors: the entry is none.
 Result<tree::Txn> decodeOldCreate(std::string_view entry) {
     Writer missing;
-    missing.i32(tree::CreateTxn::OneMore);
+    missing.i32(tree::CreateTxn::IncrementCversion);
     auto txn = decodeTxn(std::string(entry) + missing.bytes());
     const auto* create = txn ? std::get_if<tree::CreateTxn>(&txn->body) : nullptr;
-    if (txn && (!create || create->parentCversion != tree::CreateTxn::OneMore || txn->treeDigest != 0))
+    if (txn && (!create || create->parentCversion != tree::CreateTxn::IncrementCversion || txn->treeDigest != 0))
         return Error{{}, "not a ZooKeeper 3.3 create transaction"};
     return txn;
 }
 
 /// Reads an entry of the log. `behind`: as logRecord() got it.
-Result<tree::Txn> decodeEntry(std::string_view entry, std::size_t& behind) {
+Result<tree::Txn> decodeEntry(std::string_view entry, std::size_t& batchOffset) {
     std::string_view rest;
     auto txn = decodeTxn(entry, &rest);
     if (!txn) {
         if (auto old = decodeOldCreate(entry)) return old;
     }
     Reader r(rest);
-    behind = rest.empty() ? 0 : static_cast<std::uint32_t>(r.i32());
-    if (r.remaining() > 0) r.refuse("trailing data after the transaction");
+    batchOffset = rest.empty() ? 0 : static_cast<std::uint32_t>(r.i32());
+    if (r.remaining() > 0) r.setError("trailing data after the transaction");
     if (txn && !r.ok()) return r.error("end of the entry");
     return txn;
 }
@@ -96,15 +96,15 @@ enum class Write : std::uint8_t {
 
 /// Whether a whole record stands in `file`, which begins `distance` bytes behind the beginning of a damaged record.
 /// Tries every offset, because the length in the damaged record may be corrupt.
-bool holdsRecord(std::string_view file, std::size_t distance, Write of) {
+bool containsRecord(std::string_view file, std::size_t distance, Write fromWrite) {
     for (std::size_t at = 0; at + RecordHeadBytes + MinimumEntryBytes < file.size(); ++at) {
         // The checksum field has 64 bits, and Adler-32 fills the lower 32, so a record begins with four zero bytes.
         if (file.substr(at, 4) != std::string_view("\0\0\0\0", 4)) continue;
-        const Slot s = slotAt(file.substr(at));
-        if (s.problem || s.entry.size() < MinimumEntryBytes) continue;
-        std::size_t behind = 0;
-        if (of == Write::Any || QS_MUTANT(LostSectorIsDamage) || !decodeEntry(s.entry, behind) ||
-            behind < distance + at)
+        const ParsedRecord s = parseRecord(file.substr(at));
+        if (s.error || s.entry.size() < MinimumEntryBytes) continue;
+        std::size_t batchOffset = 0;
+        if (fromWrite == Write::Any || QS_MUTANT(LostSectorIsDamage) || !decodeEntry(s.entry, batchOffset) ||
+            batchOffset < distance + at)
             return true;
         at += s.end - 1;
     }
@@ -118,23 +118,23 @@ std::size_t sectorEnd(std::size_t offset) {
 
 /// Whether a part of the damaged record with which `file` begins was never written, so that it reads as zeros up to the
 /// end of a sector. `offset`: that of the record in its log.
-bool lacksSector(std::string_view file, const Slot& s, std::size_t offset) {
-    constexpr std::size_t ZerosOfARecord = 4;  // its first bytes are zeros in any case
+bool hasUnwrittenSector(std::string_view file, const ParsedRecord& s, std::size_t offset) {
+    constexpr std::size_t LeadingZeros = 4;  // its first bytes are zeros in any case
     const std::size_t length = std::min(std::max(s.end, RecordHeadBytes), file.size());
     for (std::size_t begin = 0; begin < length;) {
         const std::size_t end = std::min(sectorEnd(offset + begin) - offset, file.size());
-        if (end - begin > ZerosOfARecord && allZero(file.substr(begin, end - begin))) return true;
+        if (end - begin > LeadingZeros && allZero(file.substr(begin, end - begin))) return true;
         begin = end;
     }
     return false;
 }
 
 /// Whether the damage with which `file` begins can be a write that was cut short: nothing was synced after it.
-bool isTornEnd(std::string_view file, const Slot& s, std::size_t offset) {
-    if (lacksSector(file, s, offset)) return !holdsRecord(file.substr(1), 1, Write::Later);
+bool isTornTail(std::string_view file, const ParsedRecord& s, std::size_t offset) {
+    if (hasUnwrittenSector(file, s, offset)) return !containsRecord(file.substr(1), 1, Write::Later);
     if (s.end != 0) return allZero(file.substr(s.end));
     if (file.size() >= RecordHeadBytes && s.length == 0) return allZero(file.substr(RecordHeadBytes));
-    return !holdsRecord(file.substr(1), 1, Write::Any);
+    return !containsRecord(file.substr(1), 1, Write::Any);
 }
 
 constexpr std::size_t MagicBytes = 8;  ///< length of the part of the header that is the same in every log
@@ -143,7 +143,7 @@ constexpr std::size_t MagicBytes = 8;  ///< length of the part of the header tha
 /// sector.
 bool isTornHeader(std::string_view file, std::string_view header) {
     if (file.size() > SectorBytes && allZero(file.substr(0, SectorBytes)))
-        return !holdsRecord(file.substr(SectorBytes), SectorBytes - LogHeaderBytes, Write::Later);
+        return !containsRecord(file.substr(SectorBytes), SectorBytes - LogHeaderBytes, Write::Later);
     while (file.ends_with('\0'))
         file.remove_suffix(1);
     return file.size() <= LogHeaderBytes && header.starts_with(file.substr(0, MagicBytes));
@@ -151,19 +151,19 @@ bool isTornHeader(std::string_view file, std::string_view header) {
 
 }  // namespace
 
-std::string logHeader(std::optional<Zxid> before) {
+std::string logHeader(std::optional<Zxid> previousZxid) {
     Writer w;
     w.i32(0x5a4b4c47);
     w.i32(2);
-    w.i64(before ? static_cast<std::int64_t>(~before->value) : 0);
+    w.i64(previousZxid ? static_cast<std::int64_t>(~previousZxid->value) : 0);
     return w.take();
 }
 
-std::string logRecord(const tree::Txn& txn, std::size_t behind) {
+std::string logRecord(const tree::Txn& txn, std::size_t batchOffset) {
     std::string entry = encodeTxn(txn);
-    if (behind > 0) {
+    if (batchOffset > 0) {
         Writer w;
-        w.i32(static_cast<std::int32_t>(behind));
+        w.i32(static_cast<std::int32_t>(batchOffset));
         entry += w.bytes();
     }
     Writer head;
@@ -173,33 +173,33 @@ std::string logRecord(const tree::Txn& txn, std::size_t behind) {
     return entry += EndOfRecord;
 }
 
-LogReader::LogReader(NextBytes file, bool mayBeTorn) : m_file(std::move(file)), m_mayBeTorn(mayBeTorn) {
+LogReader::LogReader(ByteSource file, bool mayBeTorn) : m_file(std::move(file)), m_mayBeTorn(mayBeTorn) {
     const std::string header = logHeader();
     if (m_file.fill(header.size()) && m_file.bytes().starts_with(header.substr(0, MagicBytes))) {
         Reader r(m_file.bytes().substr(MagicBytes));
-        if (const Zxid before = r.zxid(); before.value != 0) m_before = Zxid{~before.value};
+        if (const Zxid previousZxid = r.zxid(); previousZxid.value != 0) m_previousZxid = Zxid{~previousZxid.value};
         m_file.drop(header.size());
         m_valid = header.size();
         return;
     }
-    if (mayBeTorn) m_file.toTheEnd();
+    if (mayBeTorn) m_file.readAll();
     end(mayBeTorn && isTornHeader(m_file.bytes(), header), "not a version 2 transaction log header");
 }
 
 std::optional<LogRecord> LogReader::next() {
     if (m_torn || error() || atEnd()) return std::nullopt;
-    Slot s = slotAt(m_file.bytes());
-    while (s.cut && m_file.more())
-        s = slotAt(m_file.bytes());
+    ParsedRecord s = parseRecord(m_file.bytes());
+    while (s.incomplete && m_file.readMore())
+        s = parseRecord(m_file.bytes());
     if (error()) return std::nullopt;
-    if (s.problem) {
+    if (s.error) {
         if (QS_MUTANT(RotIsEndOfFile)) return std::nullopt;
-        if (m_mayBeTorn) m_file.toTheEnd();
-        end(m_mayBeTorn && isTornEnd(m_file.bytes(), s, m_valid), s.problem);
+        if (m_mayBeTorn) m_file.readAll();
+        end(m_mayBeTorn && isTornTail(m_file.bytes(), s, m_valid), s.error);
         return std::nullopt;
     }
-    std::size_t behind = 0;
-    auto txn = decodeEntry(s.entry, behind);
+    std::size_t batchOffset = 0;
+    auto txn = decodeEntry(s.entry, batchOffset);
     if (!txn) {
         end(false, txn.error().message());
         return std::nullopt;
@@ -217,13 +217,13 @@ bool LogReader::atEnd() {
     while (allZero(m_file.bytes())) {
         // The last zeros stay, because they may be the first bytes of a record.
         if (m_file.bytes().size() > RecordHeadBytes) m_file.drop(m_file.bytes().size() - RecordHeadBytes);
-        if (!m_file.more()) return true;
+        if (!m_file.readMore()) return true;
     }
     if (QS_MUTANT(RotIsEndOfFile)) return true;
     const std::size_t content = m_file.offset() + m_file.bytes().find_first_not_of('\0');
-    const bool lacksSector = sectorEnd(m_valid + RecordHeadBytes - 1) <= content;
-    if (m_mayBeTorn && lacksSector) m_file.toTheEnd();
-    end(m_mayBeTorn && lacksSector && !holdsRecord(m_file.bytes(), m_file.offset() - m_valid, Write::Later),
+    const bool hasUnwrittenSector = sectorEnd(m_valid + RecordHeadBytes - 1) <= content;
+    if (m_mayBeTorn && hasUnwrittenSector) m_file.readAll();
+    end(m_mayBeTorn && hasUnwrittenSector && !containsRecord(m_file.bytes(), m_file.offset() - m_valid, Write::Later),
         "zero-length record");
     return true;
 }
@@ -233,7 +233,7 @@ void LogReader::end(bool torn, const std::string& what) {
     (torn ? m_torn : m_error) = errorAtByte(m_valid, what);
 }
 
-Result<LogContent> readLog(NextBytes file, bool mayBeTorn) {
+Result<LogContent> readLog(ByteSource file, bool mayBeTorn) {
     LogReader reader(std::move(file), mayBeTorn);
     LogContent out;
     while (auto record = reader.next())
@@ -245,7 +245,7 @@ Result<LogContent> readLog(NextBytes file, bool mayBeTorn) {
 }
 
 Result<LogContent> readLog(std::string_view file, bool mayBeTorn) {
-    return readLog(bytesOf(file), mayBeTorn);
+    return readLog(memorySource(file), mayBeTorn);
 }
 
 }  // namespace qs::codec

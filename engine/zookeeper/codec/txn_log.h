@@ -25,9 +25,9 @@ inline constexpr std::size_t LogHeaderBytes = 16;
 inline constexpr std::size_t SectorBytes = 512;  ///< a disk writes each sector completely or not at all
 
 /// `before`: zxid of the transaction before the first of the file, zero if there is none; nullopt: unknown.
-std::string logHeader(std::optional<Zxid> before = {});
+std::string logHeader(std::optional<Zxid> previousZxid = {});
 /// `behind`: number of bytes that the same write has before this record.
-std::string logRecord(const tree::Txn& txn, std::size_t behind = 0);
+std::string logRecord(const tree::Txn& txn, std::size_t batchOffset = 0);
 
 struct LogRecord {
     tree::TxnPtr txn;
@@ -43,13 +43,13 @@ struct LogContent {
 class LogReader {
 public:
     /// `mayBeTorn`: the file may end in a write that was cut short. If not, that is an error.
-    LogReader(NextBytes file, bool mayBeTorn);
+    LogReader(ByteSource file, bool mayBeTorn);
     /// The next record; nullopt at the end of the file and after an error.
     std::optional<LogRecord> next();
     /// A read error, or damage that is not a torn end, with the offset of the damaged record; nullopt: none so far.
     const std::optional<Error>& error() const { return m_file.error() ? m_file.error() : m_error; }
     /// The transaction before the first of the file, as logHeader() got it.
-    std::optional<Zxid> before() const { return m_before; }
+    std::optional<Zxid> previousZxid() const { return m_previousZxid; }
     /// The values that LogContent describes; `torn` with the damage at which the incomplete write shows. Valid once
     /// next() has returned nullopt without an error.
     const std::optional<Error>& torn() const { return m_torn; }
@@ -61,14 +61,14 @@ private:
 
     FileWindow m_file;
     bool m_mayBeTorn;
-    std::optional<Zxid> m_before;
+    std::optional<Zxid> m_previousZxid;
     std::size_t m_valid = 0;
     std::optional<Error> m_torn;
     std::optional<Error> m_error;
 };
 
 /// Reads a whole log file. Errors: as LogReader::error().
-Result<LogContent> readLog(NextBytes file, bool mayBeTorn);
+Result<LogContent> readLog(ByteSource file, bool mayBeTorn);
 Result<LogContent> readLog(std::string_view file, bool mayBeTorn);
 
 }  // namespace qs::codec

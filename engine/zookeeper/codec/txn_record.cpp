@@ -61,7 +61,7 @@ void write(Writer& w, const tree::ReconfigTxn& b) {
 }
 tree::ReconfigTxn readReconfigTxn(Reader& r) {
     tree::SetDataTxn b = readSetDataTxn(r);
-    if (b.path != tree::ConfigPath) r.refuse("reconfig transaction has the wrong path");
+    if (b.path != tree::ConfigPath) r.setError("reconfig transaction has the wrong path");
     return {std::move(b.data)};
 }
 
@@ -149,9 +149,9 @@ tree::MultiTxn readMultiTxn(Reader& r) {
         if (type == TxnType::Check) {
             part = tree::CheckTxn{.path = inner.string(), .version = inner.i32()};
         } else if (!readPart(inner, type, part)) {
-            r.refuse("unknown operation type in multi");
+            r.setError("unknown operation type in multi");
         }
-        if (!inner.ok() || inner.remaining() > 0) r.refuse("multi operation length does not match its record");
+        if (!inner.ok() || inner.remaining() > 0) r.setError("multi operation length does not match its record");
         b.parts.push_back(std::move(part));
     }
     return b;
@@ -181,7 +181,7 @@ bool readBody(Reader& r, TxnType type, tree::TxnBody& body) {
 }
 
 /// Length of path and data of a create or setData, in bytes, for which encodeTxn() reserves memory; 0 for other kinds.
-std::size_t longParts(const tree::TxnBody& body) {
+std::size_t payloadSize(const tree::TxnBody& body) {
     if (const auto* create = std::get_if<tree::CreateTxn>(&body)) return create->path.size() + create->data.size();
     if (const auto* set = std::get_if<tree::SetDataTxn>(&body)) return set->path.size() + set->data.size();
     return 0;
@@ -190,9 +190,9 @@ std::size_t longParts(const tree::TxnBody& body) {
 }  // namespace
 
 std::string encodeTxn(const tree::Txn& txn) {
-    constexpr std::size_t AllButPathAndData = 96;  // bytes of a create with an ACL of one entry, without path and data
+    constexpr std::size_t TypicalOverhead = 96;  // bytes of a create with an ACL of one entry, without path and data
     Writer w;
-    w.reserve(AllButPathAndData + longParts(txn.body));
+    w.reserve(TypicalOverhead + payloadSize(txn.body));
     w.i64(txn.session.value);
     w.i32(txn.cxid);
     w.zxid(txn.zxid);

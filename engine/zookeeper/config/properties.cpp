@@ -57,7 +57,7 @@ Property split(std::string_view line) {
 }
 
 /// Keeps the last property of each key.
-std::vector<Property> lastOfEach(std::vector<Property> all) {
+std::vector<Property> removeOverridden(std::vector<Property> all) {
     std::map<std::string_view, std::size_t> latest;
     for (std::size_t i = 0; i < all.size(); ++i) {
         const auto [it, first] = latest.emplace(all[i].key, i);
@@ -95,7 +95,7 @@ std::vector<Property> readProperties(std::string_view text) {
         out.push_back(split(logical));
         out.back().line = begin;
     }
-    return lastOfEach(std::move(out));
+    return removeOverridden(std::move(out));
 }
 
 }  // namespace qs::config

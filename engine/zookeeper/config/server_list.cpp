@@ -39,10 +39,10 @@ std::string textOf(const HostPort& at) {
 /// Whether `text` consists of the characters of host names and addresses. Any other character could keep another
 /// server from reading the list.
 bool isHost(std::string_view text) {
-    constexpr std::string_view Others = "-._:%";
+    constexpr std::string_view Punctuation = "-._:%";
     return !text.empty() && text.size() <= MaxHostLength && std::ranges::all_of(text, [&](char c) {
         const bool letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
-        return letter || Others.find(c) != std::string_view::npos;
+        return letter || Punctuation.find(c) != std::string_view::npos;
     });
 }
 
@@ -76,20 +76,20 @@ std::string_view trimmed(std::string_view text) {
     return text;
 }
 
-std::string lowered(std::string_view text) {
+std::string toLowerAscii(std::string_view text) {
     std::string out(text);
     for (char& c : out)
         if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
     return out;
 }
 
-std::optional<std::int64_t> numberOf(std::string_view text) {
+std::optional<std::int64_t> parseJavaInteger(std::string_view text) {
     if (text.starts_with('+') && !text.starts_with("+-")) text.remove_prefix(1);
     return parseInteger<std::int64_t>(text);
 }
 
 Result<std::uint16_t> parsePort(std::string_view text) {
-    const auto n = numberOf(text);
+    const auto n = parseJavaInteger(text);
     if (n && *n >= 1 && *n <= 65535) return static_cast<std::uint16_t>(*n);
     return expected("a port from 1 to 65535", text);
 }
@@ -112,7 +112,7 @@ std::string_view withoutBrackets(std::string_view host) {
 }
 
 Result<NodeId> parseServerId(std::string_view text) {
-    const auto n = numberOf(text);
+    const auto n = parseJavaInteger(text);
     if (n && *n >= 0 && *n <= NodeId::Max) return NodeId{static_cast<std::uint8_t>(*n)};
     return expected(fmt::format("a server ID from 0 to {}", NodeId::Max), text);
 }
@@ -130,7 +130,7 @@ Result<ServerLine> parseServerLine(NodeId id, std::string_view value) {
     const auto election = parsePort(parts[2]);
     if (!election) return election.error();
     if (*quorum == *election) return Error{{}, "the quorum port and the election port must differ"};
-    const std::string role = lowered(parts.size() == 4 ? parts[3] : "participant");
+    const std::string role = toLowerAscii(parts.size() == 4 ? parts[3] : "participant");
     if (role != "participant" && role != "observer") return expected("participant or observer", parts[3]);
     ServerLine out{id, {host, *quorum}, {host, *election}, role == "observer", {}};
     if (halves.size() < 2) return out;
@@ -140,11 +140,11 @@ Result<ServerLine> parseServerLine(NodeId id, std::string_view value) {
     return out;
 }
 
-bool ServerList::hasKey(std::string_view key) {
+bool ServerList::isServerListKey(std::string_view key) {
     return key.starts_with("server.") || key.starts_with("weight.") || key.starts_with("group.");
 }
 
-std::string ServerList::take(std::string_view key, std::string_view value) {
+std::string ServerList::addEntry(std::string_view key, std::string_view value) {
     if (key.starts_with("group.")) {
         const auto group = parseGroup(value);
         if (!group) return group.error().message();
@@ -154,7 +154,7 @@ std::string ServerList::take(std::string_view key, std::string_view value) {
     const auto id = parseServerId(key.substr(7));
     if (!id) return id.error().message();
     if (key.starts_with("weight.")) {
-        const auto n = numberOf(value);
+        const auto n = parseJavaInteger(value);
         if (!n || *n < 0 || *n > MaxWeight)
             return fmt::format("{}: expected a number from 0 to {}, found \"{}\"", key, MaxWeight, value);
         weights[*id] = static_cast<std::uint32_t>(*n);
@@ -197,13 +197,13 @@ Result<ServerList> parseServerList(std::string_view text) {
             const auto version = parseInteger<std::uint64_t>(p.value, 16);
             if (!version) return Error{line, expected("a hexadecimal version", p.value).text};
             out.version = *version;
-        } else if (!ServerList::hasKey(p.key)) {
+        } else if (!ServerList::isServerListKey(p.key)) {
             return Error{line, expected("server.N, group.N or weight.N", p.key).text};
-        } else if (const std::string problem = out.take(p.key, p.value); !problem.empty()) {
+        } else if (const std::string problem = out.addEntry(p.key, p.value); !problem.empty()) {
             return Error{line, problem};
         }
     }
-    if (const Text problem = out.membership().problem(); !problem.empty()) return Error{{}, problem};
+    if (const Text problem = out.membership().validate(); !problem.empty()) return Error{{}, problem};
     return out;
 }
 

@@ -44,9 +44,9 @@ struct ServerList {
     bool operator==(const ServerList&) const = default;
 
     /// Whether `key` begins with "server.", "weight." or "group.".
-    static bool hasKey(std::string_view key);
-    /// Adds one line to the list. Returns an error message; empty: success. Requires: hasKey(key).
-    std::string take(std::string_view key, std::string_view value);
+    static bool isServerListKey(std::string_view key);
+    /// Adds one line to the list. Returns an error message; empty: success. Requires: isServerListKey(key).
+    std::string addEntry(std::string_view key, std::string_view value);
 };
 
 /// Parses the text form. Errors say what is wrong, and name the line unless the list as a whole is invalid.
@@ -66,8 +66,8 @@ std::string_view withoutBrackets(std::string_view host);
 /// The text without the white space and control characters around it, as Java's String.trim().
 std::string_view trimmed(std::string_view text);
 /// The text with its letters from A to Z in lower case.
-std::string lowered(std::string_view text);
+std::string toLowerAscii(std::string_view text);
 /// A decimal number, as Java's Integer.parseInt() reads it: a sign may stand before it.
-std::optional<std::int64_t> numberOf(std::string_view text);
+std::optional<std::int64_t> parseJavaInteger(std::string_view text);
 
 }  // namespace qs::config

@@ -21,7 +21,7 @@ constexpr std::int64_t MinBufferBytes = 1024;
 constexpr std::int64_t MaxBufferBytes = 1 << 30;  // a transaction may take twice that, and its length is an i32
 
 /// Keys that Apache knows and that have no effect here: the feature does not exist, is always on, or has fixed values.
-constexpr std::string_view Ignored[] = {
+constexpr std::string_view IgnoredKeys[] = {
     "admin.enableServer",
     "admin.serverPort",
     "admin.serverAddress",
@@ -42,7 +42,7 @@ constexpr std::string_view Ignored[] = {
 
 /// Switches that demand authentication or encryption, which this server does not have. It refuses to start with them,
 /// because it would run open where its operator believes it protected.
-constexpr std::string_view Protections[] = {
+constexpr std::string_view SecurityKeys[] = {
     "sslQuorum",
     "quorum.auth.enableSasl",
     "quorum.auth.learnerRequireSasl",
@@ -70,27 +70,27 @@ enum class BoolSyntax : std::uint8_t {
     OnlyYes,      ///< yes turns it on, and all else off
     OnlyNo,       ///< no turns it off, and all else on
 };
-struct Switch {
+struct BoolSetting {
     std::string_view key;
     BoolSyntax syntax;
     bool ZooConfig::*member;
 };
-constexpr Switch Switches[] = {
+constexpr BoolSetting BoolSettings[] = {
     {"quorumListenOnAllIPs", BoolSyntax::TrueOrFalse, &ZooConfig::listenOnAllAddresses},
     {"standaloneEnabled", BoolSyntax::TrueOrFalse, &ZooConfig::standaloneEnabled},
     {"reconfigEnabled", BoolSyntax::TrueOrFalse, &ZooConfig::reconfigEnabled},
     {"readonlymode.enabled", BoolSyntax::OnlyTrue, &ZooConfig::readOnlyMode},
     {"extendedTypesEnabled", BoolSyntax::OnlyTrue, &ZooConfig::extendedTypes},
     {"enforceQuota", BoolSyntax::OnlyTrue, &ZooConfig::enforceQuota},
-    {"snapshot.trust.empty", BoolSyntax::OnlyTrue, &ZooConfig::readsLogsAlone},
+    {"snapshot.trust.empty", BoolSyntax::OnlyTrue, &ZooConfig::trustEmptySnapshot},
     {"skipACL", BoolSyntax::OnlyYes, &ZooConfig::skipAcl},
     {"forceSync", BoolSyntax::OnlyNo, &ZooConfig::forceSync},
     {"leaderServes", BoolSyntax::OnlyNo, &ZooConfig::leaderServes},
 };
 
 /// The four-letter words in a list that is separated by commas; nullopt: the list has a *, which stands for all.
-std::optional<WordSet> parseWhitelist(std::string_view list) {
-    WordSet out{"srvr"};  // Apache answers it always, because zkServer.sh asks it
+std::optional<FourLetterWordSet> parseWhitelist(std::string_view list) {
+    FourLetterWordSet out{"srvr"};  // Apache answers it always, because zkServer.sh asks it
     while (!list.empty()) {
         const std::size_t end = std::min(list.find(','), list.size());
         const std::string_view word = trimmed(list.substr(0, end));
@@ -102,7 +102,7 @@ std::optional<WordSet> parseWhitelist(std::string_view list) {
 }
 
 /// A number as Java's Integer.decode() reads it: decimal, hexadecimal after 0x or #, or octal after 0.
-std::optional<std::int64_t> decoded(std::string_view text) {
+std::optional<std::int64_t> decodeJavaInteger(std::string_view text) {
     const bool negative = text.starts_with('-');
     if (negative || text.starts_with('+')) text.remove_prefix(1);
     int base = 10;
@@ -124,10 +124,10 @@ public:
 
     Result<ZooConfig> parse(std::string_view text) {
         for (const Property& property : readProperties(text)) {
-            goTo(property);
-            take(property);
+            setLocation(property);
+            parseProperty(property);
         }
-        if (m_dynamicFile && !m_error) takeDynamic();
+        if (m_dynamicFile && !m_error) loadDynamicConfig();
         finish();
         m_out.file = m_file;
         if (m_error) return *m_error;
@@ -136,10 +136,10 @@ public:
 
 private:
     /// Makes `p` the place of errors and warnings.
-    void goTo(const Property& p) {
+    void setLocation(const Property& p) {
         m_line = p.line;
         m_lines[std::string(bareKey(p.key))] = p.line;
-        if (!ServerList::hasKey(p.key)) return;
+        if (!ServerList::isServerListKey(p.key)) return;
         for (const int line : p.overrides)
             m_out.warnings.push_back({m_file, line, fmt::format("{} is overridden on line {}", p.key, p.line)});
     }
@@ -149,29 +149,29 @@ private:
     void failValue(const Property& p, std::string_view wanted) {
         fail(fmt::format("{}: expected {}, found \"{}\"", p.key, wanted, p.value));
     }
-    void failWhole(std::string text) {
+    void failForFile(std::string text) {
         if (!m_error) m_error = Error{m_file, std::move(text)};
     }
     /// Fails at the line of `key`, or at the file if it has no such line.
     void failAt(const std::string& key, std::string text) {
         const auto line = m_lines.find(key);
-        if (line == m_lines.end()) return failWhole(std::move(text));
+        if (line == m_lines.end()) return failForFile(std::move(text));
         m_line = line->second;
         fail(std::move(text));
     }
     void warn(std::string text) { m_out.warnings.push_back({m_file, m_line, std::move(text)}); }
 
     std::int64_t number(const Property& p, std::int64_t minimum, std::int64_t maximum) {
-        const auto n = numberOf(p.value);
+        const auto n = parseJavaInteger(p.value);
         if (n && *n >= minimum && *n <= maximum) return *n;
         failValue(p, fmt::format("a number from {} to {}", minimum, maximum));
         return minimum;
     }
     /// The number that was read from `p`, or `usual` if there is none: Apache goes on with the default, too, where the
     /// value of a system property is not a number.
-    std::int64_t numberOr(std::int64_t usual, std::optional<std::int64_t> read, const Property& p) {
-        if (!read) warn(fmt::format("{}: invalid value \"{}\"; using {}", p.key, p.value, usual));
-        return read.value_or(usual);
+    std::int64_t numberOr(std::int64_t defaultValue, std::optional<std::int64_t> parsed, const Property& p) {
+        if (!parsed) warn(fmt::format("{}: invalid value \"{}\"; using {}", p.key, p.value, defaultValue));
+        return parsed.value_or(defaultValue);
     }
     std::optional<std::uint16_t> port(std::string_view text) {
         const auto parsed = parsePort(text);
@@ -179,28 +179,30 @@ private:
         fail(parsed.error().message());
         return std::nullopt;
     }
-    void take(const Property& p) {
+    void parseProperty(const Property& p) {
         const std::string_view key = bareKey(p.key);
-        if (takeMember(key, p)) return;
+        if (parseMember(key, p)) return;
         if (key == "dynamicConfigFile") {
             m_dynamicFile = {m_line, p.value};
             return;
         }
-        if (takeTime(key, p) || takeStore(key, p) || takeClients(key, p) || takeSwitch(key, p)) return;
-        const bool protects = std::ranges::find(Protections, key) != std::end(Protections);
-        if (protects && lowered(p.value) == "true")
+        if (parseTimeSetting(key, p) || parseStorageSetting(key, p) || parseClientSetting(key, p) ||
+            parseBoolSetting(key, p))
+            return;
+        const bool isSecurityKey = std::ranges::find(SecurityKeys, key) != std::end(SecurityKeys);
+        if (isSecurityKey && toLowerAscii(p.value) == "true")
             return fail(p.key + ": SASL and TLS are not supported; remove this setting to run without that protection");
-        const bool ignored = protects || std::ranges::find(Ignored, key) != std::end(Ignored);
+        const bool ignored = isSecurityKey || std::ranges::find(IgnoredKeys, key) != std::end(IgnoredKeys);
         warn(ignored ? p.key + " is not supported and is ignored" : p.key + " is an unknown key and is ignored");
     }
-    bool takeMember(std::string_view key, const Property& p) {
-        if (!ServerList::hasKey(key)) return false;
-        const std::string problem = m_out.ensemble.take(key, p.value);
+    bool parseMember(std::string_view key, const Property& p) {
+        if (!ServerList::isServerListKey(key)) return false;
+        const std::string problem = m_out.ensemble.addEntry(key, p.value);
         if (!problem.empty()) fail(problem);
         return true;
     }
     /// Reads the servers of the ensemble from the dynamicConfigFile.
-    void takeDynamic() {
+    void loadDynamicConfig() {
         m_line = m_dynamicFile->line;
         if (!m_out.ensemble.servers.empty())
             return fail("dynamicConfigFile cannot be combined with server entries in this file");
@@ -210,12 +212,12 @@ private:
         m_out.ensemble.version = parseInteger<std::uint64_t>(path.substr(path.rfind('.') + 1), 16).value_or(0);
         const std::string mainFile = std::exchange(m_file, path);
         for (const Property& p : readProperties(*text)) {
-            goTo(p);
-            if (!takeMember(p.key, p)) fail("expected server.N, group.N or weight.N, found \"" + p.key + "\"");
+            setLocation(p);
+            if (!parseMember(p.key, p)) fail("expected server.N, group.N or weight.N, found \"" + p.key + "\"");
         }
         m_file = mainFile;
     }
-    bool takeTime(std::string_view key, const Property& p) {
+    bool parseTimeSetting(std::string_view key, const Property& p) {
         if (key == "tickTime") {
             m_out.tick = VirtualTime::ofMs(number(p, 1, MaxInt / 20));
         } else if (key == "initLimit") {
@@ -229,7 +231,7 @@ private:
         } else if (key == "maxSessionTimeout") {
             m_out.maxSessionTimeoutMs = sessionTimeout(p);
         } else if (key == "znode.container.checkIntervalMs") {
-            const auto ms = decoded(p.value);
+            const auto ms = decodeJavaInteger(p.value);
             m_out.containerCheckInterval =
                 VirtualTime::ofMs(numberOr(m_out.containerCheckInterval.ms(), ms > 0 ? ms : std::nullopt, p));
         } else {
@@ -242,13 +244,14 @@ private:
         const auto ms = static_cast<std::int32_t>(number(p, -1, MaxInt));
         return ms < 0 ? std::nullopt : std::optional(ms);
     }
-    bool takeStore(std::string_view key, const Property& p) {
+    bool parseStorageSetting(std::string_view key, const Property& p) {
         if (key == "dataDir") {
             m_out.dataDir = p.value;
         } else if (key == "dataLogDir") {
             m_out.dataLogDir = p.value;
         } else if (key == "snapCount") {
-            const std::int64_t count = numberOr(static_cast<std::int64_t>(m_out.snapCount), decoded(p.value), p);
+            const std::int64_t count =
+                numberOr(static_cast<std::int64_t>(m_out.snapCount), decodeJavaInteger(p.value), p);
             if (count < MinSnapCount)
                 warn(fmt::format("{}: value is too small; using the minimum of {}", p.key, MinSnapCount));
             m_out.snapCount = static_cast<std::size_t>(std::max(count, MinSnapCount));
@@ -260,29 +263,29 @@ private:
         } else if (key == "autopurge.purgeInterval") {
             m_purges = number(p, -MaxInt, MaxInt) > 0;
         } else if (key == "preAllocSize") {
-            const std::int64_t kib = numberOr(std::int64_t{64} * 1024, numberOf(p.value), p);
+            const std::int64_t kib = numberOr(std::int64_t{64} * 1024, parseJavaInteger(p.value), p);
             m_out.preAllocBytes = static_cast<std::uint64_t>(std::clamp<std::int64_t>(kib, 0, MaxInt)) * 1024;
         } else if (key == "jute.maxbuffer") {
-            const auto bytes = decoded(p.value);
-            const auto usual = static_cast<std::int64_t>(m_out.maxBuffer);
+            const auto bytes = decodeJavaInteger(p.value);
+            const auto defaultValue = static_cast<std::int64_t>(m_out.maxBuffer);
             m_out.maxBuffer = static_cast<std::size_t>(
-                std::min(numberOr(usual, bytes >= MinBufferBytes ? bytes : std::nullopt, p), MaxBufferBytes));
+                std::min(numberOr(defaultValue, bytes >= MinBufferBytes ? bytes : std::nullopt, p), MaxBufferBytes));
         } else {
             return false;
         }
         return true;
     }
-    bool takeClients(std::string_view key, const Property& p) {
+    bool parseClientSetting(std::string_view key, const Property& p) {
         if (key == "clientPort") {
-            m_clientPort = numberOf(p.value) == 0 ? std::nullopt : port(p.value);
+            m_clientPort = parseJavaInteger(p.value) == 0 ? std::nullopt : port(p.value);
         } else if (key == "clientPortAddress") {
             m_clientAddress = p.value.empty() ? "127.0.0.1" : std::string(withoutBrackets(p.value));
         } else if (key == "maxClientCnxns") {
             m_out.maxClientConnections = static_cast<int>(number(p, -MaxInt, MaxInt));
         } else if (key == "globalOutstandingLimit") {
-            const auto usual = static_cast<std::int64_t>(m_out.globalOutstandingLimit);
-            m_out.globalOutstandingLimit =
-                static_cast<std::size_t>(std::max<std::int64_t>(0, numberOr(usual, decoded(p.value), p)));
+            const auto defaultValue = static_cast<std::int64_t>(m_out.globalOutstandingLimit);
+            m_out.globalOutstandingLimit = static_cast<std::size_t>(
+                std::max<std::int64_t>(0, numberOr(defaultValue, decodeJavaInteger(p.value), p)));
         } else if (key == "4lw.commands.whitelist") {
             m_out.fourLetterWords = parseWhitelist(p.value);
         } else if (key == "DigestAuthenticationProvider.superDigest") {
@@ -290,24 +293,24 @@ private:
         } else if (key == "sessionSecret") {
             m_out.sessionSecret = p.value;
         } else if (key == "DigestAuthenticationProvider.digestAlg") {
-            takePasswordHash(p);
+            parsePasswordHash(p);
         } else {
             return false;
         }
         return true;
     }
     /// Fails for an unknown hash: with another one than that of the ACLs, no client could use its znodes.
-    void takePasswordHash(const Property& p) {
-        std::string name = lowered(p.value);
+    void parsePasswordHash(const Property& p) {
+        std::string name = toLowerAscii(p.value);
         std::erase(name, '-');
         const auto* const known = std::ranges::find(PasswordHashes, name, &HashName::name);
         if (known == std::end(PasswordHashes)) return failValue(p, "SHA1, SHA-256 or SHA-512");
         m_out.passwordHash = known->hash;
     }
-    bool takeSwitch(std::string_view key, const Property& p) {
-        const auto* const known = std::ranges::find(Switches, key, &Switch::key);
-        if (known == std::end(Switches)) return false;
-        const std::string word = lowered(p.value);
+    bool parseBoolSetting(std::string_view key, const Property& p) {
+        const auto* const known = std::ranges::find(BoolSettings, key, &BoolSetting::key);
+        if (known == std::end(BoolSettings)) return false;
+        const std::string word = toLowerAscii(p.value);
         const bool isTrue = word == "true";
         const bool isFalse = word == "false";
         bool& on = m_out.*known->member;
@@ -326,18 +329,18 @@ private:
                 on = p.value != "no";
                 break;
         }
-        const bool asMeant = on ? isTrue || word == "yes" : isFalse || word == "no";
-        const char* const offBut = known->syntax == BoolSyntax::OnlyYes ? "disabled; only \"yes\" enables it"
-                                                                        : "disabled; only \"true\" enables it";
-        if (!asMeant)
+        const bool isAsIntended = on ? isTrue || word == "yes" : isFalse || word == "no";
+        const char* const disabledHint = known->syntax == BoolSyntax::OnlyYes ? "disabled; only \"yes\" enables it"
+                                                                              : "disabled; only \"true\" enables it";
+        if (!isAsIntended)
             warn(fmt::format("{}: \"{}\" leaves it {}", p.key, p.value,
-                             on ? "enabled; only \"no\" disables it" : offBut));
+                             on ? "enabled; only \"no\" disables it" : disabledHint));
         return true;
     }
 
     void finish() {
         if (m_error) return;
-        if (m_out.dataDir.empty()) return failWhole("dataDir is not set");
+        if (m_out.dataDir.empty()) return failForFile("dataDir is not set");
         if (m_purges) m_out.snapshotsToKeep = m_retain;
         if (m_clientPort) m_out.client = HostPort{m_clientAddress.value_or("0.0.0.0"), *m_clientPort};
         if (!m_clientPort && m_clientAddress)
@@ -356,8 +359,8 @@ private:
         if (m_out.initLimit == 0) return failAt("initLimit", "initLimit is not set");
         if (m_out.syncLimit == 0) return failAt("syncLimit", "syncLimit is not set");
         const Membership membership = m_out.ensemble.membership();
-        if (membership.voters.empty()) return failWhole("at least one server must be a participant");
-        if (const Text problem = membership.problem(); !problem.empty()) return failWhole(problem.english);
+        if (membership.voters.empty()) return failForFile("at least one server must be a participant");
+        if (const Text problem = membership.validate(); !problem.empty()) return failForFile(problem.english);
     }
 
     struct DynamicFile {

@@ -25,7 +25,7 @@ struct Warning {
     std::string message() const { return file + ":" + std::to_string(line) + ": " + text; }
 };
 
-using WordSet = std::set<std::string, std::less<>>;
+using FourLetterWordSet = std::set<std::string, std::less<>>;
 
 struct ZooConfig {
     std::string file;
@@ -50,7 +50,7 @@ struct ZooConfig {
     std::optional<std::int32_t> minSessionTimeoutMs;  ///< nullopt: 2 ticks
     std::optional<std::int32_t> maxSessionTimeoutMs;  ///< nullopt: 20 ticks
     /// Four-letter words that are answered; nullopt: all (4lw.commands.whitelist).
-    std::optional<WordSet> fourLetterWords = WordSet{"srvr"};
+    std::optional<FourLetterWordSet> fourLetterWords = FourLetterWordSet{"srvr"};
     std::size_t snapCount = 100'000;
     /// Number of snapshots that are kept when a new one is written, with the logs that they need; 0: all. It is
     /// autopurge.snapRetainCount, but at least 3, if autopurge.purgeInterval is not 0.
@@ -62,7 +62,7 @@ struct ZooConfig {
         std::uint64_t{64} * 1024 * 1024;  ///< disk space to reserve for a log; preAllocSize gives it in KiB
     std::size_t maxBuffer = 1'048'575;    ///< largest request in bytes; jute.maxbuffer
     bool leaderServes = true;             ///< a leader takes clients
-    bool readsLogsAlone = false;          ///< logs without a snapshot are read (snapshot.trust.empty)
+    bool trustEmptySnapshot = false;      ///< logs without a snapshot are read (snapshot.trust.empty)
     bool readOnlyMode = false;
     bool extendedTypes = false;
     bool enforceQuota = false;

@@ -66,32 +66,32 @@ bool inNetwork(const std::string& address, const std::string& network) {
     return a && n && n->contains(*a);
 }
 
-bool stands(const Identity& who, const Acl& acl) {
-    if (who.scheme != acl.scheme) return false;
-    return acl.scheme == "ip" ? inNetwork(who.id, acl.id) : who.id == acl.id;
+bool matches(const Identity& identities, const Acl& acl) {
+    if (identities.scheme != acl.scheme) return false;
+    return acl.scheme == "ip" ? inNetwork(identities.id, acl.id) : identities.id == acl.id;
 }
 
-bool isSuper(const Identities& who) {
-    return std::ranges::any_of(who, [](const Identity& w) { return w.scheme == SuperScheme; });
+bool isSuper(const Identities& identities) {
+    return std::ranges::any_of(identities, [](const Identity& w) { return w.scheme == SuperScheme; });
 }
 
-/// Whether the entry grants the permission to the caller. `namesCaller(entry)` judges entries of other schemes than
+/// Whether the entry grants the permission to the caller. `matchesCaller(entry)` judges entries of other schemes than
 /// `world`.
 template <class F>
-bool grants(const Acl& entry, Perm perm, const F& namesCaller) {
+bool grants(const Acl& entry, Perm perm, const F& matchesCaller) {
     if ((entry.perms & static_cast<std::int32_t>(perm)) == 0) return false;
-    return entry.scheme == "world"sv ? entry.id == "anyone"sv : namesCaller(entry);
+    return entry.scheme == "world"sv ? entry.id == "anyone"sv : matchesCaller(entry);
 }
 
-constexpr std::size_t Indexed = 64;  ///< fewest entries of a list with an index
-constexpr std::uint64_t Position = 0xffffffff;
+constexpr std::size_t MinIndexedEntries = 64;  ///< fewest entries of a list with an index
+constexpr std::uint64_t PositionMask = 0xffffffff;
 
 std::uint64_t keyOf(std::string_view id) {
-    return std::hash<std::string_view>()(id) & ~Position;
+    return std::hash<std::string_view>()(id) & ~PositionMask;
 }
 
 std::uint64_t keyOf(Network network) {
-    return mixHash(mixHash(0, network.mask), network.address & network.mask) & ~Position;
+    return mixHash(mixHash(0, network.mask), network.address & network.mask) & ~PositionMask;
 }
 
 /// See AclEntries::index.
@@ -114,11 +114,11 @@ void dropRedundant(std::vector<std::uint64_t>& index, const std::vector<Acl>& li
     std::uint64_t key = 0;
     std::size_t kept = 0;
     for (std::size_t at = 0; at < index.size(); ++at) {
-        const bool isFirst = std::exchange(key, index[at] | Position) != (index[at] | Position);
+        const bool isFirst = std::exchange(key, index[at] | PositionMask) != (index[at] | PositionMask);
         const bool isLast = at + 1 == index.size() || index[at + 1] > key;
         if (isFirst) granted.clear();
         if (!isFirst || !isLast) {
-            const Acl& entry = list[index[at] & Position];
+            const Acl& entry = list[index[at] & PositionMask];
             const auto network = entry.scheme == "ip"sv ? parseNetwork(entry.id) : std::nullopt;
             std::int32_t& perms =
                 granted[network ? Named{entry.scheme, {}, network->address & network->mask, network->mask}
@@ -132,16 +132,16 @@ void dropRedundant(std::vector<std::uint64_t>& index, const std::vector<Acl>& li
 }
 
 /// Whether a list with an index grants the permission. An address is looked up as each of the 33 networks around it.
-bool indexGrants(const AclEntries& list, Perm perm, const Identities& who) {
+bool indexGrants(const AclEntries& list, Perm perm, const Identities& identities) {
     const auto grantsTo = [&](const Identity& w, std::uint64_t key) {
-        const auto names = [&w](const Acl& entry) { return stands(w, entry); };
-        for (auto it = std::ranges::lower_bound(list.index, key); it != list.index.end() && *it <= (key | Position);
+        const auto isMatch = [&w](const Acl& entry) { return matches(w, entry); };
+        for (auto it = std::ranges::lower_bound(list.index, key); it != list.index.end() && *it <= (key | PositionMask);
              ++it)
-            if (grants(list[*it & Position], perm, names)) return true;
+            if (grants(list[*it & PositionMask], perm, isMatch)) return true;
         return false;
     };
     if (grantsTo({}, keyOf("anyone"))) return true;
-    return std::ranges::any_of(who, [&](const Identity& w) {
+    return std::ranges::any_of(identities, [&](const Identity& w) {
         if (w.scheme != "ip"sv) return grantsTo(w, keyOf(w.id));
         const auto address = parseAddress(w.id);
         for (unsigned bits = 0; address && bits <= 32; ++bits)
@@ -167,20 +167,20 @@ bool validId(const Acl& a) {
 }
 
 /// Removes entries that the list has already. Compares only those whose hashes are equal.
-void dropRepeated(std::vector<Acl>& list) {
+void removeDuplicates(std::vector<Acl>& list) {
     if (list.size() < 2) return;
     std::vector<std::uint64_t> index = indexOf(list);
     const auto contentOf = [&](std::uint64_t each) {
-        const Acl& entry = list[each & Position];
+        const Acl& entry = list[each & PositionMask];
         return std::tie(entry.id, entry.perms, entry.scheme);
     };
     std::vector<bool> isRepeated(list.size());
     for (auto first = index.begin(); first != index.end();) {
         const auto end =
-            std::find_if(first, index.end(), [&](std::uint64_t each) { return each > (*first | Position); });
+            std::find_if(first, index.end(), [&](std::uint64_t each) { return each > (*first | PositionMask); });
         if (end - first > 1) std::stable_sort(first, end, [&](auto a, auto b) { return contentOf(a) < contentOf(b); });
         while (++first != end)
-            isRepeated[*first & Position] = contentOf(*first) == contentOf(first[-1]);
+            isRepeated[*first & PositionMask] = contentOf(*first) == contentOf(first[-1]);
     }
     std::erase_if(list, [&](const Acl& each) { return isRepeated[static_cast<std::size_t>(&each - list.data())]; });
 }
@@ -188,7 +188,7 @@ void dropRepeated(std::vector<Acl>& list) {
 }  // namespace
 
 AclEntries::AclEntries(std::vector<Acl> entries) : vector(std::move(entries)) {
-    if (size() < Indexed) return;
+    if (size() < MinIndexedEntries) return;
     index = indexOf(*this);
     dropRedundant(index, *this);
 }
@@ -198,59 +198,61 @@ const AclList& unknownAcl() {
     return list;
 }
 
-const AclList& readAcl() {
+const AclList& readOnlyAcl() {
     static const AclList list = makeAcl({{static_cast<std::int32_t>(Perm::Read), "world", "anyone"}});
     return list;
 }
 
-bool permits(const AclList& acl, Perm perm, const Identities& who) {
-    if (acl == openAcl() || acl->empty() || isSuper(who)) return true;
-    if (!acl->index.empty()) return indexGrants(*acl, perm, who);
-    const auto names = [&](const Acl& a) {
-        return std::ranges::any_of(who, [&](const Identity& w) { return stands(w, a); });
+bool permits(const AclList& acl, Perm perm, const Identities& identities) {
+    if (acl == openAcl() || acl->empty() || isSuper(identities)) return true;
+    if (!acl->index.empty()) return indexGrants(*acl, perm, identities);
+    const auto isMatch = [&](const Acl& a) {
+        return std::ranges::any_of(identities, [&](const Identity& w) { return matches(w, a); });
     };
-    return std::ranges::any_of(*acl, [&](const Acl& a) { return grants(a, perm, names); });
+    return std::ranges::any_of(*acl, [&](const Acl& a) { return grants(a, perm, isMatch); });
 }
 
-bool Permissions::permits(const AclList& acl, Perm perm, const Identities& who) {
-    if (!isLong(acl, who)) return tree::permits(acl, perm, who);
-    if (m_known.empty()) index(who);
-    const auto [known, isNew] = m_known.try_emplace({&*acl, perm}, Known{acl, false});
+bool PermissionCache::permits(const AclList& acl, Perm perm, const Identities& identities) {
+    if (!isWorthCaching(acl, identities)) return tree::permits(acl, perm, identities);
+    if (m_cache.empty()) index(identities);
+    const auto [known, isNew] = m_cache.try_emplace({&*acl, perm}, CacheEntry{acl, false});
     if (!isNew) return known->second.permitted;
-    if (!acl->index.empty() || isSuper(who)) {
-        m_looked += Indexed + who.size();
-        return known->second.permitted = tree::permits(acl, perm, who);
+    if (!acl->index.empty() || isSuper(identities)) {
+        m_entriesExamined += MinIndexedEntries + identities.size();
+        return known->second.permitted = tree::permits(acl, perm, identities);
     }
-    m_looked += acl->size();
-    const auto names = [&](const Acl& a) { return namesCaller(a, who); };
-    return known->second.permitted = std::ranges::any_of(*acl, [&](const Acl& a) { return grants(a, perm, names); });
+    m_entriesExamined += acl->size();
+    const auto isMatch = [&](const Acl& a) { return matchesCaller(a, identities); };
+    return known->second.permitted = std::ranges::any_of(*acl, [&](const Acl& a) { return grants(a, perm, isMatch); });
 }
 
-void Permissions::index(const Identities& who) {
-    for (std::size_t i = 0; i < who.size(); ++i) {
+void PermissionCache::index(const Identities& identities) {
+    for (std::size_t i = 0; i < identities.size(); ++i) {
         m_byId.push_back(i);
-        const auto address = who[i].scheme == "ip" ? parseAddress(who[i].id) : std::nullopt;
+        const auto address = identities[i].scheme == "ip" ? parseAddress(identities[i].id) : std::nullopt;
         if (address) m_addresses.push_back(*address);
     }
-    std::ranges::sort(m_byId, {}, [&](std::size_t i) { return nameOf(who[i]); });
+    std::ranges::sort(m_byId, {}, [&](std::size_t i) { return nameOf(identities[i]); });
 }
 
-bool Permissions::namesCaller(const Acl& entry, const Identities& who) const {
+bool PermissionCache::matchesCaller(const Acl& entry, const Identities& identities) const {
     if (entry.scheme != "ip")
-        return std::ranges::binary_search(m_byId, nameOf(entry), {}, [&](std::size_t i) { return nameOf(who[i]); });
+        return std::ranges::binary_search(m_byId, nameOf(entry), {},
+                                          [&](std::size_t i) { return nameOf(identities[i]); });
     const auto network = parseNetwork(entry.id);
     return network && std::ranges::any_of(m_addresses, [&](Address each) { return network->contains(each); });
 }
 
-std::size_t sizeOfAuth(const Identities& who) {
-    constexpr std::size_t Numbers = 12;  // bytes of the permissions and two lengths
+std::size_t authExpansionSize(const Identities& identities) {
+    constexpr std::size_t FixedBytes = 12;  // bytes of the permissions and two lengths
     std::size_t out = 0;
-    for (const Identity& w : who)
-        if (w.scheme == "digest") out += Numbers + w.scheme.size() + w.id.size();
+    for (const Identity& w : identities)
+        if (w.scheme == "digest") out += FixedBytes + w.scheme.size() + w.id.size();
     return out;
 }
 
-std::optional<std::vector<Acl>> resolveAcl(const std::vector<Acl>& acl, const Identities& who, std::size_t& room) {
+std::optional<std::vector<Acl>> resolveAcl(const std::vector<Acl>& acl, const Identities& identities,
+                                           std::size_t& budget) {
     std::vector<Acl> out;
     out.reserve(acl.size());
     for (const Acl& a : acl) {
@@ -259,14 +261,14 @@ std::optional<std::vector<Acl>> resolveAcl(const std::vector<Acl>& acl, const Id
             out.push_back(a);
             continue;
         }
-        const std::size_t more = sizeOfAuth(who);
-        if (more == 0 || more > room) return std::nullopt;
-        room -= more;
-        for (const Identity& w : who)
+        const std::size_t more = authExpansionSize(identities);
+        if (more == 0 || more > budget) return std::nullopt;
+        budget -= more;
+        for (const Identity& w : identities)
             if (w.scheme == "digest") out.push_back({a.perms, w.scheme, w.id});
     }
     if (out.empty()) return std::nullopt;
-    dropRepeated(out);
+    removeDuplicates(out);
     return out;
 }
 

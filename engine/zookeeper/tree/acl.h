@@ -27,7 +27,7 @@ struct Identity {
 using Identities = std::vector<Identity>;
 
 /// The ACL that lets everyone read, and do nothing else.
-const AclList& readAcl();
+const AclList& readOnlyAcl();
 
 /// The ACL of a znode whose own ACL is not known yet. It permits nothing.
 const AclList& unknownAcl();
@@ -37,43 +37,46 @@ inline constexpr std::string_view SuperScheme = "super";
 /// read an ACL there could be anybody whom it names.
 inline constexpr std::string_view HashedScheme = "hashed";
 
-bool permits(const AclList& acl, Perm perm, const Identities& who);
+bool permits(const AclList& acl, Perm perm, const Identities& identities);
 
 /// Remembers the answers of permits() for one caller, whose identities stay the same. A long list is asked once,
 /// although a request can name its znode thousands of times.
-class Permissions {
+class PermissionCache {
 public:
     /// Whether comparing each entry with each identity takes longer than remembering.
-    static bool isLong(const AclList& acl, const Identities& who) { return acl->size() * who.size() >= 32; }
-    bool permits(const AclList& acl, Perm perm, const Identities& who);
+    static bool isWorthCaching(const AclList& acl, const Identities& identities) {
+        return acl->size() * identities.size() >= 32;
+    }
+    bool permits(const AclList& acl, Perm perm, const Identities& identities);
     /// Number of entries of long lists that were looked at; a search in an index counts as one.
-    std::size_t looked() const { return m_looked; }
+    std::size_t entriesExamined() const { return m_entriesExamined; }
 
 private:
-    struct Known {
+    struct CacheEntry {
         AclList acl;  ///< keeps the address of the entries taken
         bool permitted = false;
     };
-    void index(const Identities& who);
-    bool namesCaller(const Acl& entry, const Identities& who) const;
+    void index(const Identities& identities);
+    bool matchesCaller(const Acl& entry, const Identities& identities) const;
 
-    std::map<std::pair<const std::vector<Acl>*, Perm>, Known> m_known;
+    std::map<std::pair<const std::vector<Acl>*, Perm>, CacheEntry> m_cache;
     // These two are filled for the first long list.
     std::vector<std::size_t> m_byId;         ///< positions of the caller's identities, sorted by id and scheme
     std::vector<std::uint32_t> m_addresses;  ///< IPv4 addresses among these identities
-    std::size_t m_looked = 0;
+    std::size_t m_entriesExamined = 0;
 };
 
 /// Bytes of all entries by which a transaction may replace `auth`: as many as a transaction of the usual size has.
-inline constexpr std::size_t RoomForAuth = std::size_t{2} << 20U;
+inline constexpr std::size_t MaxAuthExpansionBytes = std::size_t{2} << 20U;
 /// Bytes of the entries that stand for one `auth` entry of this caller; 0 without a digest identity.
-std::size_t sizeOfAuth(const Identities& who);
+std::size_t authExpansionSize(const Identities& identities);
 
 /// The ACL as a znode stores it: without duplicates, and with `auth` replaced by the caller's digest identities.
 /// Returns nullopt, for which ZooKeeper answers InvalidACL, if the list is empty or an entry is invalid: an unknown
 /// scheme, an id that the scheme does not allow, or `auth` from a caller without a digest identity. Departs from 3.8.6:
 /// also if the entries for `auth` take more than `room` bytes, from which they are taken.
-std::optional<std::vector<Acl>> resolveAcl(const std::vector<Acl>& acl, const Identities& who, std::size_t& room);
+std::optional<std::vector<Acl>> resolveAcl(const std::vector<Acl>& acl, const Identities& identities,
+                                           std::size_t& budget);
 
 /// "user:password" -> "user:base64(hash(user:password))", the id of the digest scheme. A text without a colon is a user
 /// name. The hash has no salt, as the protocol wants it: good for telling users apart, not for keeping secrets.

@@ -15,7 +15,7 @@ namespace {
 
 /// Least size in bytes of data that carries its checksum. Each change of a znode or of its children needs the checksum
 /// of the znode's data.
-constexpr std::size_t Large = std::size_t{16} * 1024;
+constexpr std::size_t MinCachedBytes = std::size_t{16} * 1024;
 
 /// Product of two polynomials modulo that of CRC-32. The highest bit is the coefficient of x^0.
 std::uint32_t product(std::uint32_t a, std::uint32_t b) {
@@ -45,14 +45,14 @@ Checksum checksumOf(std::string_view bytes) {
 }
 
 std::size_t checksumSize(std::size_t size) {
-    return size < Large ? 0 : sizeof(Checksum);
+    return size < MinCachedBytes ? 0 : sizeof(Checksum);
 }
 
 }  // namespace
 
 /// Head of an allocation; the bytes follow it, and behind them the Checksum of large data.
 struct Data::Blob {
-    HolderCount holders;
+    RefCount refCount;
     std::uint32_t size;
     char* bytes() { return reinterpret_cast<char*>(this + 1); }
 };
@@ -62,26 +62,26 @@ Data::Data(std::string_view bytes) {
     m_blob = new (::operator new(sizeof(Blob) + bytes.size() + checksumSize(bytes.size())))
         Blob{{}, static_cast<std::uint32_t>(bytes.size())};
     if (!bytes.empty()) std::memcpy(m_blob->bytes(), bytes.data(), bytes.size());
-    if (bytes.size() < Large) return;
+    if (bytes.size() < MinCachedBytes) return;
     const Checksum checksum = checksumOf(bytes);
     std::memcpy(m_blob->bytes() + bytes.size(), &checksum, sizeof checksum);
 }
 
-std::uint32_t Data::crc32Behind(std::uint32_t before) const {
+std::uint32_t Data::extendCrc32(std::uint32_t before) const {
     const std::string_view bytes = **this;
     if (bytes.empty()) return before;
-    if (bytes.size() < Large) return libdeflate_crc32(before, bytes.data(), bytes.size());
+    if (bytes.size() < MinCachedBytes) return libdeflate_crc32(before, bytes.data(), bytes.size());
     Checksum checksum{};
     std::memcpy(&checksum, bytes.data() + bytes.size(), sizeof checksum);
     return product(checksum.shift, before) ^ checksum.crc32;
 }
 
 Data::Data(const Data& other) : m_blob(other.m_blob) {
-    if (m_blob) m_blob->holders.add();
+    if (m_blob) m_blob->refCount.ref();
 }
 
 Data::~Data() {
-    if (!m_blob || !m_blob->holders.drop()) return;
+    if (!m_blob || !m_blob->refCount.release()) return;
     m_blob->~Blob();
     ::operator delete(m_blob);
 }

@@ -29,7 +29,7 @@ public:
     std::size_t size() const { return (**this).size(); }
     std::int64_t length() const { return static_cast<std::int64_t>(size()); }
     /// CRC-32 of bytes whose own CRC-32 is `before`, followed by this data. Large data is not read for it.
-    std::uint32_t crc32Behind(std::uint32_t before) const;
+    std::uint32_t extendCrc32(std::uint32_t before) const;
 
     friend bool operator==(const Data& a, const Data& b) {
         return a.m_blob == b.m_blob || (a.m_blob && b.m_blob && *a == *b);

@@ -85,11 +85,11 @@ int PathLess::order(std::string_view a, std::string_view b) {
     return orderFrom<false>(a, b, at);
 }
 
-std::size_t levelsOf(std::string_view path) {
+std::size_t pathDepth(std::string_view path) {
     return path == "/" ? 0 : static_cast<std::size_t>(std::ranges::count(path, '/'));
 }
 
-std::string_view pathUpTo(std::string_view path, std::size_t levels) {
+std::string_view ancestorAtDepth(std::string_view path, std::size_t levels) {
     std::size_t end = 0;
     for (; levels > 0 && end != std::string_view::npos; --levels)
         end = path.find('/', end + 1);
@@ -105,7 +105,7 @@ std::string_view baseName(std::string_view path) {
     return path.substr(lastSlash(path) + 1);
 }
 
-const char* shapeProblem(std::string_view path) {
+const char* validatePathStructure(std::string_view path) {
     if (path.empty()) return "a path must not be empty";
     if (path.front() != '/') return "a path must start with /";
     if (path.size() == 1) return nullptr;
@@ -120,8 +120,8 @@ const char* shapeProblem(std::string_view path) {
     return nullptr;
 }
 
-const char* pathProblem(std::string_view path) {
-    if (const char* problem = shapeProblem(path)) return problem;
+const char* validatePath(std::string_view path) {
+    if (const char* problem = validatePathStructure(path)) return problem;
     for (std::size_t i = 0; i < path.size();) {
         if (forbidden(nextCodePoint(path, i))) return "the path contains a character that ZooKeeper does not allow";
     }

@@ -15,7 +15,7 @@ std::string quotaNode(std::string_view path, std::string_view name) {
 }
 
 /// Parses a field such as "count=3" into the member of `out` that has the field's name.
-void readField(std::string_view field, QuotaNumbers& out) {
+void readField(std::string_view field, QuotaValues& out) {
     const auto equals = field.find('=');
     if (equals == std::string_view::npos) return;
     const std::string_view name = field.substr(0, equals);
@@ -37,15 +37,15 @@ std::optional<std::string> quotaRootOf(std::string_view path, std::string_view n
     return path.empty() ? "/" : std::string(path);
 }
 
-bool isTooDeepQuota(std::string_view path) {
+bool exceedsMaxQuotaDepth(std::string_view path) {
     const auto root = quotaRootOf(path, LimitsName);
-    return root && levelsOf(*root) > DeepestQuota;
+    return root && pathDepth(*root) > MaxQuotaDepth;
 }
 
-QuotaNumbers parseQuota(std::string_view text) {
+QuotaValues parseQuota(std::string_view text) {
     constexpr std::size_t MaxLength = 1024;  // any client may write these znodes, and each write below them reads them
     text = text.substr(0, MaxLength);
-    QuotaNumbers out;
+    QuotaValues out;
     for (std::size_t at = 0; at <= text.size();) {
         const auto end = std::min(text.find_first_of(",;", at), text.size());
         std::string_view field = text.substr(at, end - at);

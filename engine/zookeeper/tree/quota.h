@@ -13,7 +13,7 @@
 namespace qs::tree {
 
 /// Numbers in a limits or a stats znode; -1: no limit, or the znode does not contain the number.
-struct QuotaNumbers {
+struct QuotaValues {
     std::int64_t count = -1;  ///< number of znodes, the root of the subtree included
     std::int64_t bytes = -1;  ///< total length of the data
     std::int64_t countHardLimit = -1;
@@ -22,7 +22,7 @@ struct QuotaNumbers {
 /// Greatest absolute value accepted. A greater or malformed number counts as absent, because any client may write these
 /// znodes.
 inline constexpr std::int64_t MaxQuotaNumber = std::int64_t{1} << 60;
-QuotaNumbers parseQuota(std::string_view text);
+QuotaValues parseQuota(std::string_view text);
 std::string formatQuota(std::int64_t count, std::int64_t bytes);
 
 inline constexpr std::string_view QuotaRoot = "/zookeeper/quota";
@@ -39,8 +39,8 @@ inline bool isQuotaStats(std::string_view path) {
 }
 
 /// Limit for the levels of the path that a new quota is for. Every write below a quota looks for it on each level.
-inline constexpr std::size_t DeepestQuota = 64;
-/// Whether the path is that of a limits znode for a path of more than DeepestQuota levels.
-bool isTooDeepQuota(std::string_view path);
+inline constexpr std::size_t MaxQuotaDepth = 64;
+/// Whether the path is that of a limits znode for a path of more than MaxQuotaDepth levels.
+bool exceedsMaxQuotaDepth(std::string_view path);
 
 }  // namespace qs::tree

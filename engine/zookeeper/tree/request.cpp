@@ -21,7 +21,7 @@ std::string sequenceSuffix(std::int32_t counter) {
 }
 
 /// Next value of a znode's counter, which wraps around as in Java.
-std::int32_t oneMore(std::int32_t counter) {
+std::int32_t incremented(std::int32_t counter) {
     return static_cast<std::int32_t>(static_cast<std::uint32_t>(counter) + 1U);
 }
 
@@ -46,114 +46,116 @@ std::optional<Mode> modeOf(std::int32_t flags) {
     return std::nullopt;
 }
 
-using OfAllParts = MultiPreparation::OfAllParts;
+using SharedState = MultiPreparation::SharedState;
 
 /// Validates single writes against a tree. For a part of a multi, the tree is a copy with the earlier parts applied.
 class Preparer {
 public:
-    Preparer(const Tree& tree, const Caller& caller, const Rules& rules, OfAllParts& shared)
+    Preparer(const Tree& tree, const Caller& caller, const ValidationOptions& rules, SharedState& shared)
         : m_tree(tree), m_caller(caller), m_rules(rules), m_shared(shared) {}
 
     TxnPart operator()(const CreateRequest& r) const {
         const auto mode = modeOf(r.flags);
-        if (!mode) return refuse(ErrorCode::BadArguments);
+        if (!mode) return reject(ErrorCode::BadArguments);
         const bool ttl = mode->kind == ZnodeKind::Ttl;
-        if (ttl && !m_rules.extendedTypes) return refuse(ErrorCode::Unimplemented);
-        if (ttl ? r.ttlMs <= 0 || r.ttlMs > MaxTtlMs : r.ttlMs >= 0) return refuse(ErrorCode::BadArguments);
-        if (sessionGone()) return refuse(ErrorCode::SessionExpired);
+        if (ttl && !m_rules.extendedTypes) return reject(ErrorCode::Unimplemented);
+        if (ttl ? r.ttlMs <= 0 || r.ttlMs > MaxTtlMs : r.ttlMs >= 0) return reject(ErrorCode::BadArguments);
+        if (isSessionExpired()) return reject(ErrorCode::SessionExpired);
         if (r.path.find('/') == std::string::npos || r.path.find('\0') != std::string::npos) {
-            return refuse(ErrorCode::BadArguments);
+            return reject(ErrorCode::BadArguments);
         }
-        auto acl = resolveAcl(r.acl, m_caller.who, m_shared.roomForAuth);
-        if (!acl) return refuse(ErrorCode::InvalidAcl);
+        auto acl = resolveAcl(r.acl, m_caller.identities, m_shared.authBudget);
+        if (!acl) return reject(ErrorCode::InvalidAcl);
         const Znode* parent = m_tree.find(parentPath(r.path));
-        if (!parent) return refuse(ErrorCode::NoNode);
-        if (!may(*parent, Perm::Create)) return refuse(ErrorCode::NoAuth);
+        if (!parent) return reject(ErrorCode::NoNode);
+        if (!hasPermission(*parent, Perm::Create)) return reject(ErrorCode::NoAuth);
         const std::string path = mode->sequential ? r.path + sequenceSuffix(sequenceNumber(*parent)) : r.path;
-        if (path.size() > MaxPathBytes || pathProblem(path)) return refuse(ErrorCode::BadArguments);
-        if (m_tree.find(path)) return refuse(ErrorCode::NodeExists);
-        if (parent->kind == ZnodeKind::Ephemeral) return refuse(ErrorCode::NoChildrenForEphemerals);
-        if (overQuota(path, 1, r.data.length())) return refuse(ErrorCode::QuotaExceeded);
-        if (isTooDeepQuota(path)) return refuse(ErrorCode::BadArguments);
-        if (isQuotaStats(path) && ++m_shared.newQuotas > MaxNewQuotas) return refuse(ErrorCode::BadArguments);
+        if (path.size() > MaxPathBytes || validatePath(path)) return reject(ErrorCode::BadArguments);
+        if (m_tree.find(path)) return reject(ErrorCode::NodeExists);
+        if (parent->kind == ZnodeKind::Ephemeral) return reject(ErrorCode::NoChildrenForEphemerals);
+        if (overQuota(path, 1, r.data.length())) return reject(ErrorCode::QuotaExceeded);
+        if (exceedsMaxQuotaDepth(path)) return reject(ErrorCode::BadArguments);
+        if (isQuotaStats(path) && ++m_shared.newQuotas > MaxNewQuotas) return reject(ErrorCode::BadArguments);
         return CreateTxn{
-            path, r.data, makeAcl(std::move(*acl)), mode->kind, oneMore(parent->cversion), ttl ? r.ttlMs : 0};
+            path, r.data, makeAcl(std::move(*acl)), mode->kind, incremented(parent->cversion), ttl ? r.ttlMs : 0};
     }
 
     TxnPart operator()(const DeleteRequest& r) const {
-        if (sessionGone()) return refuse(ErrorCode::SessionExpired);
-        if (r.path.find('/') == std::string::npos || isSpecial(r.path)) return refuse(ErrorCode::BadArguments);
+        if (isSessionExpired()) return reject(ErrorCode::SessionExpired);
+        if (r.path.find('/') == std::string::npos || isSpecial(r.path)) return reject(ErrorCode::BadArguments);
         const Znode* parent = m_tree.find(parentPath(r.path));
-        if (!parent) return refuse(ErrorCode::NoNode);
-        if (!may(*parent, Perm::Delete) && !QS_MUTANT(DeleteIgnoresAcl)) return refuse(ErrorCode::NoAuth);
+        if (!parent) return reject(ErrorCode::NoNode);
+        if (!hasPermission(*parent, Perm::Delete) && !QS_MUTANT(DeleteIgnoresAcl)) return reject(ErrorCode::NoAuth);
         const Znode* node = m_tree.find(r.path);
-        if (!node) return refuse(ErrorCode::NoNode);
-        if (r.version != -1 && r.version != node->version) return refuse(ErrorCode::BadVersion);
-        if (node->childCount > 0) return refuse(ErrorCode::NotEmpty);
+        if (!node) return reject(ErrorCode::NoNode);
+        if (r.version != -1 && r.version != node->version) return reject(ErrorCode::BadVersion);
+        if (node->childCount > 0) return reject(ErrorCode::NotEmpty);
         return DeleteTxn{r.path, false};
     }
 
     TxnPart operator()(const SetDataRequest& r) const {
-        if (sessionGone()) return refuse(ErrorCode::SessionExpired);
-        if (pathProblem(r.path)) return refuse(ErrorCode::BadArguments);
+        if (isSessionExpired()) return reject(ErrorCode::SessionExpired);
+        if (validatePath(r.path)) return reject(ErrorCode::BadArguments);
         const Znode* node = m_tree.find(r.path);
-        if (!node) return refuse(ErrorCode::NoNode);
-        if (!may(*node, Perm::Write)) return refuse(ErrorCode::NoAuth);
-        if (overQuota(r.path, 0, r.data.length() - node->data.length())) return refuse(ErrorCode::QuotaExceeded);
-        if (r.version != -1 && r.version != node->version) return refuse(ErrorCode::BadVersion);
-        return SetDataTxn{r.path, r.data, oneMore(node->version)};
+        if (!node) return reject(ErrorCode::NoNode);
+        if (!hasPermission(*node, Perm::Write)) return reject(ErrorCode::NoAuth);
+        if (overQuota(r.path, 0, r.data.length() - node->data.length())) return reject(ErrorCode::QuotaExceeded);
+        if (r.version != -1 && r.version != node->version) return reject(ErrorCode::BadVersion);
+        return SetDataTxn{r.path, r.data, incremented(node->version)};
     }
 
     TxnPart operator()(const CheckRequest& r) const {
-        if (sessionGone()) return refuse(ErrorCode::SessionExpired);
-        if (pathProblem(r.path)) return refuse(ErrorCode::BadArguments);
+        if (isSessionExpired()) return reject(ErrorCode::SessionExpired);
+        if (validatePath(r.path)) return reject(ErrorCode::BadArguments);
         const Znode* node = m_tree.find(r.path);
-        if (!node) return refuse(ErrorCode::NoNode);
-        if (!may(*node, Perm::Read)) return refuse(ErrorCode::NoAuth);
-        if (r.version != -1 && r.version != node->version) return refuse(ErrorCode::BadVersion);
-        return CheckTxn{r.path, oneMore(node->version)};
+        if (!node) return reject(ErrorCode::NoNode);
+        if (!hasPermission(*node, Perm::Read)) return reject(ErrorCode::NoAuth);
+        if (r.version != -1 && r.version != node->version) return reject(ErrorCode::BadVersion);
+        return CheckTxn{r.path, incremented(node->version)};
     }
 
     TxnBody setAcl(const SetAclRequest& r) const {
-        if (sessionGone()) return refuse(ErrorCode::SessionExpired);
-        if (pathProblem(r.path)) return refuse(ErrorCode::BadArguments);
-        auto acl = resolveAcl(r.acl, m_caller.who, m_shared.roomForAuth);
-        if (!acl) return refuse(ErrorCode::InvalidAcl);
+        if (isSessionExpired()) return reject(ErrorCode::SessionExpired);
+        if (validatePath(r.path)) return reject(ErrorCode::BadArguments);
+        auto acl = resolveAcl(r.acl, m_caller.identities, m_shared.authBudget);
+        if (!acl) return reject(ErrorCode::InvalidAcl);
         const Znode* node = m_tree.find(r.path);
-        if (!node) return refuse(ErrorCode::NoNode);
-        if (!may(*node, Perm::Admin)) return refuse(ErrorCode::NoAuth);
-        if (r.version != -1 && r.version != node->aversion) return refuse(ErrorCode::BadVersion);
-        return SetAclTxn{r.path, makeAcl(std::move(*acl)), oneMore(node->aversion)};
+        if (!node) return reject(ErrorCode::NoNode);
+        if (!hasPermission(*node, Perm::Admin)) return reject(ErrorCode::NoAuth);
+        if (r.version != -1 && r.version != node->aversion) return reject(ErrorCode::BadVersion);
+        return SetAclTxn{r.path, makeAcl(std::move(*acl)), incremented(node->aversion)};
     }
 
     TxnBody deleteContainer(const DeleteContainerRequest& r) const {
-        if (r.path.find('/') == std::string::npos || isSpecial(r.path)) return refuse(ErrorCode::BadArguments);
+        if (r.path.find('/') == std::string::npos || isSpecial(r.path)) return reject(ErrorCode::BadArguments);
         const Znode* node = m_tree.find(r.path);
-        if (!node) return refuse(ErrorCode::NoNode);
-        if (node->childCount > 0) return refuse(ErrorCode::NotEmpty);
+        if (!node) return reject(ErrorCode::NoNode);
+        if (node->childCount > 0) return reject(ErrorCode::NotEmpty);
         if (node->kind != ZnodeKind::Container && node->kind != ZnodeKind::Ttl) {
-            return refuse(ErrorCode::BadArguments);
+            return reject(ErrorCode::BadArguments);
         }
         return DeleteTxn{r.path, true};
     }
 
-    static ErrorTxn refuse(ErrorCode code) { return ErrorTxn{code}; }
-    bool sessionGone() const { return !m_tree.sessions().find(m_caller.session) && !QS_MUTANT(ClosedSessionWrites); }
+    static ErrorTxn reject(ErrorCode code) { return ErrorTxn{code}; }
+    bool isSessionExpired() const {
+        return !m_tree.sessions().find(m_caller.session) && !QS_MUTANT(ClosedSessionWrites);
+    }
 
 private:
     static std::int32_t sequenceNumber(const Znode& parent) {
         return QS_MUTANT(SequenceFromChildren) ? parent.childCount : parent.cversion;
     }
-    bool may(const Znode& node, Perm perm) const {
-        return m_rules.skipAcl || m_shared.permissions.permits(node.acl, perm, m_caller.who);
+    bool hasPermission(const Znode& node, Perm perm) const {
+        return m_rules.skipAcl || m_shared.permissions.permits(node.acl, perm, m_caller.identities);
     }
 
     bool overQuota(const std::string& path, std::int64_t znodes, std::int64_t bytes) const {
         if (!m_rules.enforceQuota || path.starts_with("/zookeeper/")) return false;
-        const std::string root = m_tree.quotaAbove(path);
+        const std::string root = m_tree.findQuotaRoot(path);
         if (root.empty()) return false;
-        const QuotaNumbers limits = m_tree.quotaLimits(root);
-        const QuotaNumbers usage = m_tree.quotaUsage(root);
+        const QuotaValues limits = m_tree.quotaLimits(root);
+        const QuotaValues usage = m_tree.quotaUsage(root);
         const bool tooMany = znodes > 0 && limits.countHardLimit > -1 && usage.count + znodes > limits.countHardLimit;
         const bool tooBig = bytes > 0 && limits.byteHardLimit > -1 && usage.bytes + bytes > limits.byteHardLimit;
         return tooMany || tooBig;
@@ -161,39 +163,39 @@ private:
 
     const Tree& m_tree;
     const Caller& m_caller;
-    const Rules& m_rules;
-    OfAllParts& m_shared;
+    const ValidationOptions& m_rules;
+    SharedState& m_shared;
 };
 
 }  // namespace
 
-std::optional<TxnBody> MultiPreparation::goOn(const Caller& caller, const MultiRequest& request, const Rules& rules,
-                                              std::size_t changes) {
+std::optional<TxnBody> MultiPreparation::advance(const Caller& caller, const MultiRequest& request,
+                                                 const ValidationOptions& rules, std::size_t budget) {
     m_txn.parts.reserve(request.parts.size());
     while (m_txn.parts.size() < request.parts.size()) {
         if (m_failed) {
             m_txn.parts.emplace_back(ErrorTxn{ErrorCode::RuntimeInconsistency});
             continue;
         }
-        if (changes == 0) return std::nullopt;
+        if (budget == 0) return std::nullopt;
         const MultiRequest::Part& part = request.parts[m_txn.parts.size()];
-        changes -= std::min(changes, std::visit([](const auto& each) { return changesFor(each.path); }, part));
-        TxnPart one = std::visit(Preparer(m_trial, caller, rules, m_shared), part);
+        budget -= std::min(budget, std::visit([](const auto& each) { return changeCost(each.path); }, part));
+        TxnPart one = std::visit(Preparer(m_scratch, caller, rules, m_shared), part);
         m_failed = std::holds_alternative<ErrorTxn>(one);
         if (!m_failed && !std::holds_alternative<CheckTxn>(one)) {
             Txn step;
             step.session = caller.session;
-            step.zxid = m_trial.lastZxid();
+            step.zxid = m_scratch.lastZxid();
             step.body = bodyOf(one);
-            m_trial.apply(step);
+            m_scratch.apply(step);
         }
         m_txn.parts.push_back(std::move(one));
     }
     return std::move(m_txn);
 }
 
-TxnBody prepare(const Tree& tree, const Caller& caller, const WriteRequest& request, const Rules& rules) {
-    OfAllParts shared;
+TxnBody prepare(const Tree& tree, const Caller& caller, const WriteRequest& request, const ValidationOptions& rules) {
+    SharedState shared;
     const Preparer preparer(tree, caller, rules, shared);
     return std::visit(
         overload{
@@ -201,7 +203,7 @@ TxnBody prepare(const Tree& tree, const Caller& caller, const WriteRequest& requ
             [&](const DeleteRequest& r) { return bodyOf(preparer(r)); },
             [&](const SetDataRequest& r) { return bodyOf(preparer(r)); },
             [&](const SetAclRequest& r) { return preparer.setAcl(r); },
-            [&](const MultiRequest& r) { return *MultiPreparation(tree).goOn(caller, r, rules, SIZE_MAX); },
+            [&](const MultiRequest& r) { return *MultiPreparation(tree).advance(caller, r, rules, SIZE_MAX); },
             [&](const DeleteContainerRequest& r) { return preparer.deleteContainer(r); },
             [](const CreateSessionRequest& r) -> TxnBody { return CreateSessionTxn{r.timeoutMs}; },
             [&](const CloseSessionRequest&) -> TxnBody {
@@ -209,16 +211,16 @@ TxnBody prepare(const Tree& tree, const Caller& caller, const WriteRequest& requ
                 if (QS_MUTANT(CloseLeavesEphemeral) && !paths.empty()) paths.pop_back();
                 return CloseSessionTxn{std::move(paths)};
             },
-            [](const RefusedRequest& r) -> TxnBody { return ErrorTxn{r.code}; },
+            [](const RejectedRequest& r) -> TxnBody { return ErrorTxn{r.code}; },
             [](const ReconfigRequest&) -> TxnBody { return ErrorTxn{ErrorCode::ReconfigDisabled}; },
         },
         request);
 }
 
-std::size_t hiddenCost(const WriteRequest& request, const Identities& who) {
+std::size_t estimateExtraCost(const WriteRequest& request, const Identities& identities) {
     constexpr std::size_t NewQuota = std::size_t{2} << 20U;  // the size of the subtree is not known
     constexpr std::size_t PerAuthByte = 4;                   // each server makes objects of the short entries
-    constexpr std::size_t Part = 256;                        // of a multi, besides its few bytes
+    constexpr std::size_t PerOperation = 256;                // of a multi, besides its few bytes
     std::size_t parts = 0;
     std::size_t auths = 0;
     std::size_t quotas = 0;
@@ -236,8 +238,8 @@ std::size_t hiddenCost(const WriteRequest& request, const Identities& who) {
                         },
                         add},
                request);
-    const std::size_t forAuth = auths == 0 ? 0 : std::min(auths * sizeOfAuth(who), RoomForAuth);
-    return parts * Part + forAuth * PerAuthByte + std::min(quotas, MaxNewQuotas) * NewQuota;
+    const std::size_t forAuth = auths == 0 ? 0 : std::min(auths * authExpansionSize(identities), MaxAuthExpansionBytes);
+    return parts * PerOperation + forAuth * PerAuthByte + std::min(quotas, MaxNewQuotas) * NewQuota;
 }
 
 }  // namespace qs::tree

@@ -78,12 +78,12 @@ struct ReconfigRequest {
 };
 /// A write that was refused before validation: its bytes cannot be read (MarshallingError), or it is a client's
 /// deleteContainer (BadArguments). It still becomes an error transaction, as in ZooKeeper (zookeeper-protocol.md 9.2).
-struct RefusedRequest {
+struct RejectedRequest {
     ErrorCode code = ErrorCode::MarshallingError;
 };
 using WriteRequest =
     std::variant<CreateRequest, DeleteRequest, SetDataRequest, SetAclRequest, MultiRequest, DeleteContainerRequest,
-                 CreateSessionRequest, CloseSessionRequest, RefusedRequest, ReconfigRequest>;
+                 CreateSessionRequest, CloseSessionRequest, RejectedRequest, ReconfigRequest>;
 
 /// Limit for the path of a new znode, in bytes. Every lookup that passes a znode reads its path, and a write copies it.
 inline constexpr std::size_t MaxPathBytes = std::size_t{16} << 10U;
@@ -93,10 +93,10 @@ inline constexpr std::size_t MaxNewQuotas = 16;
 /// Sender of a request.
 struct Caller {
     SessionId session;  ///< no session: the leader itself
-    Identities who;
+    Identities identities;
 };
 /// Settings of the server that affect validation.
-struct Rules {
+struct ValidationOptions {
     bool extendedTypes = true;  ///< TTL znodes are allowed (ZooKeeper's extendedTypesEnabled, off by default there)
     bool enforceQuota = false;  ///< hard quota limits refuse writes (enforceQuota)
     bool skipAcl = false;       ///< no ACL refuses an access (skipACL)
@@ -107,33 +107,34 @@ struct Rules {
 /// refused multi a MultiTxn with ErrorTxns. A write to a znode by a session that `tree` does not know is refused with
 /// SessionExpired. A ReconfigRequest is always refused with ReconfigDisabled: if reconfiguration is enabled,
 /// node::prepareReconfig() handles it instead.
-TxnBody prepare(const Tree& tree, const Caller& caller, const WriteRequest& request, const Rules& rules = {});
+TxnBody prepare(const Tree& tree, const Caller& caller, const WriteRequest& request,
+                const ValidationOptions& rules = {});
 
 /// Does the same as prepare() for a multi, in several calls.
 class MultiPreparation {
 public:
     /// State that the parts of a multi share.
-    struct OfAllParts {
-        Permissions permissions;
-        std::size_t roomForAuth = RoomForAuth;
+    struct SharedState {
+        PermissionCache permissions;
+        std::size_t authBudget = MaxAuthExpansionBytes;
         std::size_t newQuotas = 0;  ///< number of stats znodes that the parts create
     };
 
-    explicit MultiPreparation(const Tree& tree) : m_trial(tree.forTrial()) {}
-    /// Validates more parts, for about `changes` changes (see changesFor()). Returns the transaction after the last
+    explicit MultiPreparation(const Tree& tree) : m_scratch(tree.scratchCopy()) {}
+    /// Validates more parts, for about `changes` changes (see changeCost()). Returns the transaction after the last
     /// one. Requires: all other arguments are the same in each call.
-    std::optional<TxnBody> goOn(const Caller& caller, const MultiRequest& request, const Rules& rules,
-                                std::size_t changes);
+    std::optional<TxnBody> advance(const Caller& caller, const MultiRequest& request, const ValidationOptions& rules,
+                                   std::size_t budget);
 
 private:
-    Tree m_trial;  ///< the tree with the parts so far applied
-    OfAllParts m_shared;
+    Tree m_scratch;  ///< the tree with the parts so far applied
+    SharedState m_shared;
     MultiTxn m_txn;
     bool m_failed = false;
 };
 
 /// Estimates in bytes what a write costs the servers besides its own length: the parts of a multi, the entries that
 /// `auth` stands for, and the counting for a new quota. Any server can tell, because it needs no tree.
-std::size_t hiddenCost(const WriteRequest& request, const Identities& who);
+std::size_t estimateExtraCost(const WriteRequest& request, const Identities& identities);
 
 }  // namespace qs::tree

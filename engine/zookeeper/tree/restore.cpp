@@ -17,8 +17,8 @@ void Tree::Builder::add(std::string_view path, Znode node) {
 Result<Tree> Tree::Builder::build(Zxid lastZxid) && {
     std::string problem;
     Nodes& nodes = m_tree.m_nodes;
-    nodes = std::move(m_nodes).build([&problem](std::string_view twice) {
-        if (problem.empty()) problem = "duplicate znode: " + std::string(twice);
+    nodes = std::move(m_nodes).build([&problem](std::string_view duplicate) {
+        if (problem.empty()) problem = "duplicate znode: " + std::string(duplicate);
     });
     if (problem.empty() && !nodes.find("/")) problem = "the root znode is missing";
     // One pass counts the children, because the children of one znode are neighbours in path order.
@@ -45,7 +45,7 @@ Result<Tree> Tree::Builder::build(Zxid lastZxid) && {
     if (problem.empty() && !count()) problem = "missing parent znode: " + std::string(parent);
     if (!problem.empty()) return Error{{}, problem};
     for (const std::string& path : m_limits)
-        m_tree.learnQuota(path);
+        m_tree.updateQuotaIndex(path);
     m_tree.m_lastZxid = lastZxid;
     return std::move(m_tree);
 }

@@ -60,7 +60,7 @@ std::uint64_t digestOf(std::string_view path, const Znode& node) {
     putBigEndian(stat, at, u32(node.cversion), 4);
     putBigEndian(stat, at, u32(node.aversion), 4);
     putBigEndian(stat, at, static_cast<std::uint64_t>(node.owner.value), 8);
-    const std::uint32_t crc = node.data.crc32Behind(libdeflate_crc32(0, path.data(), path.size()));
+    const std::uint32_t crc = node.data.extendCrc32(libdeflate_crc32(0, path.data(), path.size()));
     return libdeflate_crc32(crc, stat.data(), stat.size());
 }
 
@@ -105,7 +105,7 @@ Tree::Tree(std::int32_t firstSequence) {
     Znode system = fresh;
     system.childCount = 2;
     Znode config = fresh;
-    config.acl = readAcl();
+    config.acl = readOnlyAcl();
     config.aversion = -1;
     put("/", root);
     put("/zookeeper", system);
@@ -113,7 +113,7 @@ Tree::Tree(std::int32_t firstSequence) {
     put("/zookeeper/quota", fresh);
 }
 
-void Tree::describeEnsemble(std::string text, Zxid version, std::int64_t nowMs) {
+void Tree::setConfigZnode(std::string text, Zxid version, std::int64_t nowMs) {
     change(ConfigPath, [&](Znode& n) {
         n.data = Data(std::move(text));
         n.version = -1;
@@ -127,7 +127,7 @@ std::int64_t Tree::sizeOf(std::string_view path, const Znode& node) {
 }
 
 void Tree::account(std::string_view path, const Znode& node, int sign) {
-    if (m_isTrial) return;
+    if (m_isScratch) return;
     m_digest += static_cast<std::uint64_t>(sign) * digestOf(path, node);
     m_dataSize += sign * sizeOf(path, node);
 }
@@ -172,30 +172,30 @@ void Tree::forEachEphemeral(SessionId session, const std::string& from,
                              [&](const auto& key, bool) { return key.first == session && f(key.second); });
 }
 
-Tree::Outlived Tree::outlived(std::int64_t nowMs, std::string_view from, std::size_t limit) const {
-    Outlived out;
-    m_mortals.forEachFrom(from, [&](std::string_view path, bool) {
+Tree::ExpiredZnodes Tree::findExpired(std::int64_t nowMs, std::string_view from, std::size_t limit) const {
+    ExpiredZnodes out;
+    m_expirable.forEachFrom(from, [&](std::string_view path, bool) {
         if (limit-- == 0) {
             out.next = path;
             return false;
         }
         const Znode& n = *find(path);
-        const bool over = n.kind == ZnodeKind::Container ? n.cversion > 0 : nowMs - n.mtimeMs > n.ttlMs();
-        if (over && n.childCount == 0) out.paths.emplace_back(path);
+        const bool isExpired = n.kind == ZnodeKind::Container ? n.cversion > 0 : nowMs - n.mtimeMs > n.ttlMs();
+        if (isExpired && n.childCount == 0) out.paths.emplace_back(path);
         return true;
     });
     return out;
 }
 
-std::string Tree::forEachBelow(std::string_view path, const std::string& from,
-                               const std::function<bool(std::string_view, const Znode&)>& f) const {
+std::string Tree::forEachDescendant(std::string_view path, const std::string& from,
+                                    const std::function<bool(std::string_view, const Znode&)>& f) const {
     const std::string below = childrenStart(path);
     const std::string deeper = below + "/";  // before all znodes whose parent is below `path`
     std::string stop;
-    const auto walk = [&](const std::string& begin, const auto& isItsParent) {
+    const auto walk = [&](const std::string& begin, const auto& isInRange) {
         m_nodes.forEachFrom(from.empty() ? begin : std::max(begin, from, PathLess()),
                             [&](std::string_view key, const Znode& node) {
-                                if (!isItsParent(parentPath(key))) return false;
+                                if (!isInRange(parentPath(key))) return false;
                                 if (key != path && !f(key, node)) stop = key;
                                 return stop.empty();
                             });
@@ -205,18 +205,18 @@ std::string Tree::forEachBelow(std::string_view path, const std::string& from,
     return stop;
 }
 
-std::int32_t Tree::descendants(std::string_view path) const {
+std::int32_t Tree::descendantCount(std::string_view path) const {
     return countDescendants(path, {}, [](std::string_view) { return true; }).znodes;
 }
 
-Tree::Counted Tree::countDescendants(std::string_view path, std::string from,
-                                     const std::function<bool(std::string_view)>& goesOn) const {
-    constexpr int Few = 16;  // children up to which it is faster to pass them than to find their parent
+Tree::PartialCount Tree::countDescendants(std::string_view path, std::string from,
+                                          const std::function<bool(std::string_view)>& shouldContinue) const {
+    constexpr int SkipThreshold = 16;  // children up to which it is faster to pass them than to find their parent
     const Znode* top = find(path);
     if (!top) return {};
     if (path == "/") return {static_cast<std::int32_t>(size()) - 1, {}};
     const std::string below = childrenStart(path);
-    Counted out{from.empty() ? top->childCount : 0, {}};
+    PartialCount out{from.empty() ? top->childCount : 0, {}};
     if (from.empty()) from = below + "/";  // before all znodes whose parent is below `path`
     bool hasTime = true;
     while (!from.empty()) {
@@ -231,11 +231,11 @@ Tree::Counted Tree::countDescendants(std::string_view path, std::string from,
                 out.next = key;
                 return false;
             }
-            hasTime = goesOn(key);
+            hasTime = shouldContinue(key);
             parent = own;
             ++out.znodes;
-            if (passed < Few) return true;
-            out.znodes += find(own)->childCount - Few;
+            if (passed < SkipThreshold) return true;
+            out.znodes += find(own)->childCount - SkipThreshold;
             from = std::string(own) + std::string("\0/", 2);  // behind the last of its children
             return false;
         });
@@ -273,33 +273,32 @@ bool Tree::apply(const Txn& txn, Progress& progress, Outcome& out) {
     return isLast && (progress.usage.stats.empty() || countUsages(progress));
 }
 
-bool Tree::takesMore(const Txn& txn, std::size_t changes) const {
+bool Tree::exceedsBudget(const Txn& txn, std::size_t budget) const {
     std::size_t sum = 0;
-    const auto fits = [&](std::size_t more) { return (sum += more) <= changes; };
-    const auto pathFits = [&](const std::string& path) { return fits(changesFor(path)); };
+    const auto fits = [&](std::size_t more) { return (sum += more) <= budget; };
+    const auto pathFits = [&](const std::string& path) { return fits(changeCost(path)); };
     if (const auto* create = std::get_if<CreateTxn>(&txn.body))
-        return isQuotaStats(create->path) && !fits(changesToCreate(create->path));
+        return isQuotaStats(create->path) && !fits(createCost(create->path));
     if (const auto* multi = std::get_if<MultiTxn>(&txn.body)) {
         return !std::ranges::all_of(multi->parts, [&](const TxnPart& part) {
-            return fits(std::holds_alternative<CreateTxn>(part) ? changesToCreate(pathOf(part))
-                                                                : changesFor(pathOf(part)));
+            return fits(std::holds_alternative<CreateTxn>(part) ? createCost(pathOf(part)) : changeCost(pathOf(part)));
         });
     }
     const auto* close = std::get_if<CloseSessionTxn>(&txn.body);
     if (!close) return false;
     if (!close->paths.empty()) return !std::ranges::all_of(close->paths, pathFits);
     forEachEphemeral(txn.session, {}, pathFits);
-    return sum > changes;
+    return sum > budget;
 }
 
-bool Tree::Application::goOn(std::size_t changes) {
-    m_progress.changesLeft = changes;
+bool Tree::IncrementalApply::advance(std::size_t budget) {
+    m_progress.budgetLeft = budget;
     m_isDone = m_isDone || m_tree.apply(*m_txn, m_progress, m_outcome);
     return m_isDone;
 }
 
-Outcome Tree::Application::finish(Tree& tree) && {
-    goOn(SIZE_MAX);
+Outcome Tree::IncrementalApply::finish(Tree& tree) && {
+    advance(SIZE_MAX);
     tree = std::move(m_tree);
     return std::move(m_outcome);
 }
@@ -308,12 +307,12 @@ Outcome Tree::Application::finish(Tree& tree) && {
 
 void Tree::index(std::string_view path, const Znode& node) {
     if (node.kind == ZnodeKind::Ephemeral) m_ephemerals.insertOrAssign({node.owner, std::string(path)}, true);
-    if (node.kind == ZnodeKind::Container || node.kind == ZnodeKind::Ttl) m_mortals.insertOrAssign(path, true);
+    if (node.kind == ZnodeKind::Container || node.kind == ZnodeKind::Ttl) m_expirable.insertOrAssign(path, true);
 }
 
 void Tree::unindex(std::string_view path, const Znode& node) {
     if (node.kind == ZnodeKind::Ephemeral) m_ephemerals.erase(std::make_pair(node.owner, std::string(path)));
-    if (node.kind == ZnodeKind::Container || node.kind == ZnodeKind::Ttl) m_mortals.erase(path);
+    if (node.kind == ZnodeKind::Container || node.kind == ZnodeKind::Ttl) m_expirable.erase(path);
 }
 
 // --- Transaction types ---------------------------------------------------------------------------------------------
@@ -343,9 +342,9 @@ void Tree::create(const Txn& txn, const CreateTxn& body, Outcome& out) {
     change(parent, [&](Znode& n) {
         // This comparison survives an overflow of cversion. ZooKeeper compares the plain values, and after 2147483647
         // gives the same sequence number again and again.
-        const bool oneMore = body.parentCversion == CreateTxn::OneMore;
-        if (oneMore || wrappedDifference(body.parentCversion, n.cversion) > 0) {
-            n.cversion = oneMore ? n.cversion + 1 : body.parentCversion;
+        const bool increments = body.parentCversion == CreateTxn::IncrementCversion;
+        if (increments || wrappedDifference(body.parentCversion, n.cversion) > 0) {
+            n.cversion = increments ? n.cversion + 1 : body.parentCversion;
             n.pzxid = txn.zxid;
         }
         if (isNew) ++n.childCount;
@@ -368,8 +367,8 @@ void Tree::create(const Txn& txn, const CreateTxn& body, Outcome& out) {
     out.stat = statOf(node);
     out.changes.push_back({ChangeKind::Created, body.path, node.acl, parentAcl});
     put(body.path, std::move(node));
-    learnQuota(body.path);
-    countForQuota(body.path, 1, body.data.length());
+    updateQuotaIndex(body.path);
+    updateQuotaUsage(body.path, 1, body.data.length());
 }
 
 void Tree::remove(const Txn& txn, const std::string& path, Outcome& out) {
@@ -381,7 +380,7 @@ void Tree::remove(const Txn& txn, const std::string& path, Outcome& out) {
     if (existed) {
         unindex(path, *node);
         account(path, *node, -1);
-        m_nodes.erasePresent(path);
+        m_nodes.eraseExisting(path);
     }
     change(parentPath(path), [&](Znode& n) {
         n.pzxid = std::max(n.pzxid, txn.zxid);
@@ -393,8 +392,8 @@ void Tree::remove(const Txn& txn, const std::string& path, Outcome& out) {
         out.code = ErrorCode::NoNode;
         return;
     }
-    learnQuota(path);
-    countForQuota(path, -1, -bytes);
+    updateQuotaIndex(path);
+    updateQuotaUsage(path, -1, -bytes);
     out.changes.push_back({ChangeKind::Deleted, path, std::move(acl), std::move(parentAcl)});
 }
 
@@ -415,7 +414,7 @@ void Tree::setData(const Txn& txn, const SetDataTxn& body, Outcome& out) {
         out.code = ErrorCode::NoNode;
         return;
     }
-    countForQuota(body.path, 0, grown);
+    updateQuotaUsage(body.path, 0, grown);
     out.changes.push_back({ChangeKind::DataChanged, body.path, std::move(acl), nullptr});
 }
 
@@ -434,7 +433,7 @@ bool Tree::multi(const Txn& txn, const MultiTxn& body, Progress& progress, Outco
     out.parts.reserve(body.parts.size());
     out.changes.reserve(progress.failed ? 0 : body.parts.size());
     while (progress.applied < body.parts.size()) {
-        if (progress.changesLeft == 0) return false;
+        if (progress.budgetLeft == 0) return false;
         const TxnPart& part = body.parts[progress.applied++];
         const std::string_view path = pathOf(part);
         progress.spend(path);
@@ -466,12 +465,12 @@ bool Tree::closeSession(const Txn& txn, const CloseSessionTxn& body, Progress& p
         std::swap(one.changes, out.changes);
     };
     while (progress.applied < body.paths.size()) {
-        if (progress.changesLeft == 0) return false;
+        if (progress.budgetLeft == 0) return false;
         removeOne(body.paths[progress.applied++]);
     }
     if (QS_MUTANT(CloseLeavesEphemeral)) return true;
     for (auto next = ephemeralsOf(txn.session, 1); !next.empty(); next = ephemeralsOf(txn.session, 1)) {
-        if (progress.changesLeft == 0) return false;
+        if (progress.budgetLeft == 0) return false;
         removeOne(next.front());
     }
     return true;
@@ -479,40 +478,40 @@ bool Tree::closeSession(const Txn& txn, const CloseSessionTxn& body, Progress& p
 
 // --- Quotas --------------------------------------------------------------------------------------------------------
 
-std::string Tree::quotaAbove(std::string_view path) const {
+std::string Tree::findQuotaRoot(std::string_view path) const {
     if (m_quotas.empty()) return {};
-    for (path = pathUpTo(path, m_quotaLevels);; path = parentPath(path)) {
+    for (path = ancestorAtDepth(path, m_quotaLevels);; path = parentPath(path)) {
         if (m_quotas.find(path)) return std::string(path);
         if (path == "/") return {};
     }
 }
 
-QuotaNumbers Tree::quotaLimits(std::string_view path) const {
+QuotaValues Tree::quotaLimits(std::string_view path) const {
     const Znode* node = find(limitsPath(path));
-    return node && node->data ? parseQuota(*node->data) : QuotaNumbers{};
+    return node && node->data ? parseQuota(*node->data) : QuotaValues{};
 }
 
-QuotaNumbers Tree::quotaUsage(std::string_view path) const {
+QuotaValues Tree::quotaUsage(std::string_view path) const {
     const Znode* node = find(statsPath(path));
-    return node && node->data ? parseQuota(*node->data) : QuotaNumbers{};
+    return node && node->data ? parseQuota(*node->data) : QuotaValues{};
 }
 
 /// Adds to the usage of the nearest quota at or above `path`. This is not a transaction, so the version and mzxid of
 /// the stats znode do not change.
-void Tree::countForQuota(std::string_view path, std::int64_t znodes, std::int64_t bytes) {
+void Tree::updateQuotaUsage(std::string_view path, std::int64_t znodes, std::int64_t bytes) {
     if (path.starts_with("/zookeeper/")) return;
-    const std::string root = quotaAbove(path);
+    const std::string root = findQuotaRoot(path);
     if (root.empty()) return;
-    const QuotaNumbers now = quotaUsage(root);
+    const QuotaValues now = quotaUsage(root);
     change(statsPath(root), [&](Znode& n) { n.data = Data(formatQuota(now.count + znodes, now.bytes + bytes)); });
 }
 
 /// Updates m_quotas after `path` was created or deleted. A subtree has a quota while its limits znode exists.
-void Tree::learnQuota(std::string_view path) {
+void Tree::updateQuotaIndex(std::string_view path) {
     const auto root = quotaRootOf(path, LimitsName);
     if (root && find(path)) {
         m_quotas.insertOrAssign(*root, true);
-        m_quotaLevels = std::max(m_quotaLevels, levelsOf(*root));
+        m_quotaLevels = std::max(m_quotaLevels, pathDepth(*root));
     } else if (root) {
         m_quotas.erase(*root);
     }
@@ -520,22 +519,22 @@ void Tree::learnQuota(std::string_view path) {
 
 /// Computes the usage for the stats znodes that a transaction has created. Returns true when all are done.
 bool Tree::countUsages(Progress& progress) {
-    constexpr std::size_t InChange = 2048;  // bytes of paths that take as long as a change
-    constexpr std::size_t Each = 64;        // bytes that each znode counts besides its path
-    std::size_t bytesLeft = std::min(progress.changesLeft, SIZE_MAX / InChange) * InChange;
+    constexpr std::size_t BytesPerUnit = 2048;  // bytes of paths that take as long as a change
+    constexpr std::size_t BytesPerZnode = 64;   // bytes that each znode counts besides its path
+    std::size_t bytesLeft = std::min(progress.budgetLeft, SIZE_MAX / BytesPerUnit) * BytesPerUnit;
     auto& [stats, next, znodes, bytes] = progress.usage;
     for (; !stats.empty(); stats.erase(stats.begin())) {
         const auto root = quotaRootOf(*stats.begin(), StatsName);
-        const auto* top = root && !m_isTrial && find(*stats.begin()) ? find(*root) : nullptr;
+        const auto* top = root && !m_isScratch && find(*stats.begin()) ? find(*root) : nullptr;
         if (!top) continue;
-        next =
-            forEachBelow(*root, next, [&bytesLeft, &usage = progress.usage](std::string_view path, const auto& node) {
-                if (bytesLeft == 0) return false;
-                bytesLeft -= std::min(bytesLeft, Each + path.size());
-                ++usage.znodes;
-                usage.bytes += node.data.length();
-                return true;
-            });
+        next = forEachDescendant(*root, next,
+                                 [&bytesLeft, &usage = progress.usage](std::string_view path, const auto& node) {
+                                     if (bytesLeft == 0) return false;
+                                     bytesLeft -= std::min(bytesLeft, BytesPerZnode + path.size());
+                                     ++usage.znodes;
+                                     usage.bytes += node.data.length();
+                                     return true;
+                                 });
         if (!next.empty()) return false;
         const Data usage(formatQuota(1 + std::exchange(znodes, 0), top->data.length() + std::exchange(bytes, 0)));
         change(*stats.begin(), [&usage](auto& n) { n.data = usage; });
@@ -543,9 +542,9 @@ bool Tree::countUsages(Progress& progress) {
     return true;
 }
 
-Tree Tree::forTrial() const {
+Tree Tree::scratchCopy() const {
     Tree out = *this;
-    out.m_isTrial = true;
+    out.m_isScratch = true;
     return out;
 }
 

@@ -90,24 +90,24 @@ struct PathLess {
 /// "/a/b" -> "/a"; "/a" -> "/"; "/" -> "/".
 std::string_view parentPath(std::string_view path);
 /// "/a/b" -> 2; "/" -> 0.
-std::size_t levelsOf(std::string_view path);
+std::size_t pathDepth(std::string_view path);
 /// The ancestor with this many levels, or the path itself if it has no more.
-std::string_view pathUpTo(std::string_view path, std::size_t levels);
+std::string_view ancestorAtDepth(std::string_view path, std::size_t levels);
 /// "/a/b" -> "b"; "/" -> "".
 std::string_view baseName(std::string_view path);
 /// nullptr when the path begins with a slash and consists of names that are neither empty nor . or .., else a text that
 /// says what is wrong with it.
-const char* shapeProblem(std::string_view path);
+const char* validatePathStructure(std::string_view path);
 /// nullptr when the path is well formed (zookeeper-protocol.md 9.10), else a text that says what is wrong with it.
-const char* pathProblem(std::string_view path);
+const char* validatePath(std::string_view path);
 
 /// Work for changing the znode at this path, as a number of changes to znodes with short paths.
-inline std::size_t changesFor(std::string_view path) {
+inline std::size_t changeCost(std::string_view path) {
     return 1 + path.size() / 128;
 }
 /// The same for creating it. The stats znode of a quota makes the server count a subtree of any size.
-inline std::size_t changesToCreate(std::string_view path) {
-    return isQuotaStats(path) ? std::size_t{1} << 20U : changesFor(path);
+inline std::size_t createCost(std::string_view path) {
+    return isQuotaStats(path) ? std::size_t{1} << 20U : changeCost(path);
 }
 
 struct SessionInfo {
@@ -160,32 +160,33 @@ public:
     void forEachEphemeral(SessionId session, const std::string& from,
                           const std::function<bool(const std::string&)>& f) const;
     std::size_t ephemeralCount() const { return m_ephemerals.size(); }
-    struct Outlived {
+    struct ExpiredZnodes {
         std::vector<std::string> paths;  ///< sorted by their bytes
         std::string next;                ///< path at which the scan goes on; empty: it is complete
     };
     /// The znodes that the leader removes in a scan at `nowMs` (ms since 1970): empty containers that once had a child,
     /// and childless TTL znodes whose ttl has passed since their mtime. Looks at no more than `most` containers and TTL
     /// znodes, from the path `from` on.
-    Outlived outlived(std::int64_t nowMs, std::string_view from = {}, std::size_t limit = SIZE_MAX) const;
+    ExpiredZnodes findExpired(std::int64_t nowMs, std::string_view from = {}, std::size_t limit = SIZE_MAX) const;
     /// Number of znodes below `path`, at any depth; 0 when there is no znode at `path`.
-    std::int32_t descendants(std::string_view path) const;
-    struct Counted {
+    std::int32_t descendantCount(std::string_view path) const;
+    struct PartialCount {
         std::int32_t znodes = 0;
         std::string next;  ///< path at which the count goes on; empty: it is complete
     };
-    /// A share of descendants(). `from`: Counted::next of the share before; empty: this is the first one. Calls
-    /// goesOn(path) for each znode that it looks at, and ends within a few znodes once that returns false.
-    Counted countDescendants(std::string_view path, std::string from,
-                             const std::function<bool(std::string_view)>& goesOn) const;
+    /// A share of descendantCount(). `from`: PartialCount::next of the share before; empty: this is the first one.
+    /// Calls shouldContinue(path) for each znode that it looks at, and ends within a few znodes once that returns
+    /// false.
+    PartialCount countDescendants(std::string_view path, std::string from,
+                                  const std::function<bool(std::string_view)>& shouldContinue) const;
 
     /// The nearest path with a quota, from `path` upwards; empty when there is none.
-    std::string quotaAbove(std::string_view path) const;
-    QuotaNumbers quotaLimits(std::string_view path) const;
-    QuotaNumbers quotaUsage(std::string_view path) const;
+    std::string findQuotaRoot(std::string_view path) const;
+    QuotaValues quotaLimits(std::string_view path) const;
+    QuotaValues quotaUsage(std::string_view path) const;
     /// A copy to try requests on. It keeps no digest and no data size, and a new quota in it does not learn what the
     /// tree holds already, because all this takes time.
-    Tree forTrial() const;
+    Tree scratchCopy() const;
 
     /// zxid of the last transaction applied; zero at the start.
     Zxid lastZxid() const { return m_lastZxid; }
@@ -194,17 +195,17 @@ public:
 
     /// Writes the ensemble's configuration into /zookeeper/config, with `version` as its mzxid and `nowMs` as its
     /// mtime. This is no transaction: each server writes a text of its own (zookeeper-protocol.md 9.17).
-    void describeEnsemble(std::string text, Zxid version, std::int64_t nowMs);
+    void setConfigZnode(std::string text, Zxid version, std::int64_t nowMs);
 
     /// Applies a transaction as the leader has prepared it, whether committed or not. Idempotent, as a fuzzy snapshot
     /// requires (zookeeper-protocol.md 9.12): creating a znode that exists or deleting one that is missing changes at
     /// most cversion and pzxid of the parent, and the ACL of the znode.
     Outcome apply(const Txn& txn);
-    /// Whether apply() has work for more than `changes` changes (see changesFor()), which it can do in several calls:
+    /// Whether apply() has work for more than `changes` changes (see changeCost()), which it can do in several calls:
     /// the parts of a multi, the ephemerals of a session, the usage of a new quota.
-    bool takesMore(const Txn& txn, std::size_t changes) const;
+    bool exceedsBudget(const Txn& txn, std::size_t budget) const;
     /// Does the same as apply() in several calls.
-    class Application;
+    class IncrementalApply;
 
 private:
     using Nodes = PersistentMap<std::string, Znode, PathLess>;
@@ -213,10 +214,10 @@ private:
 
     /// The state of a transaction between the calls that apply it.
     struct Progress {
-        std::size_t changesLeft = SIZE_MAX;  ///< of the present call; see changesFor()
-        std::size_t applied = 0;             ///< number of parts of a multi, or of listed ephemerals
-        bool failed = false;                 ///< MultiTxn::failed(), which the first call finds out
-        bool isApplied = false;              ///< only `usage` is left
+        std::size_t budgetLeft = SIZE_MAX;  ///< of the present call; see changeCost()
+        std::size_t applied = 0;            ///< number of parts of a multi, or of listed ephemerals
+        bool failed = false;                ///< MultiTxn::failed(), which the first call finds out
+        bool isApplied = false;             ///< only `usage` is left
         struct Usage {
             std::set<std::string_view> stats;  ///< new stats znodes without their usage; the transaction owns the paths
             std::string next;                  ///< path at which the count for the first one goes on; empty: not begun
@@ -224,7 +225,7 @@ private:
             std::int64_t bytes = 0;            ///< of their data
         } usage;
 
-        void spend(std::string_view path) { changesLeft -= std::min(changesLeft, changesFor(path)); }
+        void spend(std::string_view path) { budgetLeft -= std::min(budgetLeft, changeCost(path)); }
     };
     /// This function, multi(), closeSession() and countUsages() return whether they have come to the end.
     bool apply(const Txn& txn, Progress& progress, Outcome& out);
@@ -234,13 +235,13 @@ private:
     void put(std::string_view path, Znode node);
     void index(std::string_view path, const Znode& node);
     void unindex(std::string_view path, const Znode& node);
-    void countForQuota(std::string_view path, std::int64_t znodes, std::int64_t bytes);
-    void learnQuota(std::string_view path);
+    void updateQuotaUsage(std::string_view path, std::int64_t znodes, std::int64_t bytes);
+    void updateQuotaIndex(std::string_view path);
     bool countUsages(Progress& progress);
     /// Calls f(path, znode) for the znodes below `path`, at any depth, beginning with `from` unless that is empty.
     /// Returns the path for which f has returned false; empty: none.
-    std::string forEachBelow(std::string_view path, const std::string& from,
-                             const std::function<bool(std::string_view, const Znode&)>& f) const;
+    std::string forEachDescendant(std::string_view path, const std::string& from,
+                                  const std::function<bool(std::string_view, const Znode&)>& f) const;
     /// Lets f(Znode&) change the znode at `path`, and updates digest and data size. Returns false when there is no
     /// znode at `path`.
     template <class F>
@@ -264,21 +265,21 @@ private:
     Nodes m_nodes;
     PersistentMap<SessionId, SessionInfo> m_sessions;
     PersistentMap<std::pair<SessionId, std::string>, bool> m_ephemerals;  ///< every ephemeral, by owner
-    PersistentMap<std::string, bool> m_mortals;                           ///< every container and TTL znode
+    PersistentMap<std::string, bool> m_expirable;                         ///< every container and TTL znode
     PersistentMap<std::string, bool> m_quotas;                            ///< paths that have a quota
     std::size_t m_quotaLevels = 0;  ///< Invariant: no path in m_quotas has more levels
-    bool m_isTrial = false;         ///< see forTrial()
+    bool m_isScratch = false;       ///< see scratchCopy()
     Zxid m_lastZxid;
     std::uint64_t m_digest = 0;
     std::int64_t m_dataSize = 0;
 };
 
 /// Works on a tree of its own, so that nobody sees a part of the transaction.
-class Tree::Application {
+class Tree::IncrementalApply {
 public:
-    Application(Tree before, TxnPtr txn) : m_tree(std::move(before)), m_txn(std::move(txn)) {}
-    /// Goes on for about `changes` changes, see changesFor(). Returns isDone().
-    bool goOn(std::size_t changes);
+    IncrementalApply(Tree before, TxnPtr txn) : m_tree(std::move(before)), m_txn(std::move(txn)) {}
+    /// Goes on for about `changes` changes, see changeCost(). Returns isDone().
+    bool advance(std::size_t budget);
     bool isDone() const { return m_isDone; }
     const TxnPtr& txn() const { return m_txn; }
     /// Does the rest, replaces `tree` by the tree after the transaction, and returns the outcome.

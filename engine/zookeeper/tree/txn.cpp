@@ -88,7 +88,7 @@ public:
 
 /// Bytes of memory that the body of a transaction, or a part of a multi, holds outside its own fields.
 template <class Body>
-std::size_t memoryOfFields(const Body& body) {
+std::size_t heapSizeOfFields(const Body& body) {
     std::size_t out = 0;
     if constexpr (requires { body.path; }) out += body.path.size();
     if constexpr (requires { body.data; }) out += body.data.size();
@@ -103,7 +103,7 @@ std::size_t memoryOfFields(const Body& body) {
     }
     if constexpr (requires { body.parts; }) {
         for (const TxnPart& part : body.parts)
-            out += sizeof(part) + std::visit([](const auto& each) { return memoryOfFields(each); }, part);
+            out += sizeof(part) + std::visit([](const auto& each) { return heapSizeOfFields(each); }, part);
     }
     return out;
 }
@@ -116,7 +116,7 @@ std::string toString(ErrorCode code) {
     return "error " + std::to_string(static_cast<std::int32_t>(code));
 }
 
-std::optional<ErrorCode> errorNamed(std::string_view name) {
+std::optional<ErrorCode> parseErrorCode(std::string_view name) {
     for (const auto& [code, each] : ErrorNames)
         if (each == name) return code;
     return std::nullopt;
@@ -143,8 +143,8 @@ std::uint64_t contentHash(const Txn& txn) {
     return h.value();
 }
 
-std::size_t memoryOf(const TxnBody& body) {
-    return std::visit([](const auto& each) { return memoryOfFields(each); }, body);
+std::size_t heapSize(const TxnBody& body) {
+    return std::visit([](const auto& each) { return heapSizeOfFields(each); }, body);
 }
 
 SetDataTxn ReconfigTxn::asSetData() const {
@@ -209,8 +209,8 @@ std::vector<std::string_view> pathsOf(const TxnBody& body) {
     return out;
 }
 
-bool isAbout(const TxnBody& body, std::string_view pattern) {
-    return std::ranges::any_of(pathsOf(body), [&](std::string_view path) { return isNamedBy(path, pattern); });
+bool affectsPath(const TxnBody& body, std::string_view pattern) {
+    return std::ranges::any_of(pathsOf(body), [&](std::string_view path) { return matchesPattern(path, pattern); });
 }
 
 }  // namespace qs::tree

@@ -44,7 +44,7 @@ enum class ErrorCode : std::int32_t {
 /// "NoNode" and so on; "error -77" for a code this build does not name.
 std::string toString(ErrorCode code);
 /// Inverse of toString() for codes with a name; "ok" is ErrorCode::Ok.
-std::optional<ErrorCode> errorNamed(std::string_view name);
+std::optional<ErrorCode> parseErrorCode(std::string_view name);
 
 struct Acl {
     std::int32_t perms = 0;  ///< bits of Perm, acl.h
@@ -71,9 +71,9 @@ struct CreateTxn {
     Data data;
     AclList acl;  ///< entries of the scheme `auth` are already replaced by the client's identities
     ZnodeKind kind = ZnodeKind::Persistent;
-    /// Parent's persisted cversion after this create; OneMore: one more than before.
+    /// Parent's persisted cversion after this create; IncrementCversion: one more than before.
     std::int32_t parentCversion = 0;
-    static constexpr std::int32_t OneMore = -1;
+    static constexpr std::int32_t IncrementCversion = -1;
     std::int64_t ttlMs = 0;  ///< ttl of a TTL znode, 1 to MaxTtlMs; 0 for other kinds
 };
 inline constexpr std::int64_t MaxTtlMs = (std::int64_t{1} << 40) - 1;
@@ -138,7 +138,7 @@ using TxnPtr = std::shared_ptr<const Txn>;
 /// Hash over every field. It tells apart two transactions that got the same zxid in a faulty run.
 std::uint64_t contentHash(const Txn& txn);
 /// Bytes of memory that the body holds outside its own fields.
-std::size_t memoryOf(const TxnBody& body);
+std::size_t heapSize(const TxnBody& body);
 
 /// Name of the kind: "create", "delete", "setData", "setACL", "multi", "createSession", "closeSession", "error",
 /// "reconfig".
@@ -151,6 +151,6 @@ Data dataOf(const TxnBody& body);
 /// their session. Empty if it changes none.
 std::vector<std::string_view> pathsOf(const TxnBody& body);
 /// Whether the transaction changes a znode that the pattern names (path_pattern.h).
-bool isAbout(const TxnBody& body, std::string_view pattern);
+bool affectsPath(const TxnBody& body, std::string_view pattern);
 
 }  // namespace qs::tree

@@ -54,7 +54,7 @@ void WatchTable::put(Table& table, ConnectionId connection, Mode mode, const std
     if (mode == Mode::Recursive) {
         ++m_recursive;
         ++watcher.recursive;
-        m_recursiveLevels = std::max(m_recursiveLevels, levelsOf(path));
+        m_recursiveLevels = std::max(m_recursiveLevels, pathDepth(path));
     }
     if (!isNew) return;
     ++m_size;
@@ -65,7 +65,7 @@ void WatchTable::put(Table& table, ConnectionId connection, Mode mode, const std
 }
 
 void WatchTable::add(ConnectionId connection, WatchKind kind, const std::string& path) {
-    if (m_ended.contains(connection)) sweep(connection, SIZE_MAX);  // a new connection has the id of a closed one
+    if (m_closed.contains(connection)) sweep(connection, SIZE_MAX);  // a new connection has the id of a closed one
     sweep(2 * bytesFor(path));
     switch (kind) {
         case WatchKind::DataWatch:
@@ -86,19 +86,19 @@ void WatchTable::add(ConnectionId connection, WatchKind kind, const std::string&
 }
 
 void WatchTable::remove(ConnectionId connection) {
-    if (m_watchers.contains(connection)) m_ended.insert(connection);
+    if (m_watchers.contains(connection)) m_closed.insert(connection);
 }
 
 std::size_t WatchTable::sweep(std::size_t bytes) {
     std::size_t freed = 0;
-    while (!m_ended.empty() && freed < bytes)
-        freed += sweep(*m_ended.begin(), bytes - freed);
+    while (!m_closed.empty() && freed < bytes)
+        freed += sweep(*m_closed.begin(), bytes - freed);
     return freed;
 }
 
 std::size_t WatchTable::sweep(ConnectionId connection, std::size_t bytes) {
     const std::size_t before = m_bytes;
-    while (m_ended.contains(connection) && before - m_bytes < bytes) {
+    while (m_closed.contains(connection) && before - m_bytes < bytes) {
         const std::string path = *m_watchers.at(connection).paths.begin();
         erase(m_dataTable, connection, path);
         erase(m_childTable, connection, path);
@@ -122,95 +122,96 @@ bool WatchTable::erase(Table& table, ConnectionId connection, std::string_view p
     --m_size;
     const bool isData = &table == &m_dataTable;
     if (isData) --watcher.dataWatches;
-    if (holds(isData ? m_childTable : m_dataTable, connection, path)) return true;
+    if (hasWatch(isData ? m_childTable : m_dataTable, connection, path)) return true;
     watcher.paths.erase(watcher.paths.find(path));
     watcher.bytes -= bytesFor(path);
     m_bytes -= bytesFor(path);
     if (watcher.paths.empty()) {
         m_watchers.erase(connection);
-        m_ended.erase(connection);
+        m_closed.erase(connection);
     }
     return true;
 }
 
 bool WatchTable::remove(ConnectionId connection, const std::string& path, WatcherType type) {
-    if (m_ended.contains(connection)) return false;
+    if (m_closed.contains(connection)) return false;
     const bool data = type != WatcherType::ChildWatches && erase(m_dataTable, connection, path);
     const bool child = type != WatcherType::DataWatches && erase(m_childTable, connection, path);
     return data || child;
 }
 
-bool WatchTable::holds(const Table& table, ConnectionId connection, std::string_view path) {
+bool WatchTable::hasWatch(const Table& table, ConnectionId connection, std::string_view path) {
     const auto it = table.find(path);
     return it != table.end() && find(it->second, connection) != it->second.end();
 }
 
 bool WatchTable::contains(ConnectionId connection, const std::string& path, WatcherType type) const {
-    if (m_ended.contains(connection)) return false;
-    return (type != WatcherType::ChildWatches && holds(m_dataTable, connection, path)) ||
-           (type != WatcherType::DataWatches && holds(m_childTable, connection, path));
+    if (m_closed.contains(connection)) return false;
+    return (type != WatcherType::ChildWatches && hasWatch(m_dataTable, connection, path)) ||
+           (type != WatcherType::DataWatches && hasWatch(m_childTable, connection, path));
 }
 
-bool WatchTable::hasRecursive(const Audience& audience) const {
-    if (!audience.only) return m_recursive > 0;
-    const auto it = m_watchers.find(audience.only);
+bool WatchTable::hasRecursive(const ConnectionFilter& filter) const {
+    if (!filter.only) return m_recursive > 0;
+    const auto it = m_watchers.find(filter.only);
     return it != m_watchers.end() && it->second.recursive > 0;
 }
 
 /// Appends the event for the connections that watch the path, or an ancestor of it recursively. Those that have
 /// the same event already are left out. Removes the one-shot watches that fire, and the ended ones that it passes.
-void WatchTable::take(Table& table, std::string_view path, WatchEventType type, const AclList& readable,
-                      const Audience& audience, std::vector<Firing>& out) {
+void WatchTable::trigger(Table& table, std::string_view path, WatchEventType type, const AclList& acl,
+                         const ConnectionFilter& filter, std::vector<TriggeredEvent>& out) {
     if (table.empty()) return;
     const bool firesRecursive = type != WatchEventType::NodeChildrenChanged;
-    const bool climbs = firesRecursive && hasRecursive(audience);
-    std::vector<ConnectionId> hear;
+    const bool searchAncestors = firesRecursive && hasRecursive(filter);
+    std::vector<ConnectionId> recipients;
     for (std::string_view at = path;;) {
         ++m_visits;
         if (const auto it = table.find(at); it != table.end()) {
-            std::vector<ConnectionId> usedUp;
-            auto [watch, end] = group(it->second, firesRecursive, at.size() == path.size(), audience.only);
+            std::vector<ConnectionId> consumed;
+            auto [watch, end] = group(it->second, firesRecursive, at.size() == path.size(), filter.only);
             for (; watch != end; ++watch) {
                 ++m_visits;
                 const auto [connection, mode] = *watch;
-                if (audience.leavesOut && audience.leavesOut(connection)) continue;
-                const bool hasEnded = m_ended.contains(connection);
-                if (!hasEnded) hear.push_back(connection);
-                if (hasEnded || (mode == Mode::Once && !QS_MUTANT(WatchStays))) usedUp.push_back(connection);
+                if (filter.excludes && filter.excludes(connection)) continue;
+                const bool isStale = m_closed.contains(connection);
+                if (!isStale) recipients.push_back(connection);
+                if (isStale || (mode == Mode::Once && !QS_MUTANT(WatchStays))) consumed.push_back(connection);
             }
-            for (const ConnectionId connection : usedUp)
+            for (const ConnectionId connection : consumed)
                 erase(table, connection, at);
         }
-        if (at.size() <= 1 || !climbs) break;
-        at = at.size() == path.size() ? pathUpTo(parentPath(at), m_recursiveLevels) : parentPath(at);
+        if (at.size() <= 1 || !searchAncestors) break;
+        at = at.size() == path.size() ? ancestorAtDepth(parentPath(at), m_recursiveLevels) : parentPath(at);
     }
-    if (hear.empty()) return;
-    if (!std::ranges::is_sorted(hear)) std::ranges::sort(hear);
-    hear.erase(std::unique(hear.begin(), hear.end()), hear.end());
+    if (recipients.empty()) return;
+    if (!std::ranges::is_sorted(recipients)) std::ranges::sort(recipients);
+    recipients.erase(std::unique(recipients.begin(), recipients.end()), recipients.end());
     if (!out.empty() && out.back().type == type)
-        std::erase_if(hear, [&](ConnectionId c) { return std::ranges::binary_search(out.back().connections, c); });
-    if (!hear.empty()) out.push_back({type, std::string(path), readable, std::move(hear)});
+        std::erase_if(recipients,
+                      [&](ConnectionId c) { return std::ranges::binary_search(out.back().connections, c); });
+    if (!recipients.empty()) out.push_back({type, std::string(path), acl, std::move(recipients)});
 }
 
-std::vector<Firing> WatchTable::fire(const Change& change, const Audience& audience) {
-    std::vector<Firing> out;
+std::vector<TriggeredEvent> WatchTable::fire(const Change& change, const ConnectionFilter& filter) {
+    std::vector<TriggeredEvent> out;
     switch (change.kind) {
         case ChangeKind::Created:
-            take(m_dataTable, change.path, WatchEventType::NodeCreated, change.acl, audience, out);
-            take(m_childTable, parentPath(change.path), WatchEventType::NodeChildrenChanged, change.parentAcl, audience,
-                 out);
+            trigger(m_dataTable, change.path, WatchEventType::NodeCreated, change.acl, filter, out);
+            trigger(m_childTable, parentPath(change.path), WatchEventType::NodeChildrenChanged, change.parentAcl,
+                    filter, out);
             break;
         case ChangeKind::Deleted:
-            take(m_dataTable, change.path, WatchEventType::NodeDeleted, change.acl, audience, out);
-            take(m_childTable, change.path, WatchEventType::NodeDeleted, change.acl, audience, out);
-            take(m_childTable, parentPath(change.path), WatchEventType::NodeChildrenChanged, change.parentAcl, audience,
-                 out);
+            trigger(m_dataTable, change.path, WatchEventType::NodeDeleted, change.acl, filter, out);
+            trigger(m_childTable, change.path, WatchEventType::NodeDeleted, change.acl, filter, out);
+            trigger(m_childTable, parentPath(change.path), WatchEventType::NodeChildrenChanged, change.parentAcl,
+                    filter, out);
             break;
         case ChangeKind::DataChanged:
-            take(m_dataTable, change.path, WatchEventType::NodeDataChanged, change.acl, audience, out);
+            trigger(m_dataTable, change.path, WatchEventType::NodeDataChanged, change.acl, filter, out);
             if (QS_MUTANT(EventForParent))
-                take(m_childTable, parentPath(change.path), WatchEventType::NodeChildrenChanged, change.acl, audience,
-                     out);
+                trigger(m_childTable, parentPath(change.path), WatchEventType::NodeChildrenChanged, change.acl, filter,
+                        out);
             break;
     }
     return out;
@@ -234,7 +235,7 @@ std::vector<std::pair<std::string, ConnectionId>> WatchTable::dataWatches() cons
     std::vector<std::pair<std::string, ConnectionId>> out;
     for (const auto& [path, watchers] : m_dataTable) {
         for (const auto& [connection, mode] : watchers)
-            if (!m_ended.contains(connection)) out.emplace_back(path, connection);
+            if (!m_closed.contains(connection)) out.emplace_back(path, connection);
     }
     std::ranges::sort(out);
     return out;

@@ -31,24 +31,24 @@ std::string_view toString(WatchKind kind);
 /// Whether a server refuses the watch. Every change below a recursive one looks for watches on each level down to it.
 inline bool isTooDeep(WatchKind kind, std::string_view path) {
     constexpr std::size_t MaxDepth = 256;
-    return kind == WatchKind::PersistentRecursive && levelsOf(path) > MaxDepth;
+    return kind == WatchKind::PersistentRecursive && pathDepth(path) > MaxDepth;
 }
 
 /// Selects the watches for removeWatches and checkWatches.
 enum class WatcherType : std::int32_t { ChildWatches = 1, DataWatches = 2, AnyWatches = 3 };
 
 /// One event, and the connections whose watches it has fired.
-struct Firing {
+struct TriggeredEvent {
     WatchEventType type;
     std::string path;
-    AclList readable;  ///< ACL that must grant a client READ for the event; a one-shot watch is used up in any case
+    AclList acl;  ///< ACL that must grant a client READ for the event; a one-shot watch is used up in any case
     std::vector<ConnectionId> connections;  ///< sorted, and never empty
 };
 
 /// The connections whose watches a change may fire.
-struct Audience {
-    ConnectionId only = {};                            ///< none: any connection
-    std::function<bool(ConnectionId)> leavesOut = {};  ///< empty: nobody is left out
+struct ConnectionFilter {
+    ConnectionId only = {};                           ///< none: any connection
+    std::function<bool(ConnectionId)> excludes = {};  ///< empty: nobody is left out
 };
 
 class WatchTable {
@@ -61,14 +61,14 @@ public:
     void remove(ConnectionId connection);
     /// Frees ended watches of about `bytes` bytes, see bytes(). Returns the bytes that it has freed.
     std::size_t sweep(std::size_t bytes);
-    bool isSwept() const { return m_ended.empty(); }
+    bool isSwept() const { return m_closed.empty(); }
     /// Drops the connection's watches of this type on exactly that path; false when there was none.
     bool remove(ConnectionId connection, const std::string& path, WatcherType type);
     /// Whether the connection has a watch of this type on exactly that path, as checkWatches asks.
     bool contains(ConnectionId connection, const std::string& path, WatcherType type) const;
     /// Returns the events of one change, in the order of zookeeper-protocol.md 2.6; a connection gets at most one for
     /// each path. Removes the one-shot watches that fired.
-    std::vector<Firing> fire(const Change& change, const Audience& audience = {});
+    std::vector<TriggeredEvent> fire(const Change& change, const ConnectionFilter& filter = {});
 
     /// Number of paths that fire() has looked up and of watches that it has looked at so far.
     std::size_t visits() const { return m_visits; }
@@ -120,20 +120,20 @@ private:
     };
 
     void put(Table& table, ConnectionId connection, Mode mode, const std::string& path);
-    void take(Table& table, std::string_view path, WatchEventType type, const AclList& readable,
-              const Audience& audience, std::vector<Firing>& out);
+    void trigger(Table& table, std::string_view path, WatchEventType type, const AclList& acl,
+                 const ConnectionFilter& filter, std::vector<TriggeredEvent>& out);
     static Watches::const_iterator find(const Watches& watches, ConnectionId connection);
     static std::pair<Watches::const_iterator, Watches::const_iterator> group(const Watches& watches, bool recursive,
                                                                              bool others, ConnectionId only);
-    bool hasRecursive(const Audience& audience) const;
-    static bool holds(const Table& table, ConnectionId connection, std::string_view path);
+    bool hasRecursive(const ConnectionFilter& filter) const;
+    static bool hasWatch(const Table& table, ConnectionId connection, std::string_view path);
     bool erase(Table& table, ConnectionId connection, std::string_view path);
     std::size_t sweep(ConnectionId connection, std::size_t bytes);
 
     Table m_dataTable;
     Table m_childTable;
     std::map<ConnectionId, Watcher> m_watchers;  ///< Invariant: each has a path
-    std::set<ConnectionId> m_ended;              ///< watchers that wait for sweep()
+    std::set<ConnectionId> m_closed;             ///< watchers that wait for sweep()
     std::size_t m_size = 0;
     std::size_t m_recursive = 0;        ///< number of recursive watches, counted as in size()
     std::size_t m_recursiveLevels = 0;  ///< Invariant: no path with a recursive watch has more levels

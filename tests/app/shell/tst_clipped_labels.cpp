@@ -100,7 +100,7 @@ private slots:
         QFETCH(int, pages);
         for (const QString& language : {u"en"_s, u"zh_CN"_s}) {
             for (int page = 1; page <= pages; ++page) {
-                const LessonPosition place{static_cast<std::size_t>(page), LessonPosition::Stage::Explained};
+                const LessonPosition place{static_cast<std::size_t>(page), LessonPosition::Stage::Explanation};
                 auto opened = StillWindow::open({file, {}, {}, language, {1280, 720}, {}, place});
                 QVERIFY(opened.ok());
                 const QStringList wrong =
@@ -277,7 +277,7 @@ private slots:
         QCOMPARE(scene->run().index.violations().empty(), scenario == u"sessions_and_ephemerals"_s);
         scene->run().log.setShowAll(true);
         test::finishSlicedWork();
-        scene->live().setSpeed({0.05, say<Phrase::SlowForMessages>(), 10, 0.05});
+        scene->live().setSpeed({0.05, makeText<Phrase::SlowForMessages>(), 10, 0.05});
         QVERIFY(scene->run().log.rowCount() > 200);
         QStringList english;
         test::eachPage(*scene, [&] { english << test::englishIn(scene->window()); });

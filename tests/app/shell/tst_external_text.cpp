@@ -246,7 +246,7 @@ wait 1s
 
     void lesson() {
         using enum LessonPosition::Stage;
-        for (const auto stage : {Question, Task, Explained}) {
+        for (const auto stage : {Question, Task, Explanation}) {
             const auto scene = openScenario(
                 "ask NAME\n  wrong NAME because NAME\n  right NAME\ntask NAME\n  kill 1\nexpect role 1 down\nexplain "
                 "NAME\n",

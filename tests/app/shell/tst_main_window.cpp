@@ -97,7 +97,7 @@ private slots:
         for (const Workspace& each : m_window->frame().workspaces())
             tabs << each.title;
         m_window.reset();
-        trace::Setting setting = m_run->index.setting();
+        trace::EnsembleSettings setting = m_run->index.setting();
         setting.protocol = Protocol::Eventual;
         m_run = std::make_unique<Run>(setting);
         build();

@@ -164,7 +164,7 @@ struct Bench : CommandSink {
     }
     /// Starts `worker.py IDENTIFIER` as the process `number`, which is the number of its connection, too.
     void start(std::uint32_t number, const char* identifier) {
-        const auto useOf = [this](const std::string& name) { return lab.simulator().useOf(name); };
+        const auto useOf = [this](const std::string& name) { return lab.simulator().nameUsage(name); };
         join(number, programs.choose({"worker", number, identifier}, useOf), identifier);
     }
     void kill(std::uint32_t number) {

@@ -55,7 +55,7 @@ public:
         out.observers = 1;
         return out;
     }
-    trace::Setting setting() const { return m_simulator.setting(); }
+    trace::EnsembleSettings setting() const { return m_simulator.setting(); }
     void submit(const command::Command& command) override {
         const auto result = m_simulator.execute(command, trace::CommandSource::User);
         if (!result) ++refused;  // for example a second kill of the same node
@@ -309,7 +309,7 @@ private:
                 case Stage::Question:
                     return state->setPosition({position.page, Stage::Task, {"kill 1"}});
                 case Stage::Task:
-                    return state->setPosition({position.page, Stage::Explained});
+                    return state->setPosition({position.page, Stage::Explanation});
                 default:
                     return state->setPosition(isLast ? LessonPosition{1, Stage::Question}
                                                      : LessonPosition{position.page + 1, Stage::Question});

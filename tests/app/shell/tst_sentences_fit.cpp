@@ -85,7 +85,7 @@ private slots:
             QVERIFY(in.open(QIODevice::ReadOnly));
             const auto parsed = scenario::parse(in.readAll().toStdString(), name.toStdString());
             QVERIFY(parsed.ok());
-            scenario::Runner runner(scenario::futures(*parsed).front());
+            scenario::Runner runner(scenario::expandBranches(*parsed).front());
             runner.run();
             Run run(runner.simulator().setting());
             run.append(runner.takeBatch());

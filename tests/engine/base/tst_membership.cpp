@@ -33,8 +33,8 @@ private slots:
         QVERIFY(!four.isQuorum(nodes({1, 2})));
         QVERIFY(four.isQuorum(nodes({1, 2, 3})));
         QVERIFY(!four.isQuorum(nodes({1, 2, 5})));  // node 5 is an observer
-        QVERIFY(four.isBareQuorum(nodes({2, 3, 4})));
-        QVERIFY(!four.isBareQuorum(nodes({1, 2, 3, 4})));
+        QVERIFY(four.isMinimalQuorum(nodes({2, 3, 4})));
+        QVERIFY(!four.isMinimalQuorum(nodes({1, 2, 3, 4})));
     }
 
     void weight() {
@@ -48,7 +48,7 @@ private slots:
         const Membership m = weighted(3, {{NodeId{3}, 0}});
         QVERIFY(m.isQuorum(nodes({1, 2})));
         QVERIFY(!m.isQuorum(nodes({1, 3})));
-        QVERIFY(m.isBareQuorum(nodes({1, 2})));
+        QVERIFY(m.isMinimalQuorum(nodes({1, 2})));
     }
 
     /// Nine voters in three groups of three. A quorum needs a majority in a majority of the groups, so two voters in
@@ -91,12 +91,12 @@ private slots:
     }
 
     void whatDoesNotFitIsNamed() {
-        QVERIFY(weighted(3, {}).problem().empty());
-        QVERIFY(!weighted(3, {{NodeId{4}, 1}}).problem().empty());
-        QVERIFY(!weighted(2, {{NodeId{1}, 0}, {NodeId{2}, 0}}).problem().empty());
-        QVERIFY(!weighted(3, {}, {nodes({1, 2})}).problem().empty());
-        QVERIFY(!weighted(3, {}, {nodes({1, 2}), nodes({2, 3})}).problem().empty());
-        QVERIFY(!weighted(3, {}, {nodes({1, 2, 3, 4})}).problem().empty());
+        QVERIFY(weighted(3, {}).validate().empty());
+        QVERIFY(!weighted(3, {{NodeId{4}, 1}}).validate().empty());
+        QVERIFY(!weighted(2, {{NodeId{1}, 0}, {NodeId{2}, 0}}).validate().empty());
+        QVERIFY(!weighted(3, {}, {nodes({1, 2})}).validate().empty());
+        QVERIFY(!weighted(3, {}, {nodes({1, 2}), nodes({2, 3})}).validate().empty());
+        QVERIFY(!weighted(3, {}, {nodes({1, 2, 3, 4})}).validate().empty());
     }
 };
 

@@ -36,23 +36,23 @@ private slots:
         QVERIFY(out.bad());
     }
     void substitutesPlaceholders() {
-        const Text text = say<Phrase::DiskMisdirected>("log.1%2", 512);
+        const Text text = makeText<Phrase::DiskMisdirected>("log.1%2", 512);
         QCOMPARE(text.english, std::string("misdirected write in log.1%2 at byte 512"));
-        QCOMPARE(say<Phrase::ClientHasSeenMore>(Zxid::of(Epoch{1}, 7)).english,
+        QCOMPARE(makeText<Phrase::ClientIsAhead>(Zxid::of(Epoch{1}, 7)).english,
                  std::string("the client has seen zxid 1:7, which is ahead of this server"));
     }
     void phraseDiffersFromEqualLiteralText() {
-        const Text closed = say<Phrase::ClientClosed>();
-        QVERIFY(closed == say<Phrase::ClientClosed>());
+        const Text closed = makeText<Phrase::ClientClosed>();
+        QVERIFY(closed == makeText<Phrase::ClientClosed>());
         QVERIFY(!(closed == Text(closed.english)));
         QVERIFY(Text(closed.english) < closed);
         QVERIFY(!(closed < Text(closed.english)));
     }
     void namesLeadToTheirPhrases() {
         for (std::size_t i = 1; i < std::size(Phrases); ++i)
-            QVERIFY2(phraseNamed(Phrases[i].name) == static_cast<Phrase>(i), Phrases[i].name);
-        QVERIFY(!phraseNamed(""));
-        QVERIFY(!phraseNamed("clientclosed"));
+            QVERIFY2(phraseFromName(Phrases[i].name) == static_cast<Phrase>(i), Phrases[i].name);
+        QVERIFY(!phraseFromName(""));
+        QVERIFY(!phraseFromName("clientclosed"));
     }
     void phraseTextsAreUnique() {
         std::set<std::string_view> seen;

@@ -55,7 +55,7 @@ public:
         for (const trace::Record& r : m_records)
             check->observe(r, m_tables);
         out.violations = check->takeViolations();
-        out.checks = {check->status()};
+        out.checkers = {check->status()};
         return out;
     }
     const std::vector<trace::Record>& records() const { return m_records; }

@@ -23,8 +23,8 @@ private slots:
         h.applied(2, a);
         const auto result = h.evaluate(agreement());
         QVERIFY(result.violations.empty());
-        QCOMPARE(result.checks[0].evaluated, 3U);
-        QCOMPARE(result.checks[0].premiseTrue, 1U);
+        QCOMPARE(result.checkers[0].evaluated, 3U);
+        QCOMPARE(result.checkers[0].premiseTrue, 1U);
     }
     void violatedByAnotherContentUnderTheSameZxid() {
         History h;
@@ -53,7 +53,7 @@ private slots:
             h.applied(1, t);
         h.applied(2, a);
         h.applied(2, c);
-        QCOMPARE(h.evaluate(agreement()).checks[0].violations, 1U);
+        QCOMPARE(h.evaluate(agreement()).checkers[0].violations, 1U);
     }
     void whatIsAppliedBeforeServingCountsFromThenOn() {
         History h;
@@ -81,7 +81,7 @@ private slots:
         h.applied(2, next);
         const auto result = h.evaluate(agreement());
         QVERIFY(result.violations.empty());
-        QCOMPARE(result.checks[0].premiseTrue, 2U);
+        QCOMPARE(result.checkers[0].premiseTrue, 2U);
     }
     void aSnapshotBringsItsWholeHistory() {
         History h;
@@ -113,7 +113,7 @@ private slots:
         h.applied(2, b);
         const auto result = h.evaluate(agreement());
         QVERIFY(result.violations.empty());
-        QCOMPARE(result.checks[0].premiseTrue, 3U);
+        QCOMPARE(result.checkers[0].premiseTrue, 3U);
     }
     void aDivergedNodeIsReportedOnce() {
         History h;

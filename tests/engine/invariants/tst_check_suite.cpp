@@ -40,11 +40,11 @@ private slots:
         History h;
         h.established(3, 1);
         h.established(2, 1);
-        Suite suite(trace::Setting{Membership::ofSize(3, 0)});
+        Suite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
         trace::Batch b = batchOf(h);
         suite.observe(b, h.tables());
         QCOMPARE(b.violations.size(), 1U);
-        QCOMPARE(b.checks.size(), suite.statuses().size());
+        QCOMPARE(b.checkers.size(), suite.statuses().size());
         QCOMPARE(suite.violations(), 1U);
     }
     /// A trace that began later than its ensemble lacks a part of the history and cannot be judged. The suite then
@@ -52,7 +52,7 @@ private slots:
     void whatCannotBeJudgedDoesNotHold() {
         History h;
         h.established(3, 1);
-        Suite suite(trace::Setting{Membership::ofSize(3, 0)});
+        Suite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
         trace::Batch sound = batchOf(h);
         suite.observe(sound, h.tables());
         const auto exercised = [&] {
@@ -75,7 +75,7 @@ private slots:
         History h;
         h.established(3, 1);
         h.established(2, 1);
-        Suite suite(trace::Setting{Membership::ofSize(3, 0)});
+        Suite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
         trace::Batch first = batchOf(h);
         suite.observe(first, h.tables());
         trace::Batch second;
@@ -86,7 +86,7 @@ private slots:
     void aCopyGoesItsOwnWay() {
         History before;
         before.established(3, 1);
-        Suite suite(trace::Setting{Membership::ofSize(3, 0)});
+        Suite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
         trace::Batch b = batchOf(before);
         suite.observe(b, before.tables());
         Suite copy(suite);
@@ -108,7 +108,7 @@ private slots:
         History h;
         const trace::TxnRef first = h.intern(create(1, "/a", 1), {});
         h.committed(1, first);
-        Suite suite(trace::Setting{Membership::ofSize(3, 0)});
+        Suite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
         trace::Batch b = lastOf(h);
         suite.observe(b, h.tables());
         Suite copy(suite);
@@ -126,7 +126,7 @@ private slots:
         History h;
         const trace::TxnRef txn = h.txn(1, 1, {});
         h.durable(1, txn);
-        Suite suite(trace::Setting{Membership::ofSize(3, 0)});
+        Suite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
         trace::Batch b = lastOf(h);
         suite.observe(b, h.tables());
         Suite copy(suite);
@@ -154,13 +154,13 @@ private slots:
         QFETCH(const trace::Channel, channel);
         QFETCH(const bool, outside);
         const std::array<trace::Event, 2> faults{trace::MessageDropped{1, trace::DropReason::Lost, channel},
-                                                 trace::MessageRepeated{1, 2, channel}};
+                                                 trace::MessageDuplicated{1, 2, channel}};
         for (const trace::Event& fault : faults) {
             History h;
             h.established(3, 1);
             h.say(3, fault);
             h.established(2, 1);
-            Suite suite(trace::Setting{Membership::ofSize(3, 0)});
+            Suite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
             trace::Batch b = batchOf(h);
             suite.observe(b, h.tables());
             QCOMPARE(b.violations.size(), 1U);
@@ -168,7 +168,7 @@ private slots:
         }
     }
     void everyCheckerHasIdNameAndDescription() {
-        for (const auto& c : Suite(trace::Setting{Membership::ofSize(3, 0)}).statuses()) {
+        for (const auto& c : Suite(trace::EnsembleSettings{Membership::ofSize(3, 0)}).statuses()) {
             QVERIFY(c.id.starts_with("Z-") || c.id.starts_with("S-"));
             QVERIFY(!c.name.empty());
             QVERIFY(c.description.ends_with('.'));

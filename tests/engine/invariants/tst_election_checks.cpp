@@ -168,7 +168,7 @@ private slots:
         s.tick();
         const auto result = s.lived();
         QVERIFY(result.violations.empty());
-        QVERIFY(result.checks[0].premiseTrue > 0);
+        QVERIFY(result.checkers[0].premiseTrue > 0);
     }
     void nothingIsPromisedWhileTimersWait() {
         Story s;
@@ -239,7 +239,7 @@ private slots:
         s.tick();
         const auto result = s.lived();
         QVERIFY(result.violations.empty());
-        QCOMPARE(result.checks[0].premiseTrue, 0U);
+        QCOMPARE(result.checkers[0].premiseTrue, 0U);
     }
     void aCutOffMinorityDoesNot() {
         Story s;

@@ -44,7 +44,7 @@ private slots:
         proposed(h, 2, b);
         const auto result = h.evaluate(primaryIntegrity());
         QVERIFY(result.violations.empty());
-        QCOMPARE(result.checks[0].premiseTrue, 1U);
+        QCOMPARE(result.checkers[0].premiseTrue, 1U);
     }
     void primaryLacksWhatWasDelivered() {
         History h;
@@ -84,7 +84,7 @@ private slots:
         h.durable(2, b);
         const auto result = h.evaluate(consistency());
         QVERIFY(result.violations.empty());
-        QVERIFY(result.checks[0].premiseTrue > 0);
+        QVERIFY(result.checkers[0].premiseTrue > 0);
     }
     void differentTailsAreNot() {
         History h;
@@ -128,9 +128,9 @@ private slots:
         const auto a = withDigest(h, 1, {}, 17);
         h.durable(1, a);
         serves(h, 1, a, 17);
-        const auto result = h.evaluate(memoryIsDisk());
+        const auto result = h.evaluate(memoryMatchesLog());
         QVERIFY(result.violations.empty());
-        QCOMPARE(result.checks[0].premiseTrue, 1U);
+        QCOMPARE(result.checkers[0].premiseTrue, 1U);
     }
     void whatWaitsForItsFsyncCounts() {
         History h;
@@ -139,14 +139,14 @@ private slots:
         h.durable(1, a);
         h.say(1, trace::TxnLogged{b, h.zxid(b)});
         serves(h, 1, b, 18);
-        QVERIFY(h.evaluate(memoryIsDisk()).violations.empty());
+        QVERIFY(h.evaluate(memoryMatchesLog()).violations.empty());
     }
     void anotherTreeInMemory() {
         History h;
         const auto a = withDigest(h, 1, {}, 17);
         h.durable(1, a);
         serves(h, 1, a, 16);
-        QCOMPARE(h.evaluate(memoryIsDisk()).violations.size(), 1U);
+        QCOMPARE(h.evaluate(memoryMatchesLog()).violations.size(), 1U);
     }
     void memoryAheadOfTheLog() {
         History h;
@@ -156,7 +156,7 @@ private slots:
         h.durable(1, a);
         h.say(1, trace::TxnLogged{c, h.zxid(c)});
         serves(h, 1, c, 19);
-        QCOMPARE(h.evaluate(memoryIsDisk()).violations.size(), 1U);
+        QCOMPARE(h.evaluate(memoryMatchesLog()).violations.size(), 1U);
     }
     void aDeadProcessLosesWhatWaited() {
         History h;
@@ -164,7 +164,7 @@ private slots:
         h.say(1, trace::TxnLogged{a, h.zxid(a)});
         h.say(1, trace::NodeKilled{1});
         serves(h, 1, a, 17);
-        QCOMPARE(h.evaluate(memoryIsDisk()).violations.size(), 1U);
+        QCOMPARE(h.evaluate(memoryMatchesLog()).violations.size(), 1U);
     }
 };
 

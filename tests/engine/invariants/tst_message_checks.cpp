@@ -10,7 +10,7 @@ namespace tst_message_checks {
 using namespace qs;
 using namespace qs::checkerId;
 using trace::MessageKind;
-using trace::Refusal;
+using trace::RejectReason;
 using trace::Role;
 
 namespace {
@@ -44,8 +44,8 @@ struct Talk {
         return h.say(to, trace::MessageReceived{id, node(from), MessageKind::Notification, trace::Channel::Election},
                      id);
     }
-    void refuse(int n, int from, MessageKind kind, Refusal reason, std::uint64_t received) {
-        h.say(n, trace::PacketRefused{node(from), kind, reason}, received);
+    void refuse(int n, int from, MessageKind kind, RejectReason reason, std::uint64_t received) {
+        h.say(n, trace::PacketRejected{node(from), kind, reason}, received);
     }
     void follows(int n) { h.say(n, trace::RoleChanged{Role::Following, trace::Phase::Discovery, node(3), {}, {}}); }
     /// Synchronises the learner, node 1, up to and including the packet `last`.
@@ -87,7 +87,7 @@ private slots:
         t.pass(1, 3, MessageKind::Ack, Zxid::of(Epoch{1}, 1));
         t.pass(3, 1, MessageKind::Ping);
         QCOMPARE(t.legality(), std::size_t{0});
-        QVERIFY(t.h.evaluate(messageLegality(Membership::ofSize(3, 1))).checks[0].premiseTrue >= 11);
+        QVERIFY(t.h.evaluate(messageLegality(Membership::ofSize(3, 1))).checkers[0].premiseTrue >= 11);
     }
     void outOfTurnIsTheSendersFault_data() {
         QTest::addColumn<MessageKind>("last");
@@ -112,7 +112,7 @@ private slots:
             Talk t;
             t.upTo(last);
             const auto received = t.pass(up ? 1 : 3, up ? 3 : 1, kind);
-            if (aloud) t.refuse(up ? 3 : 1, up ? 1 : 3, kind, Refusal::OutOfTurn, received);
+            if (aloud) t.refuse(up ? 3 : 1, up ? 1 : 3, kind, RejectReason::OutOfOrder, received);
             QCOMPARE(t.legality(), std::size_t{1});
         }
     }
@@ -126,13 +126,13 @@ private slots:
         Talk t;
         t.upTo(MessageKind::Ack);
         const auto received = t.pass(3, 1, MessageKind::Commit, Zxid::of(Epoch{1}, 1));
-        t.refuse(1, 3, MessageKind::Commit, Refusal::Impossible, received);
+        t.refuse(1, 3, MessageKind::Commit, RejectReason::Inconsistent, received);
         QCOMPARE(t.legality(), std::size_t{1});
     }
     void aLowEpochMayBeRefused() {
         Talk t;
         t.upTo(MessageKind::FollowerInfo);
-        t.refuse(1, 3, MessageKind::LeaderInfo, Refusal::LowEpoch, t.pass(3, 1, MessageKind::LeaderInfo));
+        t.refuse(1, 3, MessageKind::LeaderInfo, RejectReason::LowEpoch, t.pass(3, 1, MessageKind::LeaderInfo));
         QCOMPARE(t.legality(), std::size_t{0});
     }
     void lookingNodeMustReceiveReply() {
@@ -176,7 +176,7 @@ private slots:
         t.receive(3, 1, MessageKind::Proposal, a);
         t.receive(3, 1, MessageKind::Commit, b);
         QCOMPARE(t.fifoViolations(), std::size_t{0});
-        QCOMPARE(t.h.evaluate(fifo()).checks[0].premiseTrue, 2U);
+        QCOMPARE(t.h.evaluate(fifo()).checkers[0].premiseTrue, 2U);
     }
     void overtaken() {
         Talk t;
@@ -225,7 +225,7 @@ private slots:
         t.receive(3, 1, MessageKind::Commit, b);
         trace::Batch batch;
         batch.records = t.h.records();
-        Suite(trace::Setting{Membership::ofSize(3, 0)}).observe(batch, t.h.tables());
+        Suite(trace::EnsembleSettings{Membership::ofSize(3, 0)}).observe(batch, t.h.tables());
         const auto found = std::ranges::find(batch.violations, "Z-22", &trace::Violation::checkerId);
         QVERIFY(found != batch.violations.end());
         const auto text = QString::fromStdString(found->text.english);

@@ -11,7 +11,7 @@ using namespace qs::check;
 
 namespace {
 
-const PaxosRules Rules = PaxosRules::apart(2, 3, 1);
+const PaxosRules Rules = PaxosRules::withSeparateRoles(2, 3, 1);
 
 Ballot ballot(std::uint32_t round, int proposer) {
     return Ballot::of(round, node(proposer));
@@ -47,14 +47,14 @@ private slots:
         Votes v;
         v.accepted(ballot(2, 1), "tea");
         v.promised(ballot(1, 2));
-        QCOMPARE(v.violations(acceptsNothingLower(Rules)),
+        QCOMPARE(v.violations(promisesHonored(Rules)),
                  std::string("A1 promised ballot 1.2 after promising ballot 2.1\n"));
     }
     void anAcceptanceBelowAPromise() {
         Votes v;
         v.promised(ballot(2, 1));
         v.accepted(ballot(1, 2), "tea");
-        QCOMPARE(v.violations(acceptsNothingLower(Rules)),
+        QCOMPARE(v.violations(promisesHonored(Rules)),
                  std::string("A1 accepted ballot 1.2 after promising ballot 2.1\n"));
     }
     void whatIsToldIsOnDisk() {
@@ -63,31 +63,31 @@ private slots:
         v.sends(MessageKind::Promise, ballot(2, 1));
         v.accepted(ballot(2, 1), "tea");
         v.sends(MessageKind::Accepted, ballot(2, 1), {}, "tea");
-        QCOMPARE(v.violations(promisesRise(Rules)), std::string());
-        QCOMPARE(v.violations(acceptsNothingLower(Rules)), std::string());
+        QCOMPARE(v.violations(monotonicPromises(Rules)), std::string());
+        QCOMPARE(v.violations(promisesHonored(Rules)), std::string());
         v.sends(MessageKind::Promise, ballot(3, 1), ballot(2, 1), "tea");
         v.sends(MessageKind::Accepted, ballot(3, 2), {}, "tea");
-        QCOMPARE(v.violations(promisesRise(Rules)),
+        QCOMPARE(v.violations(monotonicPromises(Rules)),
                  std::string("A1 sent a message for ballot 3.1 before persisting it\n"));
-        QCOMPARE(v.violations(acceptsNothingLower(Rules)),
+        QCOMPARE(v.violations(promisesHonored(Rules)),
                  std::string("A1 sent a message for ballot 3.2 before persisting it\n"));
     }
     void aPromiseInventsNoVote() {
         Votes v;
         v.sends(MessageKind::Promise, ballot(2, 1), ballot(1, 2), "coffee");
-        QCOMPARE(v.violations(promisesTellAll(Rules)),
+        QCOMPARE(v.violations(accuratePromises(Rules)),
                  std::string("A1 reported value coffee for ballot 1.2 in a promise, but never accepted it\n"));
     }
     void aPromiseThatHidesAVoteSaysWhich() {
         Votes v;
         v.accepted(ballot(1, 1), "tea");
         v.sends(MessageKind::Promise, ballot(1, 2));
-        QCOMPARE(v.violations(promisesTellAll(Rules)),
+        QCOMPARE(v.violations(accuratePromises(Rules)),
                  std::string("A1 reported no accepted value in a promise, but had accepted tea in ballot 1.1\n"));
     }
     /// A1 has accepted tea, and promises with A2 a ballot in which P2 proposes coffee.
     void aProposalAgainstAVoteSaysWhose() {
-        trace::Setting setting;
+        trace::EnsembleSettings setting;
         setting.paxos = Rules;
         setting.membership.voters = Rules.acceptors;
         Votes v;
@@ -110,10 +110,10 @@ private slots:
         v.accepted(ballot(1, 1), "tea");
         v.accepted(ballot(2, 2), "coffee");
         v.sends(MessageKind::Promise, ballot(3, 1), ballot(2, 2), "coffee");
-        QCOMPARE(v.violations(promisesTellAll(Rules)), std::string());
+        QCOMPARE(v.violations(accuratePromises(Rules)), std::string());
         v.sends(MessageKind::Promise, ballot(3, 1), ballot(1, 1), "tea");
         v.sends(MessageKind::Promise, ballot(3, 1), ballot(2, 2), "milk");
-        QCOMPARE(v.violations(promisesTellAll(Rules)),
+        QCOMPARE(v.violations(accuratePromises(Rules)),
                  std::string("A1 reported ballot 1.1 in a promise, but had accepted ballot 2.2\n"
                              "A1 reported value milk for ballot 2.2 in a promise, but never accepted it\n"));
     }

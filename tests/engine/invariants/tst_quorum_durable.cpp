@@ -25,7 +25,7 @@ private slots:
         h.committed(3, a);
         const auto result = evaluate(h);
         QVERIFY(result.violations.empty());
-        QCOMPARE(result.checks[0].premiseTrue, 1U);
+        QCOMPARE(result.checkers[0].premiseTrue, 1U);
     }
     void violatedWhenOnlyWritten() {
         History h;
@@ -145,8 +145,8 @@ private slots:
         h.established(3, 1);
         const auto result = evaluate(h);
         QVERIFY(result.violations.empty());
-        QCOMPARE(result.checks[0].evaluated, 1U);
-        QCOMPARE(result.checks[0].premiseTrue, 0U);
+        QCOMPARE(result.checkers[0].evaluated, 1U);
+        QCOMPARE(result.checkers[0].premiseTrue, 0U);
     }
 };
 

@@ -120,7 +120,7 @@ private slots:
     void staleRead() {
         QCOMPARE(evaluate({op(Kind::Create, Outcome::Ok, "a", 0, 1), op(Kind::Set, Outcome::Ok, "b", 2, 3),
                            op(Kind::Read, Outcome::Ok, "a", 4, 5)}),
-                 Linearizability::Broken);
+                 Linearizability::Violated);
     }
 
     void readDuringAWriteMaySeeEither() {
@@ -134,7 +134,7 @@ private slots:
     void newThenOld() {
         QCOMPARE(evaluate({op(Kind::Create, Outcome::Ok, "a", 0, 1), op(Kind::Set, Outcome::Ok, "b", 2, 9),
                            op(Kind::Read, Outcome::Ok, "b", 3, 4), op(Kind::Read, Outcome::Ok, "a", 5, 6)}),
-                 Linearizability::Broken);
+                 Linearizability::Violated);
     }
 
     void oneVersionIsWonOnce() {
@@ -144,7 +144,7 @@ private slots:
                  Linearizability::Holds);
         QCOMPARE(
             evaluate({created, op(Kind::Set, Outcome::Ok, "b", 2, 5, 0), op(Kind::Set, Outcome::Ok, "c", 2, 5, 0)}),
-            Linearizability::Broken);
+            Linearizability::Violated);
     }
 
     void unknownMayHaveHappenedOrNot() {
@@ -154,8 +154,8 @@ private slots:
         for (const char* seen : {"a", "b"}) {
             QCOMPARE(evaluate({created, lost, op(Kind::Read, Outcome::Ok, seen, 50, 51)}), Linearizability::Holds);
         }
-        QCOMPARE(evaluate({created, lost, op(Kind::Read, Outcome::Ok, "c", 50, 51)}), Linearizability::Broken);
-        QCOMPARE(evaluate({created, op(Kind::Read, Outcome::Ok, "b", 0, 1), lost}), Linearizability::Broken);
+        QCOMPARE(evaluate({created, lost, op(Kind::Read, Outcome::Ok, "c", 50, 51)}), Linearizability::Violated);
+        QCOMPARE(evaluate({created, op(Kind::Read, Outcome::Ok, "b", 0, 1), lost}), Linearizability::Violated);
     }
 
     void touchingIsConcurrent() {
@@ -172,7 +172,7 @@ private slots:
             std::vector<bool> placed(ops.size(), false);
             const bool expected = hasLinearization(ops, placed, {});
             (expected ? holds : broken) += 1;
-            if (evaluate(ops) != (expected ? Linearizability::Holds : Linearizability::Broken)) {
+            if (evaluate(ops) != (expected ? Linearizability::Holds : Linearizability::Violated)) {
                 QFAIL(qPrintable(QStringLiteral("the brute-force search disagrees on history %1").arg(i)));
             }
         }
@@ -193,10 +193,10 @@ private slots:
         RegisterHistory h;
         h.add("/x", op(Kind::Create, Outcome::Ok, "a", 0, 1));
         h.add("/y", op(Kind::Create, Outcome::Ok, "a", 2, 3));
-        QCOMPARE(h.verify().judged, std::uint64_t{2});
-        QVERIFY(h.verify().broken.empty());
+        QCOMPARE(h.verify().checked, std::uint64_t{2});
+        QVERIFY(h.verify().firstViolated.empty());
         h.add("/y", op(Kind::Read, Outcome::Missing, "", 5, 6));
-        QCOMPARE(h.verify().broken, std::string("/y"));
+        QCOMPARE(h.verify().firstViolated, std::string("/y"));
     }
 };
 

@@ -75,8 +75,8 @@ private slots:
         QVERIFY(checkResponses({{A, {}, at(1, 5)}, {A, {}, at(1, 4)}}).violations.empty());
         const auto back = checkResponses({{A, {}, at(2, 0)}, {A, at(2, 0), at(1, 5)}});
         QCOMPARE(back.violations.size(), std::size_t{1});
-        QCOMPARE(back.checks.front().premiseTrue, std::uint64_t{1});
-        QCOMPARE(checkResponses({{A, {}, at(1, 5)}}).checks.front().premiseTrue, std::uint64_t{0});
+        QCOMPARE(back.checkers.front().premiseTrue, std::uint64_t{1});
+        QCOMPARE(checkResponses({{A, {}, at(1, 5)}}).checkers.front().premiseTrue, std::uint64_t{0});
     }
 
     void nothingIsCommittedAfterTheEnd() {
@@ -88,7 +88,7 @@ private slots:
                                .txn(B, tree::CreateSessionTxn{4000})
                                .evaluate(sessionLifetime());
         QVERIFY(sound.violations.empty());
-        QCOMPARE(sound.checks.front().premiseTrue, std::uint64_t{1});
+        QCOMPARE(sound.checkers.front().premiseTrue, std::uint64_t{1});
         const auto late = Commits().txn(A, tree::CloseSessionTxn{}).ephemeral(A, "/a").evaluate(sessionLifetime());
         QCOMPARE(late.violations.size(), std::size_t{1});
     }
@@ -110,7 +110,7 @@ private slots:
                                .txn(A, tree::CloseSessionTxn{{"/a"}})
                                .evaluate(ephemeralsEndWithSession());
         QVERIFY(sound.violations.empty());
-        QCOMPARE(sound.checks.front().premiseTrue, std::uint64_t{1});
+        QCOMPARE(sound.checkers.front().premiseTrue, std::uint64_t{1});
         const auto left =
             Commits().ephemeral(A, "/a").txn(A, tree::CloseSessionTxn{}).evaluate(ephemeralsEndWithSession());
         QCOMPARE(left.violations.size(), std::size_t{1});

@@ -19,9 +19,9 @@ private slots:
         h.established(3, 3);
         const auto result = h.evaluate(singleLeaderPerEpoch());
         QVERIFY(result.violations.empty());
-        QCOMPARE(result.checks[0].violations, 0U);
-        QCOMPARE(result.checks[0].evaluated, 3U);
-        QCOMPARE(result.checks[0].premiseTrue, 2U);
+        QCOMPARE(result.checkers[0].violations, 0U);
+        QCOMPARE(result.checkers[0].evaluated, 3U);
+        QCOMPARE(result.checkers[0].premiseTrue, 2U);
     }
     void violatedByASecondLeaderLongAfter() {
         History h;
@@ -40,12 +40,12 @@ private slots:
         History h;
         h.established(3, 1);
         h.established(3, 1);
-        QCOMPARE(h.evaluate(singleLeaderPerEpoch()).checks[0].violations, 1U);
+        QCOMPARE(h.evaluate(singleLeaderPerEpoch()).checkers[0].violations, 1U);
     }
     void notExercisedByOneEpoch() {
         History h;
         h.established(3, 1);
-        QCOMPARE(h.evaluate(singleLeaderPerEpoch()).checks[0].premiseTrue, 0U);
+        QCOMPARE(h.evaluate(singleLeaderPerEpoch()).checkers[0].premiseTrue, 0U);
     }
 };
 

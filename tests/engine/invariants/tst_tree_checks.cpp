@@ -132,7 +132,7 @@ public:
         return m_history.evaluate(std::move(check)).violations.size();
     }
     std::uint64_t premise(std::unique_ptr<Checker> check) const {
-        return m_history.evaluate(std::move(check)).checks.front().premiseTrue;
+        return m_history.evaluate(std::move(check)).checkers.front().premiseTrue;
     }
 
 private:
@@ -156,12 +156,12 @@ private slots:
         Server s;
         s.create(1, "/a").set(2, "/a").create(3, "/a/b").remove(4, "/a/b").set(5, "/a");
         QCOMPARE(s.violations(linearizableWrites()), std::size_t{0});
-        QCOMPARE(s.violations(readsOfAPrefix()), std::size_t{0});
+        QCOMPARE(s.violations(consistentPrefixReads()), std::size_t{0});
         QCOMPARE(s.violations(reliability()), std::size_t{0});
-        QCOMPARE(s.violations(countersOfZnodes()), std::size_t{0});
+        QCOMPARE(s.violations(znodeVersions()), std::size_t{0});
         QCOMPARE(s.violations(accessControl()), std::size_t{0});
         QVERIFY(s.premise(linearizableWrites()) > 0);
-        QVERIFY(s.premise(countersOfZnodes()) > 0);
+        QVERIFY(s.premise(znodeVersions()) > 0);
     }
 
     // --- S-01: linearizable writes ---------------------------------------------------------------------------------
@@ -215,18 +215,20 @@ private slots:
         s.set(2, "/a");
         Server t = s;
         t.call(3, opcode::GetData, "/a").respond(3, opcode::GetData, ErrorCode::Ok, t.now(), t.dataContent("/a"));
-        QCOMPARE(t.violations(readsOfAPrefix()), std::size_t{0});
-        QCOMPARE(t.premise(readsOfAPrefix()), std::uint64_t{1});
+        QCOMPARE(t.violations(consistentPrefixReads()), std::size_t{0});
+        QCOMPARE(t.premise(consistentPrefixReads()), std::uint64_t{1});
         s.call(3, opcode::GetData, "/a").respond(3, opcode::GetData, ErrorCode::Ok, s.now(), old);
-        QCOMPARE(s.violations(readsOfAPrefix()), std::size_t{1});
+        QCOMPARE(s.violations(consistentPrefixReads()), std::size_t{1});
     }
 
     void syncReachesWhatWasCommitted() {
         Server s;
         s.create(1, "/a").set(2, "/a").call(3, opcode::Sync, "/");
         Server t = s;
-        QCOMPARE(s.respond(3, opcode::Sync, ErrorCode::Ok, s.now()).violations(readsOfAPrefix()), std::size_t{0});
-        QCOMPARE(t.respond(3, opcode::Sync, ErrorCode::Ok, t.at(1)).violations(readsOfAPrefix()), std::size_t{1});
+        QCOMPARE(s.respond(3, opcode::Sync, ErrorCode::Ok, s.now()).violations(consistentPrefixReads()),
+                 std::size_t{0});
+        QCOMPARE(t.respond(3, opcode::Sync, ErrorCode::Ok, t.at(1)).violations(consistentPrefixReads()),
+                 std::size_t{1});
     }
 
     void readGoesBack() {
@@ -234,14 +236,14 @@ private slots:
         s.create(1, "/a");
         const std::uint64_t old = s.dataContent("/a");
         s.set(2, "/a").call(3, opcode::GetData, "/a").respond(3, opcode::GetData, ErrorCode::Ok, s.at(1), old);
-        QCOMPARE(s.violations(readsOfAPrefix()), std::size_t{1});
+        QCOMPARE(s.violations(consistentPrefixReads()), std::size_t{1});
     }
 
     void readOfNothing() {
         Server s;
         s.create(1, "/a").call(2, opcode::Exists, "/a").respond(2, opcode::Exists, ErrorCode::NoNode, s.now());
         s.call(3, opcode::Exists, "/b").respond(3, opcode::Exists, ErrorCode::NoNode, s.now());
-        QCOMPARE(s.violations(readsOfAPrefix()), std::size_t{1});
+        QCOMPARE(s.violations(consistentPrefixReads()), std::size_t{1});
     }
 
     /// Servers change only /zookeeper and the znodes below it without a transaction.
@@ -250,7 +252,7 @@ private slots:
             Server s;
             s.create(1, "/zookeeper2").call(2, opcode::Exists, path);
             s.respond(2, opcode::Exists, ErrorCode::NoNode, s.now());
-            QCOMPARE(s.violations(readsOfAPrefix()), std::size_t{path == std::string("/zookeeper2")});
+            QCOMPARE(s.violations(consistentPrefixReads()), std::size_t{path == std::string("/zookeeper2")});
         }
     }
 
@@ -259,7 +261,7 @@ private slots:
         s.propose(1, s.createTxn("/a"))
             .call(2, opcode::Exists, "/a")
             .respond(2, opcode::Exists, ErrorCode::NoNode, s.now());
-        QCOMPARE(s.violations(readsOfAPrefix()), std::size_t{1});
+        QCOMPARE(s.violations(consistentPrefixReads()), std::size_t{1});
     }
 
     // --- S-04, S-06, S-09: every replica has the committed tree ------------------------------------------------------
@@ -270,7 +272,7 @@ private slots:
             s.commit(1, tree::MultiTxn{{s.createTxn("/a"), tree::CheckTxn{"/a", 1}}}).apply(wrong);
             QCOMPARE(s.violations(atomicMulti()), std::size_t{wrong});
             QCOMPARE(s.premise(atomicMulti()), std::uint64_t{1});
-            QCOMPARE(s.violations(countersOfZnodes()), std::size_t{wrong});
+            QCOMPARE(s.violations(znodeVersions()), std::size_t{wrong});
         }
     }
 
@@ -278,7 +280,7 @@ private slots:
         Server s;
         s.commit(1, s.createTxn("/a")).apply(1).commit(2, tree::MultiTxn{{s.createTxn("/b")}}).apply(1);
         QCOMPARE(s.violations(atomicMulti()), std::size_t{0});
-        QCOMPARE(s.violations(countersOfZnodes()), std::size_t{1});  // reported only once
+        QCOMPARE(s.violations(znodeVersions()), std::size_t{1});  // reported only once
     }
 
     void refusedMultiDoesNothing() {
@@ -290,15 +292,15 @@ private slots:
     void versionsCountByOne() {
         Server s;
         s.create(1, "/a").commit(2, tree::SetDataTxn{"/a", tree::Data("x"), 2}).apply();
-        QCOMPARE(s.violations(countersOfZnodes()), std::size_t{1});
+        QCOMPARE(s.violations(znodeVersions()), std::size_t{1});
         Server t;
         t.create(1, "/a").commit(2, tree::SetAclTxn{"/a", tree::openAcl(), 0});
-        QCOMPARE(t.violations(countersOfZnodes()), std::size_t{1});
+        QCOMPARE(t.violations(znodeVersions()), std::size_t{1});
         Server u;
         tree::CreateTxn create = u.createTxn("/a");
         create.parentCversion += 5;
         u.commit(1, create);
-        QCOMPARE(u.violations(countersOfZnodes()), std::size_t{1});
+        QCOMPARE(u.violations(znodeVersions()), std::size_t{1});
     }
 
     void closeOnEveryReplica() {
@@ -465,7 +467,7 @@ private slots:
         Server refused = s;
         refused.respond(2, opcode::GetData, ErrorCode::NoAuth, s.now());
         QCOMPARE(refused.violations(accessControl()), std::size_t{0});
-        QCOMPARE(refused.violations(readsOfAPrefix()), std::size_t{0});
+        QCOMPARE(refused.violations(consistentPrefixReads()), std::size_t{0});
         s.respond(2, opcode::GetData, ErrorCode::Ok, s.now(), s.dataContent("/a"));
         QCOMPARE(s.violations(accessControl()), std::size_t{1});
         Server open;
@@ -528,10 +530,10 @@ private slots:
         Server s;
         s.create(1, "/a").set(2, "/a").call(3, opcode::GetData, "/a");
         s.respond(3, opcode::GetData, ErrorCode::Ok, s.now(), s.dataContent("/a")).remove(4, "/a");
-        const SharedTree tree = ownTree();
+        const SharedTree tree = makeCommittedTree();
         QCOMPARE(s.violations(linearizableWrites(tree)), std::size_t{0});  // applies the whole trace to the tree
-        QCOMPARE(s.violations(readsOfAPrefix(tree)), std::size_t{0});
-        QCOMPARE(s.violations(countersOfZnodes(tree)), std::size_t{0});
+        QCOMPARE(s.violations(consistentPrefixReads(tree)), std::size_t{0});
+        QCOMPARE(s.violations(znodeVersions(tree)), std::size_t{0});
     }
 };
 

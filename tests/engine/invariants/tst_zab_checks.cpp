@@ -121,8 +121,8 @@ private slots:
         h.say(1, trace::DiskLost{});
         h.durable(1, a);
         h.truncated(1, a);
-        QCOMPARE(violations(h, noHole()), std::size_t{0});
-        QCOMPARE(violations(h, committedStays(Membership::ofSize(3, 0))), std::size_t{0});
+        QCOMPARE(violations(h, noLogGaps()), std::size_t{0});
+        QCOMPARE(violations(h, commitDurability(Membership::ofSize(3, 0))), std::size_t{0});
     }
 
     void promisesOnlyGrow() {
@@ -130,22 +130,22 @@ private slots:
         epochs(h, 1, 1, 1);
         epochs(h, 1, 2, 2);
         h.durable(1, h.txn(2, 1, {}));
-        QCOMPARE(violations(h, durablePromises()), std::size_t{0});
+        QCOMPARE(violations(h, durableEpochs()), std::size_t{0});
         History back;
         epochs(back, 1, 2, 1);
         back.say(1, trace::Persisted{trace::DurableKind::AcceptedEpoch, Epoch{1}, {}, {}});
-        QCOMPARE(violations(back, durablePromises()), std::size_t{1});
+        QCOMPARE(violations(back, durableEpochs()), std::size_t{1});
         History current;
         epochs(current, 1, 2, 2);
         current.say(1, trace::Persisted{trace::DurableKind::CurrentEpoch, Epoch{1}, {}, {}});
-        QCOMPARE(violations(current, durablePromises()), std::size_t{1});
+        QCOMPARE(violations(current, durableEpochs()), std::size_t{1});
         History ahead;
         epochs(ahead, 1, 1, 2);
-        QCOMPARE(violations(ahead, durablePromises()), std::size_t{1});
+        QCOMPARE(violations(ahead, durableEpochs()), std::size_t{1});
         History logged;
         epochs(logged, 1, 1, 1);
         logged.durable(1, logged.txn(2, 1, {}));
-        QCOMPARE(violations(logged, durablePromises()), std::size_t{1});
+        QCOMPARE(violations(logged, durableEpochs()), std::size_t{1});
     }
 
     void cutBeforeItWasCommitted() {
@@ -164,7 +164,7 @@ private slots:
             h.committed(1, b);
             if (!orderedBefore) h.say(1, trunc);
             h.truncated(3, a);
-            return violations(h, committedStays(Membership::ofSize(3, 0)));
+            return violations(h, commitDurability(Membership::ofSize(3, 0)));
         };
         QCOMPARE(cut(true, 2), std::size_t{0});
         QCOMPARE(cut(true, 1), std::size_t{1});  // without the copy on node 3, no quorum holds `b`
@@ -178,15 +178,15 @@ private slots:
         h.durable(1, b);
         h.committed(1, a);
         h.truncated(1, a);
-        QCOMPARE(violations(h, committedStays(Membership::ofSize(3, 0))), std::size_t{0});
+        QCOMPARE(violations(h, commitDurability(Membership::ofSize(3, 0))), std::size_t{0});
         h.truncated(1, {});
-        QCOMPARE(violations(h, committedStays(Membership::ofSize(3, 0))), std::size_t{1});
+        QCOMPARE(violations(h, commitDurability(Membership::ofSize(3, 0))), std::size_t{1});
         History snap;
         const auto c = snap.txn(1, 1, {});
         snap.durable(2, c);
         snap.committed(1, c);
         snap.snapshot(2, snap.txn(2, 1, {}));
-        QCOMPARE(violations(snap, committedStays(Membership::ofSize(3, 0))), std::size_t{1});
+        QCOMPARE(violations(snap, commitDurability(Membership::ofSize(3, 0))), std::size_t{1});
     }
 
     void zxidsWithAHoleOrTwice() {

@@ -26,7 +26,7 @@ std::size_t violations(const History& h, std::unique_ptr<Checker> check) {
     return h.evaluate(std::move(check)).violations.size();
 }
 std::uint64_t premises(const History& h, std::unique_ptr<Checker> check) {
-    return h.evaluate(std::move(check)).checks.front().premiseTrue;
+    return h.evaluate(std::move(check)).checkers.front().premiseTrue;
 }
 const Membership Three = Membership::ofSize(3, 0);
 
@@ -100,10 +100,10 @@ private slots:
         h.say(1, trace::TxnLogged{a, h.zxid(a)});
         h.applied(1, a);
         h.applied(4, a);  // node 4 is no voter, so it is not judged
-        QCOMPARE(violations(h, acceptedCoversCommit(Three)), std::size_t{0});
-        QCOMPARE(premises(h, acceptedCoversCommit(Three)), std::uint64_t{1});
+        QCOMPARE(violations(h, logBeforeApply(Three)), std::size_t{0});
+        QCOMPARE(premises(h, logBeforeApply(Three)), std::uint64_t{1});
         h.applied(2, a);
-        QCOMPARE(violations(h, acceptedCoversCommit(Three)), std::size_t{1});
+        QCOMPARE(violations(h, logBeforeApply(Three)), std::size_t{1});
     }
 
     void aHoleIsReportedOnce() {
@@ -118,12 +118,12 @@ private slots:
         h.durable(2, c);
         h.truncated(2, a);
         h.durable(2, b);
-        QCOMPARE(violations(h, noHole()), std::size_t{0});
-        QCOMPARE(premises(h, noHole()), std::uint64_t{3});
+        QCOMPARE(violations(h, noLogGaps()), std::size_t{0});
+        QCOMPARE(premises(h, noLogGaps()), std::uint64_t{3});
         h.durable(3, a);
         h.durable(3, c);
         h.durable(3, d);
-        QCOMPARE(violations(h, noHole()), std::size_t{1});
+        QCOMPARE(violations(h, noLogGaps()), std::size_t{1});
     }
 
     void aQuorumBeforeTheService() {

@@ -50,7 +50,7 @@ QString withoutPassword(const QString& line) {
     if (!command) return line.left(line.contains(word) ? line.indexOf(word) + word.size() - 1 : line.size());
     const auto* request = std::get_if<command::ClientRequest>(&*command);
     const bool proves = request && request->verb == command::ClientVerb::Auth;
-    return proves ? QString::fromStdString(command::recordText(*command)) : line;
+    return proves ? QString::fromStdString(command::formatRedacted(*command)) : line;
 }
 
 /// The lines of earlier windows. Those of an older version of this program may hold passwords.

@@ -78,8 +78,9 @@ public:
 private:
     /// The words that the ensemble knows.
     QStringList known(command::KeywordKind kind, QStringList words) const {
-        words.removeIf(
-            [&](const QString& word) { return !command::knows(m_vocabulary.protocol, kind, word.toStdString()); });
+        words.removeIf([&](const QString& word) {
+            return !command::supportsKeyword(m_vocabulary.protocol, kind, word.toStdString());
+        });
         return words;
     }
     QStringList nodes() const { return known(command::KeywordKind::Nodes, sets()) + m_vocabulary.nodes; }

@@ -80,7 +80,7 @@ void ServerLogPanel::followSelection() {
 }
 
 NodeId ServerLogPanel::chosen() const {
-    return NodeId::ofByte(static_cast<std::uint8_t>(m_server->currentData().toUInt()));
+    return NodeId::fromByte(static_cast<std::uint8_t>(m_server->currentData().toUInt()));
 }
 
 void ServerLogPanel::choose(NodeId server) {

@@ -66,10 +66,10 @@ void BandIndex::apply(const trace::Record& r) {
     const auto* proposed = trace::as<trace::Proposed>(r);
     if (proposed && !opensSession(proposed->txn, m_records.tables()) && !reachesQuorum(r.node))
         add(BandStop::Kind::Stranded, r);
-    const auto* gaveUp = trace::as<trace::RequestGivenUp>(r);
+    const auto* gaveUp = trace::as<trace::RequestAbandoned>(r);
     if (!gaveUp) return;
     const std::size_t before = m_stops.size();
-    const bool isUnknown = gaveUp->outcome == trace::GivenUp::Unknown;
+    const bool isUnknown = gaveUp->outcome == trace::AbandonReason::Unknown;
     BandStop& stop = add(isUnknown ? BandStop::Kind::Unknown : BandStop::Kind::Refused, r);
     if (m_stops.size() == before) ++stop.count;
 }
@@ -170,7 +170,7 @@ void BandIndex::takeLeader(const trace::Record& r) {
 /// Ballots of two proposers stand below each other. With more of them, the newest takes the place of the oldest.
 void BandIndex::takeBallot(const trace::Record& r) {
     constexpr std::size_t Lanes = 2;
-    if (const auto* begun = trace::as<trace::BallotBegun>(r)) {
+    if (const auto* begun = trace::as<trace::BallotStarted>(r)) {
         endBallot(r.node, r);
         if (m_ballots.size() == Lanes)
             endBallot(std::ranges::min_element(m_ballots, {}, [](const auto& each) { return each.second; })->first, r);
@@ -201,8 +201,8 @@ void BandIndex::endBallot(NodeId proposer, const trace::Record& r) {
 
 void BandIndex::takeHolding(const trace::Record& r) {
     const auto* changed = trace::as<trace::ClientChanged>(r);
-    if (changed && changed->state == trace::ClientState::Dead) endHolding(changed->client, r);
-    const auto* believed = trace::as<trace::LockBelieved>(r);
+    if (changed && changed->state == trace::ClientProcessState::Dead) endHolding(changed->client, r);
+    const auto* believed = trace::as<trace::ClientLockChanged>(r);
     if (!believed || believed->recipe != command::Recipe::Lock) return;
     endHolding(believed->client, r);
     if (believed->token == Zxid{}) return;
@@ -282,10 +282,10 @@ void BandIndex::takeClientFault(const trace::Record& r) {
         const bool wasFaulty = m_intervals.clientFault(client, r.seq - 1).any();
         if ((fault != Mended || wasFaulty) && !isOfRenaming(r, m_records)) mark(fault, client);
     } else if (const auto* changed = trace::as<trace::ClientChanged>(r)) {
-        const bool runs = changed->state == trace::ClientState::Running;
-        mark(runs                                           ? Mended
-             : changed->state == trace::ClientState::Frozen ? Frozen
-                                                            : Dead,
+        const bool runs = changed->state == trace::ClientProcessState::Running;
+        mark(runs                                                  ? Mended
+             : changed->state == trace::ClientProcessState::Frozen ? Frozen
+                                                                   : Dead,
              tables.text(changed->client));
     } else if (const auto command = connectionResetOf(r, tables)) {
         const auto* reset = std::get_if<command::ResetClient>(&*command);

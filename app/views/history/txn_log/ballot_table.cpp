@@ -45,7 +45,7 @@ std::uint64_t BallotTable::recordOf(const QModelIndex& cell) const {
     std::uint64_t promised = 0;
     for (std::uint64_t seq = m_index.shown().seq(); seq > 0; --seq) {
         const trace::Record& record = records.at(seq);
-        const auto* begun = trace::as<trace::BallotBegun>(record);
+        const auto* begun = trace::as<trace::BallotStarted>(record);
         if (begun && begun->ballot == ballot) break;
         if (record.node != acceptorOf(cell.row())) continue;
         const auto* accepted = trace::as<trace::ValueAccepted>(record);

@@ -17,7 +17,8 @@ std::uint32_t ifBy(std::uint32_t eventSeq, std::uint64_t seq) {
 
 }  // namespace
 
-TxnLogIndex::TxnLogIndex(const RecordStore& records, const IntervalIndex& intervals, const trace::Setting& setting)
+TxnLogIndex::TxnLogIndex(const RecordStore& records, const IntervalIndex& intervals,
+                         const trace::EnsembleSettings& setting)
     : m_records(records), m_intervals(intervals) {
     for (const NodeSet& side : {setting.membership.voters, setting.membership.observers}) {
         for (const NodeId id : side.nodes())
@@ -106,19 +107,19 @@ TxnRef TxnLogIndex::transactionOf(const trace::Record& r) const {
             [](const trace::Proposed& e) { return e.txn; },
             [](const trace::Committed& e) { return e.txn; },
             [](const trace::Applied& e) { return e.txn; },
-            [](const trace::SnapshotBegun&) { return TxnRef{}; },  // about a whole history, as are the next three
+            [](const trace::SnapshotStarted&) { return TxnRef{}; },  // about a whole history, as are the next three
             [](const trace::TreeReset&) { return TxnRef{}; },
             [](const trace::ServingStarted&) { return TxnRef{}; },
             [](const trace::ServingStopped&) { return TxnRef{}; },
             [&](const trace::ProposalAcked& e) { return proposalOf(r.node, e.zxid); },
-            [](const trace::Of<trace::ZabEvents> auto&) { return TxnRef{}; },
-            [](const trace::Of<trace::PaxosEvents> auto&) { return TxnRef{}; },
-            [](const trace::Of<trace::RecipeEvents> auto&) { return TxnRef{}; },
-            [](const trace::Of<trace::StoreEvents> auto&) { return TxnRef{}; },  // its versions stand in no log
+            [](const trace::InFamily<trace::ZabEvents> auto&) { return TxnRef{}; },
+            [](const trace::InFamily<trace::PaxosEvents> auto&) { return TxnRef{}; },
+            [](const trace::InFamily<trace::RecipeEvents> auto&) { return TxnRef{}; },
+            [](const trace::InFamily<trace::StoreEvents> auto&) { return TxnRef{}; },  // its versions stand in no log
             [](const trace::ClientLinkChanged&) { return TxnRef{}; },
             [](const trace::MessageSent& e) { return e.txn(); },
-            [](const trace::Of<trace::DriverEvents> auto&) { return TxnRef{}; },
-            [](const trace::Of<trace::ClientEvents> auto&) { return TxnRef{}; },
+            [](const trace::InFamily<trace::DriverEvents> auto&) { return TxnRef{}; },
+            [](const trace::InFamily<trace::ClientEvents> auto&) { return TxnRef{}; },
         },
         r.event);
 }

@@ -10,7 +10,7 @@
 #include "app/model/state/interval_index.h"
 #include "app/model/store/record_store.h"
 #include "app/views/history/txn_log/history_branches.h"
-#include "engine/trace/record/setting.h"
+#include "engine/trace/record/ensemble_settings.h"
 
 namespace qs::app {
 
@@ -43,7 +43,7 @@ struct EntryHistory {
 
 class TxnLogIndex final : private Projection {
 public:
-    TxnLogIndex(const RecordStore& records, const IntervalIndex& intervals, const trace::Setting& setting);
+    TxnLogIndex(const RecordStore& records, const IntervalIndex& intervals, const trace::EnsembleSettings& setting);
 
     /// Reads new records, for a few milliseconds at most. Returns true if it has read the last one.
     bool follow();

@@ -113,7 +113,7 @@ QString CreateZnodeDialog::problem() const {
     // A sequential name may be empty: the number alone becomes the name.
     const std::string judged = sequential() ? path() + "0000000000" : path();
     if (m_name->text().isEmpty() && !sequential()) return tr("Enter a name.");
-    if (const char* bad = tree::pathProblem(judged)) return tr("Invalid path: %1.").arg(QString::fromUtf8(bad));
+    if (const char* bad = tree::validatePath(judged)) return tr("Invalid path: %1.").arg(QString::fromUtf8(bad));
     if (!data()) return tr("Invalid hex data. Use pairs of the digits 0-9 and a-f.");
     if (!acl()) return tr("Invalid ACL. Use comma-separated entries such as world:anyone:r or auth::cdrwa.");
     return {};

@@ -53,7 +53,7 @@ std::string ImportDialog::target() const {
 
 QString ImportDialog::problem() const {
     const std::string path = target();
-    if (const char* bad = tree::pathProblem(path)) return tr("Invalid path: %1.").arg(QString::fromUtf8(bad));
+    if (const char* bad = tree::validatePath(path)) return tr("Invalid path: %1.").arg(QString::fromUtf8(bad));
     if (ownedByServer(path)) return tr("/zookeeper is reserved for the server.");
     if (path != "/" && !m_tree.find(tree::parentPath(path))) {
         return tr("The parent znode %1 does not exist.")

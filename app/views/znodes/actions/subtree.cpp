@@ -9,9 +9,9 @@
 
 namespace qs::app {
 
-using command::ClientPart;
 using command::ClientRequest;
 using command::ClientVerb;
+using command::MultiOperation;
 
 namespace {
 
@@ -29,8 +29,8 @@ bool isOpen(const SubtreeZnode& znode) {
     return *znode.acl == *tree::openAcl();
 }
 
-ClientPart part(ClientVerb verb, const std::string& path, const std::string& data, std::int32_t version) {
-    ClientPart out;
+MultiOperation part(ClientVerb verb, const std::string& path, const std::string& data, std::int32_t version) {
+    MultiOperation out;
     out.verb = verb;
     out.path = path;
     out.data = data;
@@ -41,7 +41,7 @@ ClientPart part(ClientVerb verb, const std::string& path, const std::string& dat
 /// Packs consecutive parts into multis. Requests that cannot be part of a multi are sent between them, in order.
 class Planner {
 public:
-    void add(ClientPart p) {
+    void add(MultiOperation p) {
         const std::size_t size = p.path.size() + p.data.size() + 64;
         if (m_multi.parts.size() == MaxMultiOps || (m_bytes + size > MaxMultiBytes && !m_multi.parts.empty())) flush();
         m_bytes += size;
@@ -106,7 +106,7 @@ bool ownedByServer(const std::string& path) {
 }
 
 bool hasManyBelow(const tree::Tree& tree, const std::string& path) {
-    return static_cast<std::size_t>(tree.descendants(path)) > ManyZnodes;
+    return static_cast<std::size_t>(tree.descendantCount(path)) > ManyZnodes;
 }
 
 std::vector<SubtreeZnode> subtreeOf(const tree::Tree& tree, const std::string& path) {

@@ -48,7 +48,7 @@ public:
         SubtreeZnode out;
         out.path = m_value.value("path"_L1).toString().toStdString();
         const bool hasPath = m_value.value("path"_L1).isString();
-        const char* bad = out.path.empty() ? nullptr : tree::pathProblem(out.path);
+        const char* bad = out.path.empty() ? nullptr : tree::validatePath(out.path);
         if (!hasPath || out.path == "/") fail("expected \"path\": \"\" for the root, or \"/a/b\"");
         if (bad) fail(std::string("invalid path: ") + bad);
         out.data = data();
@@ -156,7 +156,7 @@ Result<SubtreeFile> readSubtree(const QByteArray& bytes) {
     }
     SubtreeFile out;
     out.root = document.value("root"_L1).toString().toStdString();
-    if (tree::pathProblem(out.root)) return Error{"root", "expected a valid znode path"};
+    if (tree::validatePath(out.root)) return Error{"root", "expected a valid znode path"};
     out.zxid = parseZxid(document.value("zxid"_L1).toString().toStdString()).value_or(Zxid{});
     auto znodes = readZnodes(document.value("znodes"_L1).toArray());
     if (!znodes) return znodes.error();

@@ -42,7 +42,7 @@ std::string TargetDialog::target() const {
 
 QString TargetDialog::problem() const {
     const std::string path = target();
-    if (const char* bad = tree::pathProblem(path)) return tr("Invalid path: %1.").arg(QString::fromUtf8(bad));
+    if (const char* bad = tree::validatePath(path)) return tr("Invalid path: %1.").arg(QString::fromUtf8(bad));
     if (m_tree.find(path)) return tr("This znode already exists.");
     if (path.starts_with(m_path + "/")) return tr("The new path cannot be inside the source subtree.");
     if (!m_tree.find(tree::parentPath(path))) return tr("The parent znode does not exist.");

@@ -252,8 +252,8 @@ void ZnodeActions::editAcl() {
     const tree::Znode* node = znode();
     if (!node) return;
     auto* dialog = new AclDialog(m_path, *node, identities(), m_window);
-    const int ofServer = m_path == "/" ? 1 + m_tree().descendants("/zookeeper") : 0;
-    const int below = ownedByServer(m_path) ? 0 : m_tree().descendants(m_path) - ofServer;
+    const int ofServer = m_path == "/" ? 1 + m_tree().descendantCount("/zookeeper") : 0;
+    const int below = ownedByServer(m_path) ? 0 : m_tree().descendantCount(m_path) - ofServer;
     if (below > 0) dialog->offerAllBelow(below);
     connectUsers(*dialog);
     m_dialogs.keep(dialog);

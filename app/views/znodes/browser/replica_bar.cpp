@@ -81,7 +81,7 @@ NodeId ReplicaBar::replica() const {
 }
 
 NodeId ReplicaBar::other() const {
-    return NodeId::ofByte(static_cast<std::uint8_t>(m_other->currentData().toInt()));
+    return NodeId::fromByte(static_cast<std::uint8_t>(m_other->currentData().toInt()));
 }
 
 void ReplicaBar::openComparison() {

@@ -50,12 +50,13 @@ public:
 private:
     void step() {
         const Slice slice;
-        const std::size_t levels = tree::levelsOf(m_root);
+        const std::size_t levels = tree::pathDepth(m_root);
         bool isPaused = false;
         m_tree.forEachFrom(std::exchange(m_next, {}), [&](std::string_view path, const tree::Znode& znode) {
             isPaused = m_isStopped || slice.isOver();
             m_next = path;
-            if (!isPaused && (levels == 0 || tree::pathUpTo(path, levels) == m_root)) emit visited(m_next, znode);
+            if (!isPaused && (levels == 0 || tree::ancestorAtDepth(path, levels) == m_root))
+                emit visited(m_next, znode);
             return !isPaused;
         });
         if (m_isStopped) return;

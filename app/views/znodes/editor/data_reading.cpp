@@ -152,7 +152,7 @@ std::optional<std::size_t> unpackedSize(std::string_view bytes) {
 
 std::optional<std::string> unpackedData(std::string_view bytes) {
     if (!unpackedSize(bytes)) return std::nullopt;
-    auto content = codec::unpacked(bytes);
+    auto content = codec::gunzip(bytes);
     return content ? std::optional(std::move(content).value()) : std::nullopt;
 }
 

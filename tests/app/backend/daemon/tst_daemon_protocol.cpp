@@ -15,9 +15,9 @@ namespace {
 
 /// The answer to `restart all`, if none of the 63 servers starts.
 Text problemsOfAllServers() {
-    Text out = say<Phrase::ServerDoesNotStart>(NodeId{1}, "no program");
+    Text out = makeText<Phrase::ServerFailedToStart>(NodeId{1}, "no program");
     for (std::uint16_t server = 2; server <= NodeId::MaxTraced; ++server)
-        out = say<Phrase::BothProblems>(out, say<Phrase::ServerDoesNotStart>(NodeId{server}, "no program"));
+        out = makeText<Phrase::JoinedErrors>(out, makeText<Phrase::ServerFailedToStart>(NodeId{server}, "no program"));
     return out;
 }
 
@@ -31,7 +31,7 @@ const std::vector<daemon_protocol::Message>& examples() {
         daemon_protocol::Rate{12.5},
         daemon_protocol::Usage{{{NodeId{1}, {0.25, 7'000'000}}}},
         daemon_protocol::Line{"仲裁"},
-        daemon_protocol::Unseen{say<Phrase::BothProblems>("too much", say<Phrase::Paused>())},
+        daemon_protocol::Unseen{makeText<Phrase::JoinedErrors>("too much", makeText<Phrase::Paused>())},
         daemon_protocol::Over{"it ends"},
         daemon_protocol::Request{QStringLiteral("kill leader")},
         daemon_protocol::End{},

@@ -48,7 +48,7 @@ public:
             for (const trace::Record& record : batch->records)
                 records.push_back(record.seq);
             texts += batch->texts.size();
-            upTo = batch->upTo;
+            upTo = batch->endTime;
         });
         ensemble.start();
     }
@@ -170,10 +170,10 @@ private slots:
                 QCOMPARE(each->records[i], std::uint64_t{i + 1});
         }
         trace::Batch nothing;
-        nothing.upTo = VirtualTime{m_now + 5'000};
+        nothing.endTime = VirtualTime{m_now + 5'000};
         m_server->feed(nothing);
-        QTRY_VERIFY(first.upTo == nothing.upTo);
-        QTRY_VERIFY(second.upTo == nothing.upTo);
+        QTRY_VERIFY(first.upTo == nothing.endTime);
+        QTRY_VERIFY(second.upTo == nothing.endTime);
     }
 
     void routesResponsesToRequester() {

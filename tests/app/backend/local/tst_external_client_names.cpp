@@ -15,7 +15,7 @@ struct Bench {
     std::map<std::string, command::ClientFault> faults;
     ExternalClientNames names{ProgramNames([this](qint64 process) { return !ended.contains(process); })};
     const ProgramNames::UseOf useOf = [this](const std::string& name) {
-        return command::NameUse{false, names.has(name), faults[name]};
+        return command::ClientNameStatus{false, names.has(name), faults[name]};
     };
     trace::Tables tables;
     std::uint32_t last = 0;

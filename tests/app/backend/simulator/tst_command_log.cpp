@@ -187,7 +187,7 @@ private slots:
         live.pass(20'000);
         QVERIFY(!live.run.playing());
         live.collect();
-        const auto& sayings = live.all.sayings;
+        const auto& sayings = live.all.narrations;
         QCOMPARE(sayings.size(), std::size_t{1});
         QCOMPARE(sayings[0].message.text, std::string("Only A has it."));
         live.user("kill 2");
@@ -201,7 +201,7 @@ private slots:
         live.pass(10'000);
         QVERIFY(!live.run.playing());
         live.collect();
-        const auto& sayings = live.all.sayings;
+        const auto& sayings = live.all.narrations;
         QCOMPARE(sayings.size(), std::size_t{1});
         QVERIFY2(sayings[0].message.text.find("saved.scenario:2") != std::string::npos,
                  sayings[0].message.text.c_str());
@@ -230,18 +230,18 @@ private slots:
                               "on A looking within 1s\n  kill 1\n"))};
         live.pass(9000);
         live.collect();
-        QCOMPARE(live.all.sayings.size(), std::size_t{2});  // the second one tells why the scenario ended
+        QCOMPARE(live.all.narrations.size(), std::size_t{2});  // the second one tells why the scenario ended
         for (std::string text = live.text(); const int times : {1, 2}) {
             const scenario::Scenario saved = read(text);
             QCOMPARE(saved.name.chinese, std::string(times == 1 ? "" : "再来"));
             QCOMPARE(saved.question.chinese, std::string("谁是领导者？"));
             SimulatorRun again(saved);
             again.runUntil(VirtualTime::ofMs(9000));
-            const auto sayings = again.takeBatch().sayings;
+            const auto sayings = again.takeBatch().narrations;
             QCOMPARE(sayings.size(), std::size_t{2});
-            QVERIFY2(sayings[0].message == live.all.sayings[0].message, std::to_string(times).c_str());
-            QCOMPARE(sayings[1].message.text, live.all.sayings[1].message.text);
-            QCOMPARE(sayings[1].at.us, live.all.sayings[1].at.us);
+            QVERIFY2(sayings[0].message == live.all.narrations[0].message, std::to_string(times).c_str());
+            QCOMPARE(sayings[1].message.text, live.all.narrations[1].message.text);
+            QCOMPARE(sayings[1].at.us, live.all.narrations[1].at.us);
             text = again.log().text({"again", "再来"}, again.end());
         }
         playsToTheSame(live);

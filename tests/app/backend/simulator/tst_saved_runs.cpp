@@ -28,11 +28,11 @@ struct Live {
 };
 
 /// Hash of the trace, and the texts with their places in it.
-QString digest(const trace::Batch& batch, const trace::Setting& setting) {
+QString digest(const trace::Batch& batch, const trace::EnsembleSettings& setting) {
     trace::StreamHash hash(setting);
     hash.add(batch);
     QString out = QString::number(hash.value());
-    for (const trace::Saying& each : batch.sayings)
+    for (const trace::Narration& each : batch.narrations)
         out += u" %1 %2 %3"_s.arg(each.at.us).arg(each.after).arg(QString::fromStdString(each.message.text));
     return out;
 }

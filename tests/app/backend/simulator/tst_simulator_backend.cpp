@@ -45,7 +45,7 @@ public:
         Backend* ensemble = &handle.backend();
         connect(ensemble, &Backend::batchReady, this, [this](const trace::BatchPtr& batch) {
             batches.push_back(batch);
-            for (const trace::Saying& saying : batch->sayings)
+            for (const trace::Narration& saying : batch->narrations)
                 sayings.append(QString::fromStdString(saying.message.text));
             if (acknowledging) handle.backend().acknowledge();
         });
@@ -69,7 +69,7 @@ public:
         handle.start();
     }
 
-    VirtualTime upTo() const { return batches.empty() ? VirtualTime{} : batches.back()->upTo; }
+    VirtualTime upTo() const { return batches.empty() ? VirtualTime{} : batches.back()->endTime; }
     std::size_t records() const {
         std::size_t out = 0;
         for (const auto& batch : batches)
@@ -149,8 +149,8 @@ private slots:
         std::uint64_t seq = 0;
         VirtualTime at;
         for (const auto& batch : consumer.batches) {
-            QVERIFY(batch->upTo >= at);
-            at = batch->upTo;
+            QVERIFY(batch->endTime >= at);
+            at = batch->endTime;
             for (const trace::Record& record : batch->records)
                 QCOMPARE(record.seq, ++seq);
         }
@@ -161,7 +161,7 @@ private slots:
         Consumer consumer(quick());
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
         QVERIFY(std::any_of(consumer.batches.begin(), consumer.batches.end(),
-                            [](const auto& batch) { return !batch->checks.empty(); }));
+                            [](const auto& batch) { return !batch->checkers.empty(); }));
     }
 
     void waitsForAConsumerThatIsBehind() {
@@ -179,7 +179,7 @@ private slots:
             consumer.handle.backend().acknowledge();
         QTRY_VERIFY_WITH_TIMEOUT(consumer.batches.size() > received + 1, WaitTimeoutMs);
         // The ensemble does not catch up on the 300 ms in which it waited. At 20x they would be 6 s of virtual time.
-        QVERIFY(consumer.batches[received]->upTo - stood < VirtualTime::ofMs(3000));
+        QVERIFY(consumer.batches[received]->endTime - stood < VirtualTime::ofMs(3000));
     }
 
     void pauseStopsTime() {
@@ -606,10 +606,10 @@ private slots:
         consumer.handle.call(&LessonControl::goOnInLesson);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPosition{1, Stage::Task, {"kill 3"}}), WaitTimeoutMs);
         consumer.user("kill 3");
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPosition{1, Stage::Explained}), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPosition{1, Stage::Explanation}), WaitTimeoutMs);
         QVERIFY(consumer.upTo() > asked);
         consumer.handle.call(&LessonControl::goOnInLesson);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPosition{1, Stage::Over}), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPosition{1, Stage::Finished}), WaitTimeoutMs);
     }
 
     void stoppingCancelsALongStep() {
@@ -713,11 +713,11 @@ private slots:
         options.scenario = *scenario::parse("expect leader\nwait 1s\nsay \"There is one.\"\n", "s");
         Consumer late(options);
         QTRY_VERIFY_WITH_TIMEOUT(!late.batches.empty() && late.leader, WaitTimeoutMs);
-        QVERIFY(late.batches.front()->upTo > VirtualTime::ofMs(100));
+        QVERIFY(late.batches.front()->endTime > VirtualTime::ofMs(100));
         options.scenario = *scenario::parse("say \"Three nodes start.\"\nexpect leader\n", "s");
         Consumer early(options);
         QTRY_COMPARE_WITH_TIMEOUT(early.sayings, QStringList{QStringLiteral("Three nodes start.")}, WaitTimeoutMs);
-        QVERIFY(early.batches.front()->upTo == VirtualTime{});
+        QVERIFY(early.batches.front()->endTime == VirtualTime{});
         QVERIFY(!early.leader);
     }
 

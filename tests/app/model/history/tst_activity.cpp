@@ -29,7 +29,7 @@ std::vector<Bucket> everything(const Activity& activity) {
 }
 
 struct Fixture {
-    TraceIndex index{trace::Setting{Membership::ofSize(3, 0)}};
+    TraceIndex index{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
     test::Batches b;
 
     const Activity& activity() {

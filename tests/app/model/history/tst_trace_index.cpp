@@ -67,7 +67,7 @@ class TestTraceIndex : public QObject {
 private slots:
     /// A replica in read-only mode expires the sessions of its own clients, as a leader does those of the ensemble.
     void sessionsAreTimedInReadOnlyModeToo() {
-        TraceIndex index{trace::Setting{Membership::ofSize(3, 0)}};
+        TraceIndex index{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
         test::Batches b;
         const auto runsAfter = [&](const trace::Event& event) {
             b.add({}, 1, event);
@@ -285,7 +285,7 @@ private slots:
     /// A client has the same name here as in the picture, and all that it does is found by it.
     void eventsNameTheirClient() {
         test::SmallEnsemble ensemble;
-        Run run(trace::Setting{Membership::ofSize(3, 0)});
+        Run run(trace::EnsembleSettings{Membership::ofSize(3, 0)});
         ensemble.observer = [&run](const trace::Batch& batch) { run.append(batch); };
         for (const char* text : {"client ada: create /a x", "client bob: create /b x"})
             ensemble.run(text);

@@ -61,13 +61,14 @@ struct Bench {
         const ConnectionId connection{++connections};
         ensemble.record(test::SmallEnsemble::Leader, trace::ClientConnected{connection, true});
         ensemble.record(test::SmallEnsemble::Leader,
-                        trace::ClientDisconnected{connection, {}, ensemble.said(say<Phrase::SessionExpired>())});
+                        trace::ClientDisconnected{connection, {}, ensemble.said(makeText<Phrase::SessionExpired>())});
     }
     /// The program of the session closes its connection, as the system does for a process that ends.
     void leave(SessionId session) {
         const ConnectionId connection{static_cast<std::uint32_t>(session.value)};
-        ensemble.record(test::SmallEnsemble::Leader,
-                        trace::ClientDisconnected{connection, session, ensemble.said(say<Phrase::ClientClosed>())});
+        ensemble.record(
+            test::SmallEnsemble::Leader,
+            trace::ClientDisconnected{connection, session, ensemble.said(makeText<Phrase::ClientClosed>())});
     }
     void sendRequest(SessionId session, std::int32_t opcode, const std::string& path) {
         const ConnectionId connection{static_cast<std::uint32_t>(session.value)};

@@ -14,7 +14,7 @@ class TstRun : public QObject {
 private slots:
     void a_program_that_only_connects_does_nothing() {
         test::SmallEnsemble ensemble;
-        Run run(trace::Setting{Membership::ofSize(3, 0)});
+        Run run(trace::EnsembleSettings{Membership::ofSize(3, 0)});
         ensemble.observer = [&run](const trace::Batch& batch) { run.append(batch); };
         const SessionId session{0x77};
         ensemble.record({},
@@ -40,7 +40,7 @@ private slots:
     /// The commands of a file that is played are saved already, and so is what its programs outside wrote.
     void a_played_file_is_no_loss() {
         test::SmallEnsemble ensemble;
-        Run run(trace::Setting{Membership::ofSize(3, 0)});
+        Run run(trace::EnsembleSettings{Membership::ofSize(3, 0)});
         run.playFile(ConnectionId{51});
         ensemble.observer = [&run](const trace::Batch& batch) { run.append(batch); };
         const auto write = [&ensemble](std::uint32_t connection, const char* path) {
@@ -63,7 +63,7 @@ private slots:
     /// Views refresh when the index has changed. By hand no further batch follows that would set them right.
     void responsesAreVisibleWhenIndexUpdates() {
         test::SmallEnsemble ensemble;
-        Run run(trace::Setting{Membership::ofSize(3, 0)});
+        Run run(trace::EnsembleSettings{Membership::ofSize(3, 0)});
         ensemble.observer = [&run](const trace::Batch& batch) { run.append(batch); };
         bool answered = false;
         connect(&run.index, &TraceIndex::updated, this, [&] {

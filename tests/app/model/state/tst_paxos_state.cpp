@@ -19,7 +19,7 @@ namespace {
 struct Played {
     explicit Played(const std::string& steps, const std::string& settings = "backoff=none")
         : runner(
-              scenario::futures(
+              scenario::expandBranches(
                   scenario::parse("scenario \"x\"\nensemble paxos " + settings + "\n" + steps + "\n", "test").value())
                   .front()),
           index(runner.simulator().setting()) {
@@ -304,7 +304,7 @@ private slots:
 
     /// Ballots that can no longer matter are forgotten, and what can still win stays known.
     void manyBallotsTakeNoSpace() {
-        const PaxosRules rules = PaxosRules::apart(2, 3, 1);
+        const PaxosRules rules = PaxosRules::withSeparateRoles(2, 3, 1);
         PaxosState state(rules);
         trace::Interner tables;
         std::uint64_t seq = 0;
@@ -312,7 +312,7 @@ private slots:
         for (std::uint32_t round = 1; round <= 200; ++round) {
             const NodeId proposer{static_cast<std::uint8_t>(1 + round % 2)};
             const Ballot ballot = Ballot::of(round, proposer);
-            add(proposer, trace::BallotBegun{ballot});
+            add(proposer, trace::BallotStarted{ballot});
             for (const NodeId acceptor : rules.acceptors.nodes())
                 add(acceptor, trace::BallotPromised{ballot});
         }

@@ -32,13 +32,13 @@ private slots:
     void initTestCase() { QVERIFY(QCoreApplication::installTranslator(&m_brackets)); }
 
     void phrasesInsideAPhraseAreTranslatedToo() {
-        const Text lost = say<Phrase::FaultAtNode>(say<Phrase::DiskLostSynced>(), NodeId{3});
+        const Text lost = makeText<Phrase::FaultAtNode>(makeText<Phrase::DiskLostSynced>(), NodeId{3});
         QCOMPARE(inWindowLanguage(lost), u"<<outside the fault model: a disk lost synced data>, node 3>"_s);
     }
     void aPathStaysAsItIs() {
-        QCOMPARE(inWindowLanguage(say<Phrase::WatchFiresAgain>("/a%1%2")),
+        QCOMPARE(inWindowLanguage(makeText<Phrase::WatchFiresAgain>("/a%1%2")),
                  u"<the watch on /a%1%2 fired again without being set again>"_s);
-        QCOMPARE(inWindowLanguage(say<Phrase::SequenceNotNext>("the client closed the connection", 7)),
+        QCOMPARE(inWindowLanguage(makeText<Phrase::SequenceNotNext>("the client closed the connection", 7)),
                  u"<the sequence number of the client closed the connection does not follow 7>"_s);
     }
     void placeholdersCanBeReordered() {

@@ -31,7 +31,7 @@ const auto Z1 = Zxid::of(Epoch{1}, 1);
 
 /// A run with three voters. `settled`: node 3 leads epoch 1, the others follow it, and all serve.
 struct Fixture {
-    TraceIndex index{trace::Setting{Membership::ofSize(3, 0)}};
+    TraceIndex index{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
     RequestTracker requests;
     test::Batches b;
     VirtualTime at = ms(10'000);
@@ -97,7 +97,7 @@ class TstCaptions : public QObject {
 private slots:
     void an_election_says_why_only_where_its_cause_tells() {
         Fixture f;
-        f.look(1, trace::TimerFired{trace::TimerKind::LearnerSilence});
+        f.look(1, trace::TimerFired{trace::TimerKind::LeaderTimeout});
         QCOMPARE(f.kind(), CaptionKind::ElectionBegun);
         QCOMPARE(f.last().what, u"It received nothing from node 3 for 2 s."_s);
         // The cause is a message, which tells no reason. The caption must not make one up.
@@ -112,7 +112,7 @@ private slots:
         const auto fired = [](trace::TimerKind timer) { return trace::Event{trace::TimerFired{timer}}; };
         const trace::Event received =
             trace::MessageReceived{1, n(3), trace::MessageKind::Trunc, trace::Channel::Quorum};
-        QTest::newRow("follower: silence") << 1 << fired(trace::TimerKind::LearnerSilence) << GiveUp::LeaderSilent;
+        QTest::newRow("follower: silence") << 1 << fired(trace::TimerKind::LeaderTimeout) << GiveUp::LeaderSilent;
         QTest::newRow("follower: initLimit") << 1 << fired(trace::TimerKind::Init) << GiveUp::NotSynchronised;
         QTest::newRow("follower: a packet") << 1 << received << GiveUp::Unknown;
         QTest::newRow("leader: initLimit") << 3 << fired(trace::TimerKind::Init) << GiveUp::NoFollowers;
@@ -165,7 +165,7 @@ private slots:
     void those_who_look_for_the_same_reason_are_one_caption() {
         Fixture f;
         for (const int id : {1, 2})
-            f.look(id, trace::TimerFired{trace::TimerKind::LearnerSilence});
+            f.look(id, trace::TimerFired{trace::TimerKind::LeaderTimeout});
         QCOMPARE(f.last().title, u"Nodes 1 and 2 are looking for a leader"_s);
         QCOMPARE(f.captions().back().count, 2);
     }
@@ -241,7 +241,7 @@ private slots:
         drop(trace::MessageKind::Proposal, trace::DropReason::ConnectionBroken);
         QCOMPARE(f.captions().size(), before);
         const auto sent = f.add(3, f.b.message(1, trace::MessageKind::Commit, Z1, f.at));
-        f.add(3, trace::MessageRepeated{sent, sent});
+        f.add(3, trace::MessageDuplicated{sent, sent});
         QCOMPARE(f.kind(), CaptionKind::MessageRepeated);
     }
 
@@ -413,13 +413,13 @@ private slots:
     /// The sentence on a refused request may stand while the node finds a leader.
     void a_refusal_stays_true() {
         Fixture f;
-        f.add(3, trace::RequestGivenUp{f.say("ada"), 1, trace::GivenUp::NoLeader});
+        f.add(3, trace::RequestAbandoned{f.say("ada"), 1, trace::AbandonReason::NoLeader});
         QCOMPARE(f.last().what, u"Node 3 had no leader."_s);
         for (const int id : {1, 2}) {
             f.add(0, cut(3, id));
             f.add(0, cut(id, 3));
         }
-        f.add(3, trace::RequestGivenUp{f.say("ada"), 2, trace::GivenUp::NoQuorum});
+        f.add(3, trace::RequestAbandoned{f.say("ada"), 2, trace::AbandonReason::NoQuorum});
         const QString refused = f.last().what;
         QCOMPARE(refused, u"Node 3 could not reach any other node."_s);
         const Caption caption = f.captions().back();
@@ -434,19 +434,19 @@ private slots:
     /// Not by the command after which the client's timer was armed.
     void a_refusal_is_caused_by_a_fault() {
         Fixture f;
-        const auto refuse = [&f](int node, trace::GivenUp outcome) {
+        const auto refuse = [&f](int node, trace::AbandonReason outcome) {
             const std::uint64_t command = f.add(0, trace::CommandIssued{trace::CommandSource::User, f.say("reset")});
-            f.add(node, trace::RequestGivenUp{f.say("ada"), 1, outcome}, command);
+            f.add(node, trace::RequestAbandoned{f.say("ada"), 1, outcome}, command);
             f.at = f.at + ms(5000);
             const Caption caption = f.captions().back();
             return causeOf(caption, f.index.captions(), f.index.records());
         };
-        QCOMPARE(refuse(1, trace::GivenUp::NoLeader), std::uint64_t{0});
+        QCOMPARE(refuse(1, trace::AbandonReason::NoLeader), std::uint64_t{0});
         const std::uint64_t killed = f.add(2, trace::NodeKilled{});
-        QCOMPARE(refuse(2, trace::GivenUp::NoServer), killed);
-        QCOMPARE(refuse(1, trace::GivenUp::NoLeader), killed);
+        QCOMPARE(refuse(2, trace::AbandonReason::NoServer), killed);
+        QCOMPARE(refuse(1, trace::AbandonReason::NoLeader), killed);
         f.add(2, trace::NodeStarted{2});
-        QCOMPARE(refuse(1, trace::GivenUp::NoLeader), std::uint64_t{0});
+        QCOMPARE(refuse(1, trace::AbandonReason::NoLeader), std::uint64_t{0});
     }
 
     void one_cut_follower_leaves_the_leader_its_quorum() {
@@ -465,7 +465,7 @@ private slots:
     }
 
     void a_split_names_both_sides() {
-        TraceIndex index{trace::Setting{Membership::ofSize(5, 0)}};
+        TraceIndex index{trace::EnsembleSettings{Membership::ofSize(5, 0)}};
         test::Batches b;
         for (const int one : {4, 5}) {
             for (const int other : {1, 2, 3}) {
@@ -533,7 +533,7 @@ private slots:
         const auto seq = f.index.records().size() + 1;
         batch.records = {{seq, f.at, 0, n(1), trace::DiskFailed{reason}},
                          {seq + 1, f.at, seq, n(1), trace::NodeKilled{1}}};
-        batch.upTo = f.at;
+        batch.endTime = f.at;
         f.index.append(batch);
         QCOMPARE(f.index.captions().captions().back().kind, CaptionKind::DiskEnded);
     }
@@ -672,9 +672,9 @@ private slots:
     /// What a scenario says stays true until the user changes something; commands of the scenario itself are its story.
     void what_is_said_stands_until_the_user_acts() {
         Fixture f;
-        f.add(2, trace::Noted{});
+        f.add(2, trace::Notice{});
         trace::Batch batch = f.b.take();
-        batch.sayings = {{f.at, batch.records.back().seq, {"the answer"}}};
+        batch.narrations = {{f.at, batch.records.back().seq, {"the answer"}}};
         f.index.append(batch);
         f.at = ms(60'000);
         const auto heals = f.add(0, trace::CommandIssued{trace::CommandSource::Scenario, {}});
@@ -691,9 +691,9 @@ private slots:
     /// A text of the scenario gives way to the event that the scenario's next command brings about.
     void what_is_said_gives_way_to_what_the_scenario_does_next() {
         Fixture f;
-        f.add(2, trace::Noted{});
+        f.add(2, trace::Notice{});
         trace::Batch batch = f.b.take();
-        batch.sayings = {{f.at, batch.records.back().seq, {"the leader does not know yet"}}};
+        batch.narrations = {{f.at, batch.records.back().seq, {"the leader does not know yet"}}};
         f.index.append(batch);
         f.at = ms(11'000);
         const auto command = f.add(0, trace::CommandIssued{trace::CommandSource::Scenario, {}});
@@ -812,9 +812,9 @@ private slots:
         f.add(1, trace::NodeKilled{1});
         const std::uint64_t killed = f.captions().back().record.seq;
         f.at = ms(12'000);
-        const std::uint64_t quiet = f.add(2, trace::Noted{});
+        const std::uint64_t quiet = f.add(2, trace::Notice{});
         trace::Batch batch = f.b.take();
-        batch.sayings = {{ms(12'000), quiet, {"first"}}, {ms(12'100), quiet, {"second"}}};
+        batch.narrations = {{ms(12'000), quiet, {"first"}}, {ms(12'100), quiet, {"second"}}};
         f.index.append(batch);
         f.at = ms(20'000);
         f.add(1, trace::NodeStarted{2});

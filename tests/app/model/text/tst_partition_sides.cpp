@@ -25,7 +25,7 @@ void addNode(test::Batches& b, int n, const QString& state) {
     b.add({}, n, trace::NodeStarted{1});
     const auto become = [&](trace::Role role, int leader, bool serves) {
         b.add({}, n,
-              trace::RoleChanged{role, trace::Phase::Broadcast, NodeId::ofByte(std::uint8_t(leader)), Epoch{1}, {}});
+              trace::RoleChanged{role, trace::Phase::Broadcast, NodeId::fromByte(std::uint8_t(leader)), Epoch{1}, {}});
         if (serves) b.add({}, n, trace::ServingStarted{});
     };
     switch (letter) {
@@ -111,7 +111,7 @@ private slots:
     void titles() {
         QFETCH(Membership, membership);
         QFETCH(QString, nodes);
-        TraceIndex index{trace::Setting{membership}};
+        TraceIndex index{trace::EnsembleSettings{membership}};
         test::Batches b;
         addSides(b, nodes);
         index.append(b.take());
@@ -132,7 +132,7 @@ private slots:
     void aBridgeAndAOneWayCutHaveNoSides() {
         using Cuts = QList<QPair<int, int>>;
         QFETCH(Cuts, cuts);
-        TraceIndex index{trace::Setting{Membership::ofSize(5, 0)}};
+        TraceIndex index{trace::EnsembleSettings{Membership::ofSize(5, 0)}};
         test::Batches b;
         for (const auto& [from, to] : cuts)
             b.add(VirtualTime::ofMs(7), 0, trace::LinkChanged{id(from), id(to), trace::LinkState::Cut});
@@ -142,7 +142,7 @@ private slots:
     }
 
     void aCrashedNodeIsNoBridge() {
-        TraceIndex index{trace::Setting{Membership::ofSize(5, 0)}};
+        TraceIndex index{trace::EnsembleSettings{Membership::ofSize(5, 0)}};
         test::Batches b;
         addSides(b, u"1x 2? 3? 4? 5?"_s);
         for (const auto& [from, to] : {std::pair(2, 4), std::pair(2, 5), std::pair(3, 4), std::pair(3, 5)}) {
@@ -180,7 +180,7 @@ private slots:
     }
     void cutsWithoutSidesSayWhoReachesWhom() {
         QFETCH(QString, cuts);
-        TraceIndex index{trace::Setting{Membership::ofSize(5, 0)}};
+        TraceIndex index{trace::EnsembleSettings{Membership::ofSize(5, 0)}};
         test::Batches b;
         addSides(b, u"1F5 2F5 3F5 4F5 5L"_s);
         for (const QString& word : cuts.split(u' ', Qt::SkipEmptyParts)) {

@@ -9,7 +9,7 @@
 #include "app/model/text/record_text.h"
 #include "engine/base/phrases.h"
 #include "engine/simulation/scenario/runner.h"
-#include "engine/trace/record/kinds.h"
+#include "engine/trace/record/event_type_set.h"
 #include "engine/trace/text/describe.h"
 #include "engine/trace/text/transcript.h"
 
@@ -117,7 +117,7 @@ private:
         for (const int ahead : {-1500, 0, 1500})
             for (const std::uint32_t rate : {1000U, 900U}) {
                 trace::ClockChanged clock{};
-                clock.ahead = VirtualTime::ofMs(ahead);
+                clock.offset = VirtualTime::ofMs(ahead);
                 clock.perMille = rate;
                 add(clock);
             }
@@ -130,8 +130,8 @@ private:
                 for (const Zxid zxid : {Zxid{}, At})
                     for (const char* path : {"", "/a %2"})
                         add(trace::HoldChanged{One, Two, on, any, MessageKind::Ack, zxid, text(path)});
-        add(trace::LinkDelayed{One, Two, {}, trace::Spread::None});
-        for (const auto spread : upTo(trace::Spread::Pareto))
+        add(trace::LinkDelayed{One, Two, {}, trace::LatencyDistribution::None});
+        for (const auto spread : upTo(trace::LatencyDistribution::Pareto))
             add(trace::LinkDelayed{One, Two, VirtualTime::ofMs(20), spread});
         add(trace::LinkClogged{One, Two, VirtualTime::ofMs(1234)});
     }
@@ -158,7 +158,7 @@ private:
         add(trace::MessageReceived{9, One, MessageKind::Commit, trace::Channel::Quorum});
         for (const auto reason : upTo(trace::DropReason::Lost))
             add(trace::MessageDropped{9, reason});
-        add(trace::MessageRepeated{9, 11});
+        add(trace::MessageDuplicated{9, 11});
         add(trace::ConnectionOpened{Two, trace::Channel::Quorum, 1});
         add(trace::ConnectionClosed{Two, trace::Channel::Election, 1});
         for (const auto timer : upTo(TimerKind::ReadOnlyWait)) {
@@ -185,8 +185,8 @@ private:
                 add(sent);
             }
         }
-        add(trace::ValueOffered{tea});
-        add(trace::BallotBegun{first});
+        add(trace::ValueSubmitted{tea});
+        add(trace::BallotStarted{first});
         add(trace::ValueProposed{first, tea, {}, {}});
         add(trace::ValueProposed{second, tea, first, Two});
         add(trace::BallotAbandoned{first, second, Two});
@@ -212,13 +212,13 @@ private:
         }
         add(trace::VersionStored{txn(), {}});
         add(trace::VersionStored{txn(), At});
-        add(trace::DeletionForgotten{txn()});
+        add(trace::TombstonePurged{txn()});
         for (const std::uint32_t count : {0U, 1U, 2U}) {
             add(trace::VersionsRead{count, 0});
             for (const bool away : {false, true})
                 add(trace::HandoffChanged{Two, away, count});
         }
-        add(trace::RequestDeclined{{}, {}, text(say<Phrase::StoreHasNoSync>())});
+        add(trace::RequestDeclined{{}, {}, text(makeText<Phrase::StoreHasNoSync>())});
     }
 
     void disks() {
@@ -226,18 +226,18 @@ private:
         for (const auto what : upTo(trace::DurableKind::CurrentEpoch))
             add(trace::Persisted{what, Epoch{3}, txn(), At});
         add(trace::Persisted{trace::DurableKind::Txn, {}, {}, {}});
-        add(trace::SnapshotBegun{At});
+        add(trace::SnapshotStarted{At});
         for (const Zxid snapshot : {Zxid{}, At})
             for (const Zxid last : {Zxid{}, At})
                 for (const bool torn : {false, true})
                     for (const bool unfinished : {false, true})
                         add(trace::DiskRead{snapshot, last, 1, torn, unfinished});
-        add(trace::DiskFailed{text(say<Phrase::DiskUnreadable>()), true});
-        add(trace::DiskLost{text(say<Phrase::DiskLostSynced>())});
+        add(trace::DiskFailed{text(makeText<Phrase::DiskUnreadable>()), true});
+        add(trace::DiskLost{text(makeText<Phrase::DiskLostSynced>())});
         for (const auto state : upTo(trace::DiskState::Short))
             add(trace::DiskChanged{state, 10});
         for (const bool readable : {false, true})
-            add(trace::DiskDamaged{text(say<Phrase::DiskNoise>("log.1", 512)), readable});
+            add(trace::DiskDamaged{text(makeText<Phrase::DiskGarbage>("log.1", 512)), readable});
     }
     void elections() {
         for (const auto role : upTo(Role::Observing))
@@ -250,10 +250,10 @@ private:
         for (const auto mode : upTo(trace::SyncMode::Snap))
             for (const std::uint32_t replayed : {0U, 1U, 2U})
                 add(trace::SyncChosen{Two, mode, At, replayed});
-        for (const auto reason : upTo(trace::Refusal::NotLooking))
-            add(trace::PacketRefused{Two, MessageKind::Ack, reason});
-        add(trace::Noted{text(say<Phrase::LeaderNotHeard>())});
-        add(trace::Noted{text("free-form text %1")});
+        for (const auto reason : upTo(trace::RejectReason::NotLooking))
+            add(trace::PacketRejected{Two, MessageKind::Ack, reason});
+        add(trace::Notice{text(makeText<Phrase::LeaderTimedOut>())});
+        add(trace::Notice{text("free-form text %1")});
     }
     void broadcast() {
         add(trace::Proposed{txn(), At});
@@ -269,7 +269,7 @@ private:
     void clients() {
         for (const bool external : {false, true})
             add(trace::ClientConnected{Connection, external});
-        add(trace::ClientDisconnected{Connection, Session, text(say<Phrase::ClientHasSeenMore>(At))});
+        add(trace::ClientDisconnected{Connection, Session, text(makeText<Phrase::ClientIsAhead>(At))});
         for (const std::int32_t opcode : {1, 4, 999})
             for (const char* path : {"", "/a"}) {
                 add(trace::ClientCall{Connection, Session, 1, opcode, text(path)});
@@ -280,9 +280,9 @@ private:
         authenticated.connection = Connection;
         add(authenticated);
         add(trace::ResponseReceived{Session, tree::ErrorCode::Ok, At});
-        using enum trace::GivenUp;
+        using enum trace::AbandonReason;
         for (const auto outcome : {Unknown, NoServer, NoQuorum, NoLeader})
-            add(trace::RequestGivenUp{text("ada"), 2, outcome});
+            add(trace::RequestAbandoned{text("ada"), 2, outcome});
     }
     void sessionsAndWatches() {
         for (const bool resumed : {false, true})
@@ -303,14 +303,14 @@ private:
         }
         for (const auto recipe : {command::Recipe::Lock, command::Recipe::Election})
             for (const Zxid token : {Zxid{}, At})
-                add(trace::LockBelieved{ada, recipe, token});
+                add(trace::ClientLockChanged{ada, recipe, token});
         for (const auto recipe : {command::Recipe::Registry, command::Recipe::Config, command::Recipe::Names})
             for (const char* what : {"", "cem dan"})
                 add(trace::ClientLearned{ada, recipe, text(what)});
         for (const Zxid highest : {Zxid{}, Zxid{At.value + 1}})
-            add(trace::FileWritten{ada, At, highest, false});
-        add(trace::FileWritten{ada, At, Zxid{At.value + 1}, true});
-        for (const auto state : upTo(trace::ClientState::Dead))
+            add(trace::ResourceWritten{ada, At, highest, false});
+        add(trace::ResourceWritten{ada, At, Zxid{At.value + 1}, true});
+        for (const auto state : upTo(trace::ClientProcessState::Dead))
             add(trace::ClientChanged{ada, state});
         for (const std::uint64_t cutFrom : {0U, 0b1110U})
             for (const VirtualTime delay : {VirtualTime{}, VirtualTime::ofMs(20)})
@@ -320,7 +320,7 @@ private:
 
 /// The text in which a record gives a reason. None: a record of this kind has no such text.
 std::optional<trace::TextRef> reasonOf(const trace::Record& r) {
-    if (const auto* e = trace::as<trace::Noted>(r)) return e->text;
+    if (const auto* e = trace::as<trace::Notice>(r)) return e->text;
     if (const auto* e = trace::as<trace::ClientDisconnected>(r)) return e->reason;
     if (const auto* e = trace::as<trace::DiskFailed>(r)) return e->reason;
     if (const auto* e = trace::as<trace::DiskLost>(r)) return e->reason;
@@ -353,7 +353,7 @@ private slots:
                 QCOMPARE(RecordText::describe(record, samples.tables), wanted(record, samples.tables));
             }
         }
-        QCOMPARE(kinds.size(), trace::Kinds::Count);
+        QCOMPARE(kinds.size(), trace::EventTypeSet::Count);
     }
 
     void everyExceptionIsMet() {
@@ -380,7 +380,7 @@ private slots:
 
     void usesNamesOfPaxosNodes() {
         trace::Tables tables;
-        tables.setRoles(PaxosRules::apart(1, 3, 1));
+        tables.setRoles(PaxosRules::withSeparateRoles(1, 3, 1));
         const trace::Record record{1, {}, 0, Two, trace::MessageReceived{9, One, MessageKind::Prepare, {}}};
         QCOMPARE(RecordText::line(record, tables), u"0.000 s  A1  received PREPARE from P1"_s);
     }
@@ -398,9 +398,10 @@ private slots:
         QVERIFY(QCoreApplication::installTranslator(&translator));
         QCOMPARE(TxnText::describe(tree::SetDataTxn{"/%2", tree::Data("ab"), 3}),
                  u"T<set /%2 (T<2 bytes>, version 3)>"_s);
-        const trace::Record record{1, {}, 0, One, trace::PacketRefused{Two, MessageKind::Ack, trace::Refusal::Stale}};
+        const trace::Record record{
+            1, {}, 0, One, trace::PacketRejected{Two, MessageKind::Ack, trace::RejectReason::Stale}};
         QCOMPARE(RecordText::describe(record, trace::Tables()),
-                 u"T<rejected ACK from 2: P<%1>>"_s.arg(QString::fromUtf8(englishOf(Phrase::RefusedStale))));
+                 u"T<rejected ACK from 2: P<%1>>"_s.arg(QString::fromUtf8(englishTemplate(Phrase::RefusedStale))));
     }
 
     void recordsOfScenarios_data() {
@@ -417,7 +418,7 @@ private slots:
         QVERIFY(source.open(QIODevice::ReadOnly));
         const auto parsed = scenario::parse(source.readAll().toStdString(), file.toStdString());
         QVERIFY2(parsed, parsed ? "" : parsed.error().message().c_str());
-        for (const scenario::Scenario& future : scenario::futures(*parsed)) {
+        for (const scenario::Scenario& future : scenario::expandBranches(*parsed)) {
             scenario::Runner runner(future);
             runner.run();
             const trace::Batch batch = runner.takeBatch();
@@ -427,7 +428,7 @@ private slots:
             for (const trace::Record& record : batch.records) {
                 QCOMPARE(RecordText::describe(record, tables), wanted(record, tables));
                 if (const auto reason = reasonOf(record)) {
-                    const Text& text = tables.said(*reason);
+                    const Text& text = tables.translatableText(*reason);
                     QVERIFY2(text.phrase != Phrase::None, text.english.c_str());
                 }
             }

@@ -24,7 +24,7 @@ namespace {
 /// A run with a session that owns an ephemeral znode; the panel is made after that.
 struct Bench {
     test::SmallEnsemble ensemble;
-    Run run{trace::Setting{Membership::ofSize(3, 0)}};
+    Run run{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
     LiveStatus live;
     std::unique_ptr<ClientsPanel> panel;
     QTreeView* sessions = nullptr;
@@ -58,7 +58,7 @@ private slots:
 
     void the_panel_of_the_next_run_begins_with_the_same_page() {
         Bench b;
-        Run next{trace::Setting{Membership::ofSize(3, 0)}};
+        Run next{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
         test::SmallEnsemble ensemble;
         for (const int page : {1, 0}) {
             b.panel->setCurrentIndex(page);

@@ -50,7 +50,7 @@ public:
     void observe() {
         const trace::Batch batch = simulator.takeBatch();
         for (const trace::Record& r : batch.records)
-            if (const auto* killed = trace::as<trace::NodeKilled>(r)) noPower[r.node] = killed->power;
+            if (const auto* killed = trace::as<trace::NodeKilled>(r)) noPower[r.node] = killed->powerFailure;
         index.append(batch);
         history.follow();
     }
@@ -76,7 +76,8 @@ public:
         for (const auto& [from, to] : index.cuts())
             link("cut", from, to, 0);
         for (const auto& [pair, delay] : index.delays())
-            link(delay.spread == trace::Spread::None ? "delay" : "random delay", pair.first, pair.second, delay.by.us);
+            link(delay.distribution == trace::LatencyDistribution::None ? "delay" : "random delay", pair.first,
+                 pair.second, delay.by.us);
         for (const auto& [pair, until] : index.clogs())
             if (until > index.now()) link("clog", pair.first, pair.second, until.us);
         for (const trace::HoldChanged& hold : index.holds())
@@ -200,7 +201,7 @@ private slots:
         QVERIFY(!b.simulator.linkCut(NodeId{1}, NodeId{3}));
         QCOMPARE(b.index.holds().size(), std::size_t{1});
         QCOMPARE(b.index.delays().at({NodeId{2}, NodeId{3}}).by.ms(), 70);
-        QVERIFY(b.index.delays().at({NodeId{2}, NodeId{3}}).spread == trace::Spread::Exponential);
+        QVERIFY(b.index.delays().at({NodeId{2}, NodeId{3}}).distribution == trace::LatencyDistribution::Exponential);
         QVERIFY(b.index.node(NodeId{3}).timersHeld);
     }
 

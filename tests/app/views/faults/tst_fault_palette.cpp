@@ -94,7 +94,7 @@ private slots:
     void nodesOfPaxosHaveNames() {
         sim::SimulatorConfig config;
         config.protocol = Protocol::Paxos;
-        config.paxos.rules = PaxosRules::apart(2, 3, 1);
+        config.paxos.rules = PaxosRules::withSeparateRoles(2, 3, 1);
         SimulatorFixture bench(config);
         FaultPalette palette(bench.index, bench.view, bench);
         const auto* to = palette.findChild<QComboBox*>(u"faultTo"_s);

@@ -58,14 +58,14 @@ private slots:
         add({}, trace::HoldChanged{a, b, true, false, MessageKind::Proposal, {}, {}});
         add({}, trace::HoldChanged{b, a, true, true, {}, {}, {}});
         add({}, trace::HoldChanged{b, a, false, true, {}, {}, {}});
-        add({}, trace::LinkDelayed{a, b, VirtualTime::ofMs(200), trace::Spread::Exponential});
+        add({}, trace::LinkDelayed{a, b, VirtualTime::ofMs(200), trace::LatencyDistribution::Exponential});
         add({}, trace::LinkClogged{b, a, VirtualTime::ofMs(900)});
         add({}, trace::LinkClogged{a, b, VirtualTime::ofMs(2)});
         add(c, trace::NodeSlowed{VirtualTime::ofMs(20)});
         add(c, trace::ClockChanged{VirtualTime::ofMs(-3000), 1100});
         add(b, trace::TimersHeld{true});
         add(a, trace::DiskChanged{trace::DiskState::Slow, 7});
-        batch.upTo = VirtualTime::ofMs(5);
+        batch.endTime = VirtualTime::ofMs(5);
         index.append(batch);
         QStringList remedies;
         for (const ActiveFault& fault : activeFaults(index)) {

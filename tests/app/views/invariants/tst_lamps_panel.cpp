@@ -85,7 +85,7 @@ private slots:
     void it_follows_a_run_that_began_before() {
         TraceIndex index{{Membership::ofSize(3, 0)}};
         trace::Batch batch;
-        batch.checks = {status(500, 20, 0)};
+        batch.checkers = {status(500, 20, 0)};
         index.append(batch);
         Bench b;
         b.panel.follow(index);

@@ -137,7 +137,7 @@ private slots:
             std::vector<TimerKind> kinds;
             for (const InboxItem& item : inboxOf(b.index, id, b.view))
                 if (item.isTimer()) kinds.push_back(item.timer);
-            if (id != leader) QCOMPARE(kinds, std::vector{TimerKind::LearnerSilence});
+            if (id != leader) QCOMPARE(kinds, std::vector{TimerKind::LeaderTimeout});
             QVERIFY(!kinds.empty());
             QCOMPARE(std::count(kinds.begin(), kinds.end(), TimerKind::Notification), std::ptrdiff_t{0});
         }

@@ -96,19 +96,19 @@ bool holds(const Caption& c, const ClusterState& p, const Membership& membership
 /// or one for which captions have no words.
 GiveUp notedReason(const Caption& c, const TraceIndex& index) {
     static const std::map<Phrase, GiveUp> Known{
-        {Phrase::LeaderNotHeard, GiveUp::LeaderSilent},
+        {Phrase::LeaderTimedOut, GiveUp::LeaderSilent},
         {Phrase::LeaderConnectionLost, GiveUp::ConnectionLost},
         {Phrase::NoQuorumWithinSyncLimit, GiveUp::NoQuorumHeard},
         {Phrase::NoQuorumWithinInitLimit, GiveUp::NoFollowers},
-        {Phrase::NotSynchronised, GiveUp::NotSynchronised},
-        {Phrase::LeaderAcceptsNoConnection, GiveUp::NoConnection},
-        {Phrase::CounterUsedUp, GiveUp::CounterUsedUp},
+        {Phrase::NotSynchronized, GiveUp::NotSynchronised},
+        {Phrase::LeaderUnreachable, GiveUp::NoConnection},
+        {Phrase::CounterExhausted, GiveUp::CounterUsedUp},
     };
     for (std::uint64_t seq = c.record.seq - 1; seq > c.record.cause; --seq) {
         const trace::Record& r = index.records().at(seq);
-        const auto* note = trace::as<trace::Noted>(r);
+        const auto* note = trace::as<trace::Notice>(r);
         if (!note || r.node != c.record.node || r.cause != c.record.cause) continue;
-        const auto it = Known.find(index.tables().said(note->text).phrase);
+        const auto it = Known.find(index.tables().translatableText(note->text).phrase);
         return it == Known.end() ? GiveUp::Unknown : it->second;
     }
     return GiveUp::Unknown;
@@ -125,7 +125,7 @@ bool reasonHolds(const Caption& c, const TraceIndex& index) {
 
 /// A narrator over a run in which node 1 is killed at 1 s and restarted at 11 s.
 struct Bench {
-    Run run{trace::Setting{Membership::ofSize(3, 0)}};
+    Run run{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
     RecordingSink sink;
     LiveStatus live;
     test::Batches b;
@@ -175,7 +175,7 @@ private slots:
         QVERIFY(parsed.ok());
         if (parsed->config.protocol == Protocol::Eventual) QSKIP("the GUI does not play AP store scenarios");
         static const QRegularExpression Unfilled(u"%[0-9n]"_s);
-        for (const scenario::Scenario& future : scenario::futures(*parsed)) {
+        for (const scenario::Scenario& future : scenario::expandBranches(*parsed)) {
             scenario::Runner runner(future);
             runner.run();
             TraceIndex index(runner.simulator().setting());
@@ -236,8 +236,8 @@ private slots:
     void what_the_scenario_says_stands_above_the_events() {
         Bench b;
         trace::Batch said;
-        said.upTo = VirtualTime::ofMs(20'500);
-        said.sayings.push_back({said.upTo, 6, {"Who <leads> now?"}});
+        said.endTime = VirtualTime::ofMs(20'500);
+        said.narrations.push_back({said.endTime, 6, {"Who <leads> now?"}});
         b.run.append(said);
         QTRY_VERIFY(b.captionText().contains(u"Who <leads> now?"_s));
         QVERIFY(b.captionText().contains(u"restarted"_s));
@@ -262,7 +262,7 @@ private slots:
     void a_broken_promise_is_said_from_then_on() {
         Bench b;
         trace::Batch found;
-        found.upTo = VirtualTime::ofMs(20'500);
+        found.endTime = VirtualTime::ofMs(20'500);
         found.violations.push_back({"Z-01", 5, "two leaders in one epoch"});
         b.run.append(found);
         b.narrator->refreshNow();
@@ -341,7 +341,7 @@ private slots:
     void a_broken_rule_of_paxos_is_no_broken_promise() {
         sim::SimulatorConfig config;
         config.protocol = Protocol::Paxos;
-        config.variant = config.paxos.rules.variant = ProtocolVariant::Notes;
+        config.variant = config.paxos.rules.variant = ProtocolVariant::IgnoreAccepted;
         sim::Simulator simulator(config);
         Run run(simulator.setting());
         RecordingSink sink;

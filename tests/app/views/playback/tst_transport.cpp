@@ -225,7 +225,7 @@ private slots:
             b.index.showLive();
         });
         trace::Batch batch;
-        batch.upTo = VirtualTime::ofMs(5000);
+        batch.endTime = VirtualTime::ofMs(5000);
         b.index.append(batch);
         const Cursor past{VirtualTime::ofMs(1000), 0};
         b.state.setCursor(past);
@@ -308,7 +308,7 @@ private slots:
             b.index.showLive();
         });
         trace::Batch batch;
-        batch.upTo = VirtualTime::ofMs(5000);
+        batch.endTime = VirtualTime::ofMs(5000);
         b.index.append(batch);
         b.time.choose({false, false, 0.5});
         b.state.setCursor(Cursor{VirtualTime::ofMs(1000), 0});
@@ -331,7 +331,7 @@ private slots:
     void time_does_not_wait_for_a_look_at_the_past_while_a_program_is_connected() {
         Bench b;
         trace::Batch batch;
-        batch.upTo = VirtualTime::ofMs(5000);
+        batch.endTime = VirtualTime::ofMs(5000);
         b.index.append(batch);
         b.live.setClients({{ConnectionId{1}, NodeId{1}, u"127.0.0.1:51034"_s}});
         b.state.setCursor(Cursor{VirtualTime::ofMs(1000), 0});
@@ -342,7 +342,7 @@ private slots:
     void a_run_that_ended_meanwhile_stays_paused() {
         Bench b;
         trace::Batch batch;
-        batch.upTo = VirtualTime::ofMs(5000);
+        batch.endTime = VirtualTime::ofMs(5000);
         b.index.append(batch);
         b.state.setCursor(Cursor{VirtualTime::ofMs(1000), 0});
         b.time.showStopped();
@@ -358,7 +358,7 @@ private slots:
         QSet<QString> texts;
         for (int ms = 0; ms < 900; ms += 30) {
             trace::Batch batch;
-            batch.upTo = VirtualTime::ofMs(5000 + 10 * ms);
+            batch.endTime = VirtualTime::ofMs(5000 + 10 * ms);
             b.index.append(batch);
             texts.insert(b.shown->text());
             QTest::qWait(10);
@@ -455,10 +455,10 @@ private slots:
     void the_truth_is_shown() {
         Bench b;
         trace::Batch batch;
-        batch.upTo = VirtualTime::ofMs(12345);
+        batch.endTime = VirtualTime::ofMs(12345);
         b.index.append(batch);
         QCOMPARE(b.shown->text(), u"12.3 s"_s);
-        b.live.setSpeed({0.05, say<Phrase::SlowForMessages>(), 12345.4, 0.05});
+        b.live.setSpeed({0.05, makeText<Phrase::SlowForMessages>(), 12345.4, 0.05});
         QCOMPARE(b.speed->toolTip(), u"1/20x, slow motion: messages in flight\n12,345 events/s"_s);
         b.time.setPaused(true);
         QCOMPARE(b.shown->text(), u"12.345 s"_s);

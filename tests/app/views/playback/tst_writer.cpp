@@ -87,7 +87,7 @@ private slots:
         b.pass(3000);
         b.writer.writeNextAt(node);
         b.pass(3000);
-        QVERIFY(b.lastAt(node).withdrawn == trace::GivenUp::NoQuorum);
+        QVERIFY(b.lastAt(node).withdrawn == trace::AbandonReason::NoQuorum);
         b.executeCommand("heal all");
         b.pass(5000);
         QCOMPARE(b.hello(), std::string());
@@ -274,7 +274,7 @@ private slots:
         b.writer.readAt(NodeId{3});
         QCOMPARE(b.lines.last(), u"client cleo-2: get /hello"_s);
         b.pass(2000);
-        QVERIFY(b.lastAt(NodeId{3}).withdrawn == trace::GivenUp::NoServer);
+        QVERIFY(b.lastAt(NodeId{3}).withdrawn == trace::AbandonReason::NoServer);
     }
 };
 

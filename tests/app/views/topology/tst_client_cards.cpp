@@ -79,8 +79,8 @@ private slots:
         RequestOutcome& last = *ada.last;
         if (what == 1) last.at = VirtualTime::never();
         if (what == 2) last.known = false;
-        if (what == 3) last.withdrawn = trace::GivenUp::NoQuorum;
-        if (what == 4) last.withdrawn = trace::GivenUp::NoServer;
+        if (what == 3) last.withdrawn = trace::AbandonReason::NoQuorum;
+        if (what == 4) last.withdrawn = trace::AbandonReason::NoServer;
         if (what == 5) last.read = ReadResult{"a", 2};
         const ClientCard card = cardsOf({ada}).at(0);
         QCOMPARE(card.client, u"client ada, on node 4"_s);
@@ -106,7 +106,7 @@ private slots:
 
     void a_refusal_is_news_until_the_client_is_served_again() {
         PlacedClient amy = client("amy", VirtualTime::ofMs(2000));
-        amy.last->withdrawn = trace::GivenUp::NoQuorum;
+        amy.last->withdrawn = trace::AbandonReason::NoQuorum;
         QCOMPARE(cardsOf({amy}).size(), std::size_t{1});
         QCOMPARE(cardsOf({amy}).at(0).response, u"refused: no quorum"_s);
         amy.since = VirtualTime::ofMs(13'000);

@@ -23,7 +23,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-sim::SimulatorConfig paxos(const PaxosRules& rules = PaxosRules::apart(2, 3, 1)) {
+sim::SimulatorConfig paxos(const PaxosRules& rules = PaxosRules::withSeparateRoles(2, 3, 1)) {
     sim::SimulatorConfig out;
     out.protocol = Protocol::Paxos;
     out.paxos.rules = rules;
@@ -51,7 +51,8 @@ private slots:
     void nodesFitWithoutOverlap() {
         QFETCH(QSizeF, size);
         for (int count = 1; count <= 9; ++count) {
-            for (const PaxosRules& rules : {PaxosRules::apart(count, count, count), PaxosRules::together(count)}) {
+            for (const PaxosRules& rules :
+                 {PaxosRules::withSeparateRoles(count, count, count), PaxosRules::withCombinedRoles(count)}) {
                 const Layout layout = paxosLayoutOf(rules, size, 1);
                 const QRectF room(0, layout.headline.bottom(), size.width(),
                                   layout.tallies.top() - layout.headline.bottom());
@@ -99,7 +100,7 @@ private slots:
     void cardsDoNotCoverNodeLabels() {
         QFETCH(const int, acceptors);
         QFETCH(const QSizeF, size);
-        SimulatorFixture bench(paxos(PaxosRules::apart(2, acceptors, 1)));
+        SimulatorFixture bench(paxos(PaxosRules::withSeparateRoles(2, acceptors, 1)));
         bench.executeCommand("hold all->all");
         bench.executeCommand("propose P1 tea");
         bench.executeCommand("propose P2 coffee");
@@ -208,7 +209,7 @@ private slots:
         QFETCH(int, acceptors);
         QFETCH(QSizeF, size);
         QFETCH(bool, isCrowded);
-        SimulatorFixture bench(paxos(PaxosRules::apart(2, acceptors, 1)));
+        SimulatorFixture bench(paxos(PaxosRules::withSeparateRoles(2, acceptors, 1)));
         bench.executeCommand("propose P1 tea");
         bench.pass(12);  // promises of P1's ballot are under way
         bench.executeCommand("hold all->all");
@@ -284,7 +285,7 @@ private slots:
         const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
         int sentences = 0;
         for (const Caption& each : bench.index.captions().captions()) {
-            const bool isBegun = trace::as<trace::BallotBegun>(each.record) != nullptr;
+            const bool isBegun = trace::as<trace::BallotStarted>(each.record) != nullptr;
             if (!isBegun && !trace::as<trace::BallotPromised>(each.record)) continue;
             ++sentences;
             bench.index.showRecord(bench.index.captions().cursorFor(each).record);

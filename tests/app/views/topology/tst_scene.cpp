@@ -39,7 +39,7 @@ private slots:
             bench.executeCommand(qPrintable(commandText));
         bench.pass(orders.startsWith(u"kill"_s) ? 40 : 10'000);
         SceneFocus focus;
-        focus.hovered = {NodeId::ofByte(static_cast<std::uint8_t>(hovered)), {}};
+        focus.hovered = {NodeId::fromByte(static_cast<std::uint8_t>(hovered)), {}};
         QStringList links;
         for (const LinkItem& link : sceneOf(bench.index, bench.view, focus).links) {
             const QString sign = link.cutThere && link.cutBack ? u"x"_s : link.cutThere ? u">"_s : u"<"_s;

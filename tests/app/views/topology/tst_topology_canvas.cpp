@@ -53,7 +53,7 @@ private:
 };
 
 struct Fixture {
-    TraceIndex index{trace::Setting{Membership::ofSize(3, 0)}};
+    TraceIndex index{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
     ViewState state;
     Recorder sink;
     TopologyCanvas canvas{index, state, sink};
@@ -183,7 +183,7 @@ private slots:
         f.batches.add(VirtualTime::ofMs(5), 1, trace::NodeKilled{});
         for (const auto& [from, to] : {std::pair{1, 2}, {2, 1}, {1, 3}, {3, 1}})
             f.batches.add(VirtualTime::ofMs(5), 0,
-                          trace::LinkChanged{NodeId::ofByte(std::uint8_t(from)), NodeId::ofByte(std::uint8_t(to)),
+                          trace::LinkChanged{NodeId::fromByte(std::uint8_t(from)), NodeId::fromByte(std::uint8_t(to)),
                                              trace::LinkState::Cut});
         f.canvas.setReducedMotion(true);
         f.flush();
@@ -535,8 +535,9 @@ private slots:
 
     void faultsAreSaidWhereTheyAre() {
         Fixture f;
-        f.batches.add(VirtualTime::ofMs(5), 0,
-                      trace::LinkDelayed{NodeId{1}, NodeId{2}, VirtualTime::ofMs(200), command::Spread::None});
+        f.batches.add(
+            VirtualTime::ofMs(5), 0,
+            trace::LinkDelayed{NodeId{1}, NodeId{2}, VirtualTime::ofMs(200), command::LatencyDistribution::None});
         f.batches.add(VirtualTime::ofMs(5), 0, trace::LinkClogged{NodeId{1}, NodeId{2}, VirtualTime::ofMs(1505)});
         f.batches.add(VirtualTime::ofMs(5), 2, trace::DiskChanged{trace::DiskState::Full, 0});
         f.batches.add(VirtualTime::ofMs(5), 2, trace::NodeSlowed{VirtualTime::ofMs(20)});

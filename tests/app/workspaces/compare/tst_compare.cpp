@@ -85,13 +85,13 @@ struct Bench {
 };
 
 QString figuresOf(const compare::Availability& available, compare::Consistency consistency,
-                  const compare::OldReads& old, std::size_t atRisk, const compare::Lost& lost,
+                  const compare::StaleReads& old, std::size_t atRisk, const compare::LostWriteCounts& lost,
                   const compare::Latency& writes, const compare::Latency& reads) {
-    return u"%1 of %2, %3, %4 stale by %5, %6 at risk, %7 lost, %8 writes in %9, "_s.arg(available.together.succeeded)
-               .arg(available.together.due)
+    return u"%1 of %2, %3, %4 stale by %5, %6 at risk, %7 lost, %8 writes in %9, "_s.arg(available.overall.succeeded)
+               .arg(available.overall.due)
                .arg(QLatin1String(toString(consistency).data()))
                .arg(old.count)
-               .arg(old.oldest.us)
+               .arg(old.maxStaleness.us)
                .arg(atRisk)
                .arg(lost.count())
                .arg(writes.count)
@@ -130,13 +130,14 @@ private slots:
             const compare::System& system = alone.systems()[i];
             const compare::History& history = system.history();
             const SystemMetrics& shown = last->systems[i].metrics;
-            QVERIFY(system.refusals().empty());
-            QCOMPARE(figuresOf(shown.whole, shown.consistency, shown.oldReads, shown.atRisk, shown.lost,
-                               shown.allWrites, shown.allReads),
-                     figuresOf(compare::availabilityOf(history, plan.load.deadline, {}, last->now),
-                               compare::consistencyOf(history, system.lineage()), compare::oldReadsIn(history),
-                               system.atRisk(), compare::lostIn(history, system.lineage(), system.cuts()),
-                               compare::latencyOf(history, true), compare::latencyOf(history, false)));
+            QVERIFY(system.rejections().empty());
+            QCOMPARE(
+                figuresOf(shown.whole, shown.consistency, shown.oldReads, shown.atRisk, shown.lost, shown.allWrites,
+                          shown.allReads),
+                figuresOf(compare::availabilityOf(history, plan.load.deadline, {}, last->now),
+                          compare::classifyConsistency(history, system.lineage()), compare::countStaleReads(history),
+                          system.atRisk(), compare::countLostWrites(history, system.lineage(), system.partitions()),
+                          compare::latencyOf(history, true), compare::latencyOf(history, false)));
         }
         const ComparedSystem& zab = last->systems.at(0);
         const ComparedSystem& store = last->systems.at(1);
@@ -281,7 +282,7 @@ private slots:
         ComparisonState state;
         ComparedSystem system;
         system.metrics.consistency = compare::Consistency::Undecided;
-        system.metrics.whole.together.due = 1;
+        system.metrics.whole.overall.due = 1;
         QVERIFY(metricRowsOf(system, state).at(1).details.endsWith(u"possibly sequential"_s));
     }
 
@@ -347,8 +348,8 @@ private slots:
                  qPrintable(value));
         const Sentence sentence = sentenceOf(*state, true);
         QVERIFY2(sentence.why.startsWith(u"For example, "_s + value), qPrintable(sentence.why));
-        QVERIFY2(sentence.what.contains(
-                     u"the AP store lost %1 acknowledged write"_s.arg(state->systems[1].metrics.lost.withoutCrossed())),
+        QVERIFY2(sentence.what.contains(u"the AP store lost %1 acknowledged write"_s.arg(
+                     state->systems[1].metrics.lost.countExcludingConcurrent())),
                  qPrintable(sentence.what));
     }
 
@@ -367,7 +368,7 @@ private slots:
         const std::vector<compare::LostWrite> lost = run.buildState()->systems[1].lost;
         const auto toNodeAlone = std::ranges::find_if(lost, &compare::LostWrite::toOtherSide);
         QVERIFY(toNodeAlone != lost.end());
-        QVERIFY(toNodeAlone->toUnconfirmed);
+        QVERIFY(toNodeAlone->toUnacknowledged);
         QVERIFY2(lostWriteText(*toNodeAlone).contains(u"overwritten by the unacknowledged write"_s),
                  qPrintable(lostWriteText(*toNodeAlone)));
     }
@@ -386,9 +387,9 @@ private slots:
         for (std::size_t i = 0; i < present->systems.size(); ++i) {
             QVERIFY(!present->systems[i].breach.empty());
             const compare::Operation& proof = present->systems[i].breach.back();
-            const ComparisonStatePtr past = run.buildState(HistoryCursor{proof.ended, proof.key});
+            const ComparisonStatePtr past = run.buildState(HistoryCursor{proof.completedAt, proof.key});
             const ComparedSystem& then = past->systems[i];
-            QVERIFY(past->isPast() && past->now == proof.ended);
+            QVERIFY(past->isPast() && past->now == proof.completedAt);
             QVERIFY(then.metrics.consistency != compare::Consistency::Linearizable);
             QVERIFY(std::ranges::any_of(then.values, [&proof](const std::optional<QStringList>& values) {
                 return values && values->contains(QString::fromStdString(proof.value));
@@ -552,7 +553,7 @@ private slots:
     void the_age_of_a_stale_read_is_not_rounded_to_zero() {
         const auto details = [](std::int64_t us) {
             ComparedSystem system;
-            system.metrics.whole.together.due = 1;
+            system.metrics.whole.overall.due = 1;
             system.metrics.oldReads = {1, VirtualTime{us}};
             return metricRowsOf(system, ComparisonState()).at(2).details.section(u"up to "_s, 1);
         };
@@ -779,7 +780,7 @@ private slots:
             op.invokedAt = VirtualTime::ofMs(ms);
             if (isDone) {
                 op.outcome = compare::Outcome::Ok;
-                op.ended = op.invokedAt + VirtualTime::ofMs(10);
+                op.completedAt = op.invokedAt + VirtualTime::ofMs(10);
             }
             history.push_back(op);
         };

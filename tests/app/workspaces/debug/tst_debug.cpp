@@ -312,11 +312,11 @@ private slots:
         const SessionId session{0x77};
         std::uint64_t seq = b.run.index.records().size();
         trace::Batch batch;
-        batch.upTo = b.run.index.now();
+        batch.endTime = b.run.index.now();
         for (const trace::Event& event : {trace::Event{trace::ClientConnected{connection, true}},
                                           trace::Event{trace::SessionOpened{connection, session, 4000, false}},
                                           trace::Event{trace::ClientCall{connection, session, 1, 4, {}}}})
-            batch.records.push_back({++seq, batch.upTo, 0, NodeId{1}, event});
+            batch.records.push_back({++seq, batch.endTime, 0, NodeId{1}, event});
         b.run.append(batch);
         emit b.live.refreshRequested();
         b.run.state.selectClient("billing");
@@ -384,14 +384,14 @@ private slots:
         const auto session = b.run.index.live().clients().begin()->second;
         std::uint64_t seq = b.run.index.records().size();
         trace::Batch batch;
-        batch.upTo = b.run.index.now();
+        batch.endTime = b.run.index.now();
         constexpr int Many = 100'000;
         for (int i = 0; i < Many; ++i) {
             const trace::ClientCall call{session.connection, session.session, 1000 + i, i == Many / 2 ? 2 : 4, {}};
             const trace::ClientReturn response{
                 session.connection, session.session, 1000 + i, call.opcode, tree::ErrorCode::NoNode, {}, 0};
-            batch.records.push_back({++seq, batch.upTo, 0, session.node, trace::Event{call}});
-            batch.records.push_back({++seq, batch.upTo, 0, session.node, trace::Event{response}});
+            batch.records.push_back({++seq, batch.endTime, 0, session.node, trace::Event{call}});
+            batch.records.push_back({++seq, batch.endTime, 0, session.node, trace::Event{response}});
         }
         b.run.append(batch);
         emit b.live.refreshRequested();

@@ -35,7 +35,7 @@ struct Table : CommandSink {
     static sim::SimulatorConfig configOf(ProtocolVariant variant) {
         sim::SimulatorConfig out;
         out.protocol = Protocol::Paxos;
-        if (variant == ProtocolVariant::Half) out.paxos.rules = PaxosRules::apart(2, 4, 1);
+        if (variant == ProtocolVariant::HalfQuorum) out.paxos.rules = PaxosRules::withSeparateRoles(2, 4, 1);
         out.variant = out.paxos.rules.variant = variant;
         out.paxos.backoff = Backoff::None;
         return out;
@@ -108,7 +108,7 @@ private slots:
     }
 
     void theHintLeadsToTwoValuesIfTheRulesHaveAMistake() {
-        Table table(breaking(ProtocolVariant::Notes));
+        Table table(breaking(ProtocolVariant::IgnoreAccepted));
         int moves = 0;
         while (table.button(u"challengeHelp"_s).isEnabled() && ++moves < 20) {
             table.button(u"challengeHelp"_s).click();
@@ -117,7 +117,7 @@ private slots:
             if (moves == 1) QCOMPARE(table.text(u"challengeHint"_s), u"Have P1 propose tea. Then 13 more move(s)."_s);
             ChallengeEvaluator evaluator(table.run.index, Challenge::Kind::BreakIt);
             evaluator.follow();
-            const std::string advised = evaluator.coach().way().front().command;
+            const std::string advised = evaluator.coach().solve().front().command;
             QCOMPARE(table.live.hintedStep().toStdString(), advised);  // the primary button does that step
             table.submit(command::parse(advised).value());
             QCOMPARE(table.live.hintedStep(), QString());
@@ -131,7 +131,7 @@ private slots:
 
     /// Where an acceptor may still forget its promise, only the search tells whether the try is lost.
     void aDoubtfulTryIsOpenUntilNoWayIsFound() {
-        Table table(breaking(ProtocolVariant::Half));
+        Table table(breaking(ProtocolVariant::HalfQuorum));
         table.play({"propose P1 tea", "PREPARE P1->A1", "PREPARE P1->A2", "PREPARE P1->A3", "PROMISE A1->P1",
                     "PROMISE A2->P1", "ACCEPT P1->A1", "ACCEPT P1->A2", "ACCEPT P1->A3"});
         ChallengeEvaluator evaluator(table.run.index, Challenge::Kind::BreakIt);
@@ -150,14 +150,14 @@ private slots:
         QTest::qWait(20);
         QVERIFY(!search.result());
         search.begin(explorer::PaxosCoach(rules));
-        search.begin(explorer::PaxosCoach(rulesOf(ProtocolVariant::Notes)));
+        search.begin(explorer::PaxosCoach(rulesOf(ProtocolVariant::IgnoreAccepted)));
         QTRY_VERIFY(search.result());
         QCOMPARE(search.result()->size(), std::size_t{14});
     }
 
     /// Whoever selects another message goes a way of his own.
     void anotherSelectionEndsTheHint() {
-        Table table(breaking(ProtocolVariant::Notes));
+        Table table(breaking(ProtocolVariant::IgnoreAccepted));
         table.play({"propose P1 tea"});
         table.button(u"challengeHelp"_s).click();
         QTRY_VERIFY(!table.live.hintedStep().isEmpty());
@@ -224,9 +224,9 @@ private slots:
     /// names.
     void sixMessagesAreInViewWhileAGameIsPlayed() {
         constexpr int Low = 416;
-        Table table(breaking(ProtocolVariant::Notes));
+        Table table(breaking(ProtocolVariant::IgnoreAccepted));
         PaxosInbox inbox(table.context);
-        auto* box = new ChallengeBox(table.context, breaking(ProtocolVariant::Notes), 0);
+        auto* box = new ChallengeBox(table.context, breaking(ProtocolVariant::IgnoreAccepted), 0);
         inbox.addBelow(box);
         inbox.resize(360, Low);
         inbox.show();

@@ -70,7 +70,7 @@ private slots:
         d.state.setPosition({1, Stage::Playing});
         QVERIFY(!d.button("lessonNext").isEnabled());
         QVERIFY(!d.button("lessonChoice1").isEnabled());
-        d.state.setPosition({1, Stage::Explained});
+        d.state.setPosition({1, Stage::Explanation});
         QVERIFY(d.button("lessonNext").isEnabled());
         d.click("lessonNext");
         d.click("lessonNext");  // a double click leaves one place, not two
@@ -92,7 +92,7 @@ private slots:
         QSignalSpy asked(&d.state, &LessonState::taskRequested);
         QTest::keyClick(&d.column, Qt::Key_PageDown);
         QCOMPARE(asked.count(), 1);
-        d.state.setPosition({1, Stage::Explained});
+        d.state.setPosition({1, Stage::Explanation});
         QTest::keyClick(&d.column, Qt::Key_1);
         QCOMPARE(d.state.guess(), 1);
         QTest::keyClick(&d.column, Qt::Key_PageDown);
@@ -127,7 +127,7 @@ private slots:
         d.state.setPosition({1, Stage::Playing});
         for (const ChoiceButton* each : d.column.choices())
             QCOMPARE(each->verdict(), Verdict::Open);
-        d.state.setPosition({1, Stage::Explained});
+        d.state.setPosition({1, Stage::Explanation});
         QCOMPARE(d.text("lessonVerdict"), title);
         QCOMPARE(d.text("lessonWords"), feedback);
         for (int i = 0; i < 3; ++i)
@@ -182,7 +182,7 @@ private slots:
     void progressIsKeyedByFileName() {
         Fixture d;
         d.click("lessonChoice1");
-        d.state.setPosition({1, Stage::Explained});
+        d.state.setPosition({1, Stage::Explanation});
         QCOMPARE(pagesDone(u"/elsewhere/two.scenario"_s), 1);
         keepPagesDone(u"two.scenario"_s, 0);
         QCOMPARE(pagesDone(u"two.scenario"_s), 1);
@@ -208,7 +208,7 @@ private slots:
         Fixture d;
         d.column.resize(d.column.width(), 360);
         d.state.choose(0);
-        d.state.setPosition({1, Stage::Explained});
+        d.state.setPosition({1, Stage::Explanation});
         QVERIFY(d.column.choices().at(0)->isVisible());
         QVERIFY(d.column.choices().at(1)->isVisible());
         QVERIFY(!d.column.choices().at(2)->isVisible());

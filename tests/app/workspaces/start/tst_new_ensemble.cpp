@@ -39,7 +39,7 @@ private slots:
     }
 
     void theTextsSayWhatTheFieldsSay() {
-        QCOMPARE(line(), QString::fromStdString(scenario::ensembleLine({})));
+        QCOMPARE(line(), QString::fromStdString(scenario::formatEnsembleLine({})));
         QCOMPARE(shell(), u"quorumscope --replicas 3 --observers 0 --seed 1 --client-port 2181"_s);
         type(u"newVoters"_s, u"5"_s);
         type(u"newObservers"_s, u"2"_s);
@@ -84,7 +84,7 @@ private slots:
                  u"weights=1:2,3:0 groups=1,2|3,4,5"_s);
         const auto read = scenario::parseEnsembleLine(line().toStdString());
         QVERIFY2(read.ok(), read.ok() ? "" : read.error().message().c_str());
-        QCOMPARE(scenario::ensembleLine(*read), scenario::ensembleLine(m_dialog->chosen().simulator));
+        QCOMPARE(scenario::formatEnsembleLine(*read), scenario::formatEnsembleLine(m_dialog->chosen().simulator));
     }
 
     /// The page of Paxos makes an ensemble of Paxos.
@@ -97,7 +97,7 @@ private slots:
         type(u"newRetry"_s, u"70ms"_s);
         type(u"newPaxosSeed"_s, u"42"_s);
         const sim::SimulatorConfig chosen = m_dialog->chosen().simulator;
-        QVERIFY(chosen.paxos.rules == PaxosRules::apart(3, 5, 1));
+        QVERIFY(chosen.paxos.rules == PaxosRules::withSeparateRoles(3, 5, 1));
         QCOMPARE(chosen.seed, std::uint64_t{42});
         const auto read = scenario::parseEnsembleLine(line().toStdString());
         QVERIFY(read.ok() && read->paxos == chosen.paxos);
@@ -122,7 +122,7 @@ private slots:
         QCOMPARE(m_dialog->chosen().clientPort, quint16(2181));
         const auto read = scenario::parseEnsembleLine(line().toStdString());
         QVERIFY(read.ok() && read->eventual == chosen.eventual && read->voters == 5);
-        QVERIFY(chosen.eventual.entropy == VirtualTime::ofMs(300) && !chosen.eventual.handoff);
+        QVERIFY(chosen.eventual.antiEntropy == VirtualTime::ofMs(300) && !chosen.eventual.handoff);
         QVERIFY((chosen.eventual.rules == StoreRules{2, 3, true}));
         type(u"newWrites"_s, u"6"_s);
         QVERIFY(problem().contains(u"cannot exceed the number of nodes"_s));

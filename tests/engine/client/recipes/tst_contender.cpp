@@ -39,7 +39,7 @@ private slots:
         QFETCH(QString, name);
         QFETCH(qint64, number);
         QFETCH(int, kind);
-        const auto found = contenderOf(name.toStdString());
+        const auto found = parseContender(name.toStdString());
         QVERIFY(found.has_value());
         QCOMPARE(found->number, number);
         QCOMPARE(static_cast<int>(found->kind), kind);
@@ -47,15 +47,15 @@ private slots:
 
     void names_tell_the_library() {
         using enum Contender::Family;
-        QVERIFY(contenderOf("6dbd__rlock__0000000004")->family == Kazoo);
-        QVERIFY(contenderOf("_c_6dbd-lock-0000000005")->family == Curator);
-        QVERIFY(contenderOf("_c_6dbd-__WRIT__0000000007")->family == Curator);
-        QVERIFY(contenderOf("member_0000000008")->family == Other);
+        QVERIFY(parseContender("6dbd__rlock__0000000004")->family == Kazoo);
+        QVERIFY(parseContender("_c_6dbd-lock-0000000005")->family == Curator);
+        QVERIFY(parseContender("_c_6dbd-__WRIT__0000000007")->family == Curator);
+        QVERIFY(parseContender("member_0000000008")->family == Other);
     }
 
     void other_names_stand_in_no_queue() {
         for (const char* name : {"", "lock", "lock-12", "lock-000000001x", "0000000001-lock"})
-            QVERIFY2(!contenderOf(name), name);
+            QVERIFY2(!parseContender(name), name);
     }
 };
 

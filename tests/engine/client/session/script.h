@@ -58,8 +58,9 @@ inline std::string describe(const codec::ClientFrame& frame) {
             [](const codec::SetWatchesRequest& r) {
                 return "setWatches since " + toString(r.relativeZxid) + " data " + joined(r.data) + " exist " +
                        joined(r.exist) + " child " + joined(r.child) +
-                       (r.second ? " persistent " + joined(r.persistent) + " recursive " + joined(r.persistentRecursive)
-                                 : std::string());
+                       (r.isSetWatches2
+                            ? " persistent " + joined(r.persistent) + " recursive " + joined(r.persistentRecursive)
+                            : std::string());
             },
             [](const auto&) { return std::string("unexpected request"); },
         },

@@ -58,8 +58,8 @@ public:
         if (server.saving.empty()) return;
         for (const Persist& persist : server.saving) {
             eventual::apply(persist.op, server.disk);
-            if (const auto* kept = std::get_if<KeepVersion>(&persist.op))
-                m_written.insert({node, kept->known.newest()->session, kept->known.newest()->cxid});
+            if (const auto* kept = std::get_if<SaveVersions>(&persist.op))
+                m_written.insert({node, kept->versionSet.newest()->session, kept->versionSet.newest()->cxid});
         }
         const std::uint64_t last = server.saving.back().id;
         server.saving.clear();
@@ -102,7 +102,7 @@ public:
     /// Number of writes that were answered ok, and were not on the disk of their server.
     int unwritten() const { return m_unwritten; }
     /// Greatest stamp of a write of the path that a client was told is done.
-    Stamp acknowledged(const std::string& path) { return m_acknowledged[path]; }
+    Timestamp acknowledged(const std::string& path) { return m_acknowledged[path]; }
 
 private:
     struct Server {
@@ -136,7 +136,7 @@ private:
                            [&](Persist& e) { server.saving.push_back(e); },
                            [&](SetTimer& e) { server.timers[e.timer] = m_now + e.delay; },
                            [&](CancelTimer& e) { server.timers.erase(e.timer); },
-                           [&](Emit& e) { note(node, e.what); },
+                           [&](Emit& e) { note(node, e.event); },
                            [](ClientSend&) {},
                            [](ClientClose&) {},
                        },
@@ -144,17 +144,17 @@ private:
         }
     }
     /// An answered write is on the disk of its server, with its stamp or a later one.
-    void note(NodeId node, const trace::Emitted& event) {
+    void note(NodeId node, const trace::EmittedEvent& event) {
         const auto* response = std::get_if<trace::ClientReturn>(&event.event);
         const bool isWrite =
             response && codec::isWriteOpcode(response->opcode) && response->error == tree::ErrorCode::Ok;
         if (!isWrite) return;
         if (m_written.erase({node, response->session, response->xid}) == 0) ++m_unwritten;
-        m_servers[node].disk.versions.forEach([&](const Known& known) {
-            Stamp& latest = m_acknowledged[std::string(tree::pathOf(known.newest()->body))];
+        m_servers[node].disk.versions.forEach([&](const VersionSet& known) {
+            Timestamp& latest = m_acknowledged[std::string(tree::pathOf(known.newest()->body))];
             for (const tree::TxnPtr& version : known.versions)
                 if (version->session == response->session && version->cxid == response->xid)
-                    latest = std::max(latest, stampOf(*version));
+                    latest = std::max(latest, timestampOf(*version));
         });
     }
 
@@ -162,7 +162,7 @@ private:
     VirtualTime m_now;
     std::map<NodeId, Server> m_servers;
     std::vector<Flight> m_flights;
-    std::map<std::string, Stamp> m_acknowledged;
+    std::map<std::string, Timestamp> m_acknowledged;
     std::set<std::tuple<NodeId, SessionId, std::int32_t>> m_written;  ///< writes on disk without an answer
     int m_unwritten = 0;
 };
@@ -225,7 +225,7 @@ private slots:
         Durable disk;
         const auto keep = [&](std::int64_t ms, std::uint32_t counter, const char* path) {
             eventual::apply(
-                KeepVersion{std::make_shared<const tree::Txn>(tree::Txn{
+                SaveVersions{std::make_shared<const tree::Txn>(tree::Txn{
                     {}, 0, Zxid::of(Epoch{counter == 8 ? 1U : 2U}, counter), ms, tree::SetDataTxn{path, {}, 0}})},
                 disk);
         };
@@ -239,7 +239,7 @@ private slots:
         const auto saved =
             std::ranges::find_if(out, [](const Effect& e) { return std::holds_alternative<Persist>(e); });
         QVERIFY(saved != out.end());
-        const auto& version = *std::get<KeepVersion>(std::get<Persist>(*saved).op).known.newest();
+        const auto& version = *std::get<SaveVersions>(std::get<Persist>(*saved).op).versionSet.newest();
         QCOMPARE(version.zxid.counter(), 9U);
         QVERIFY(version.timeMs >= 2000);
     }
@@ -248,13 +248,13 @@ private slots:
     void forgottenDeletionsHoldNothingUp() {
         Durable old;
         for (std::uint32_t i = 1; i <= 200; ++i)
-            eventual::apply(KeepVersion{std::make_shared<const tree::Txn>(tree::Txn{
+            eventual::apply(SaveVersions{std::make_shared<const tree::Txn>(tree::Txn{
                                 {}, 0, Zxid::of(Epoch{1}, i), 1000, tree::DeleteTxn{"/t" + std::to_string(1000 + i)}})},
                             old);
         Durable fresh = old;
-        eventual::apply(ForgetDeletions{old.newest}, fresh);
+        eventual::apply(PurgeTombstones{old.newest}, fresh);
         eventual::apply(
-            KeepVersion{std::make_shared<const tree::Txn>(tree::Txn{
+            SaveVersions{std::make_shared<const tree::Txn>(tree::Txn{
                 {}, 0, Zxid::of(Epoch{1}, 900), 2000, tree::CreateTxn{"/z", tree::Data("x"), tree::openAcl()}})},
             fresh);
         Ensemble ensemble{Config{}};
@@ -284,7 +284,7 @@ private slots:
         for (std::uint64_t seed = 1; seed <= 300; ++seed) {
             Rng rng(seed);
             Config config;
-            config.handoff = handoff;
+            config.hintedHandoff = handoff;
             config.rules = {servers, servers, siblings};
             Ensemble ensemble(config);
             for (int i = 0; i < 300; ++i) {
@@ -307,11 +307,11 @@ private slots:
             for (std::uint16_t n = 1; n <= Servers; ++n) {
                 const Versions& own = ensemble.store(NodeId{n}).versions();
                 QVERIFY2(own.digest() == first.digest(), qPrintable(QString::number(seed)));
-                QVERIFY2(!own.oldestDeletion().node, "tombstones that every server has should be purged");
+                QVERIFY2(!own.oldestTombstone().node, "tombstones that every server has should be purged");
             }
             if (siblings) continue;  // an older write may outlive a later one that did not know of it
             for (const char* path : {"/a", "/b", "/c"}) {
-                const Stamp last = first.stampAt(path);
+                const Timestamp last = first.timestampAt(path);
                 QVERIFY2(!last.node || last >= ensemble.acknowledged(path), qPrintable(QString::number(seed)));
             }
         }

@@ -20,8 +20,8 @@ class TestStoreLog : public QObject {
 
     static Durable state() {
         Durable out;
-        eventual::apply(KeepVersion{write(1, "/a", "x")}, out);
-        eventual::apply(KeepVersion{write(2, "/b", std::string(3000, 'y'))}, out);
+        eventual::apply(SaveVersions{write(1, "/a", "x")}, out);
+        eventual::apply(SaveVersions{write(2, "/b", std::string(3000, 'y'))}, out);
         return out;
     }
 
@@ -29,25 +29,25 @@ private slots:
     void isReadBack() {
         const Durable written = state();
         std::string log = encodeState(written);
-        log += encodeWrite(encodeRecord(KeepVersion{write(5, "/a", "z")}));
+        log += encodeWrite(encodeRecord(SaveVersions{write(5, "/a", "z")}));
         const auto read = decodeLog(log);
         QVERIFY(read.ok());
         QCOMPARE(read->size, log.size());
-        QVERIFY(read->state.newest == stampOf(*write(5, "/a", "z")));
+        QVERIFY(read->state.newest == timestampOf(*write(5, "/a", "z")));
         QCOMPARE(std::string(*read->state.versions.tree().find("/a")->data), std::string("z"));
         QCOMPARE(read->state.versions.size(), 2U);
     }
 
     void siblingsAreReadBack() {
-        const Known first = afterWrite(nullptr, write(1, "/a", "x"), {});
-        const Known both = afterWrite(&first, write(2, "/a", "y"), {});
+        const VersionSet first = afterWrite(nullptr, write(1, "/a", "x"), {});
+        const VersionSet both = afterWrite(&first, write(2, "/a", "y"), {});
         Durable written;
-        eventual::apply(KeepVersion{both}, written);
+        eventual::apply(SaveVersions{both}, written);
         for (const std::string& log :
-             {encodeState(written), encodeState({}) + encodeWrite(encodeRecord(KeepVersion{both}))}) {
+             {encodeState(written), encodeState({}) + encodeWrite(encodeRecord(SaveVersions{both}))}) {
             const auto read = decodeLog(log);
             QVERIFY(read.ok());
-            QVERIFY(markOf(*read->state.versions.find("/a")) == markOf(both));
+            QVERIFY(revisionOf(*read->state.versions.find("/a")) == revisionOf(both));
             QCOMPARE(std::string(*read->state.versions.tree().find("/a")->data), std::string("y\nx"));
         }
     }
@@ -55,22 +55,22 @@ private slots:
     void forgottenDeletionsStayForgotten() {
         const auto deletion =
             std::make_shared<const tree::Txn>(tree::Txn{{}, 0, Zxid::of(Epoch{1}, 9), 5000, tree::DeleteTxn{"/a"}});
-        std::string log = encodeState(state()) + encodeWrite(encodeRecord(KeepVersion{deletion}));
+        std::string log = encodeState(state()) + encodeWrite(encodeRecord(SaveVersions{deletion}));
         QCOMPARE(decodeLog(log)->state.versions.size(), 2U);
-        log += encodeWrite(encodeRecord(ForgetDeletions{stampOf(*deletion)}));
+        log += encodeWrite(encodeRecord(PurgeTombstones{timestampOf(*deletion)}));
         const auto read = decodeLog(log);
         QCOMPARE(read->state.versions.size(), 1U);
-        QVERIFY(read->state.settled == stampOf(*deletion));
+        QVERIFY(read->state.stableUpTo == timestampOf(*deletion));
         const auto again = decodeLog(encodeState(read->state));
-        QVERIFY(again->state.settled == read->state.settled && again->state.newest == read->state.newest);
+        QVERIFY(again->state.stableUpTo == read->state.stableUpTo && again->state.newest == read->state.newest);
         QCOMPARE(again->state.counter, 9U);
     }
 
     /// Cut off at any byte, the log gives the writes that are whole.
     void endsAtAWholeWrite() {
         const std::string whole = encodeState(state());
-        const std::string log = whole + encodeWrite(encodeRecord(KeepVersion{write(3, "/c", "w")}) +
-                                                    encodeRecord(KeepVersion{write(4, "/d", "w")}));
+        const std::string log = whole + encodeWrite(encodeRecord(SaveVersions{write(3, "/c", "w")}) +
+                                                    encodeRecord(SaveVersions{write(4, "/d", "w")}));
         for (std::size_t size = whole.size(); size < log.size(); ++size) {
             const auto read = decodeLog(std::string_view(log).substr(0, size));
             QCOMPARE(read->size, whole.size());
@@ -83,8 +83,8 @@ private slots:
     /// A changed bit in the last write looks like a write that was cut short. Before it, the file is refused.
     void noBitPassesUnseen() {
         const std::string first =
-            encodeState(state()) + encodeWrite(encodeRecord(KeepVersion{write(3, "/c", std::string(300, 'w'))}));
-        const std::string log = first + encodeWrite(encodeRecord(KeepVersion{write(4, "/d", "w")}));
+            encodeState(state()) + encodeWrite(encodeRecord(SaveVersions{write(3, "/c", std::string(300, 'w'))}));
+        const std::string log = first + encodeWrite(encodeRecord(SaveVersions{write(4, "/d", "w")}));
         for (std::size_t i = 0; i < log.size(); ++i) {
             std::string damaged = log;
             damaged[i] = static_cast<char>(damaged[i] ^ (1 << (i % 8)));

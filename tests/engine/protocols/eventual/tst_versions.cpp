@@ -10,20 +10,20 @@
 namespace tst_versions {
 
 using namespace qs;
-using eventual::Stamp;
+using eventual::Timestamp;
 using eventual::Versions;
 
-tree::TxnPtr version(const Stamp& stamp, tree::TxnBody body) {
+tree::TxnPtr version(const Timestamp& stamp, tree::TxnBody body) {
     return std::make_shared<const tree::Txn>(
         tree::Txn{SessionId{1}, 1, eventual::zxidOf(stamp), stamp.timeMs, std::move(body)});
 }
-tree::TxnPtr set(const Stamp& stamp, const std::string& path, const std::string& value) {
+tree::TxnPtr set(const Timestamp& stamp, const std::string& path, const std::string& value) {
     return version(stamp, tree::SetDataTxn{path, tree::Data(value), 0});
 }
-tree::TxnPtr erase(const Stamp& stamp, const std::string& path) {
+tree::TxnPtr erase(const Timestamp& stamp, const std::string& path) {
     return version(stamp, tree::DeleteTxn{path});
 }
-Stamp at(std::int64_t ms, std::uint32_t counter = 1, std::uint16_t node = 1) {
+Timestamp at(std::int64_t ms, std::uint32_t counter = 1, std::uint16_t node = 1) {
     return {ms, counter, NodeId{node}};
 }
 
@@ -44,31 +44,31 @@ class TestVersions : public QObject {
         static constexpr const char* Paths[] = {"/a", "/b", "/b/x", "/b/x/y", "/c"};
         const std::string path = Paths[rng.below(5)];
         const std::int64_t ms = rng.between(1, 4);
-        const Stamp stamp = at(ms, counter, static_cast<std::uint16_t>(rng.between(1, 3)));
+        const Timestamp stamp = at(ms, counter, static_cast<std::uint16_t>(rng.between(1, 3)));
         return rng.chance(1, 3) ? erase(stamp, path) : set(stamp, path, std::to_string(counter));
     }
 
 private slots:
     void theNewestWins() {
         Versions v;
-        QVERIFY(v.keep(set(at(5), "/a", "new")));
-        QVERIFY(!v.keep(set(at(4, 9), "/a", "old")));
-        QVERIFY(!v.keep(set(at(5), "/a", "new")));
+        QVERIFY(v.merge(set(at(5), "/a", "new")));
+        QVERIFY(!v.merge(set(at(4, 9), "/a", "old")));
+        QVERIFY(!v.merge(set(at(5), "/a", "new")));
         QCOMPARE(contentOf(v)["/a"], std::string("new"));
-        QVERIFY(v.keep(erase(at(6, 2), "/a")));
+        QVERIFY(v.merge(erase(at(6, 2), "/a")));
         QVERIFY(!v.tree().find("/a"));
-        QVERIFY(!v.keep(set(at(5, 1, 2), "/a", "late")));
+        QVERIFY(!v.merge(set(at(5, 1, 2), "/a", "late")));
         QVERIFY(!v.tree().find("/a"));
     }
 
     void aParentExistsAsLongAsSomethingBelowIt() {
         Versions v;
-        v.keep(set(at(1), "/a/b/c", "x"));
+        v.merge(set(at(1), "/a/b/c", "x"));
         QCOMPARE(contentOf(v)["/a/b"], std::string("null"));
-        v.keep(set(at(2, 2), "/a", "own"));
-        v.keep(erase(at(3, 3), "/a"));
+        v.merge(set(at(2, 2), "/a", "own"));
+        v.merge(erase(at(3, 3), "/a"));
         QCOMPARE(contentOf(v)["/a"], std::string("null"));
-        v.keep(erase(at(4, 4), "/a/b/c"));
+        v.merge(erase(at(4, 4), "/a/b/c"));
         QCOMPARE(contentOf(v).size(), 1U);  // the root
     }
 
@@ -82,17 +82,17 @@ private slots:
                 versions.push_back(anyVersion(rng, i));
             Versions one;
             for (const tree::TxnPtr& v : versions)
-                one.keep(v);
+                one.merge(v);
             for (std::size_t i = versions.size(); i-- > 1;)
                 std::swap(versions[i], versions[rng.below(i + 1)]);
             Versions other;
             for (int twice = 0; twice < 2; ++twice)
                 for (const tree::TxnPtr& v : versions)
-                    other.keep(v);
+                    other.merge(v);
             QCOMPARE(contentOf(one), contentOf(other));
             for (const char* path : {"/", "/a", "/b", "/b/x", "/b/x/y"}) {
                 QCOMPARE(one.digest(path), other.digest(path));
-                QCOMPARE(one.partsOf(path).size(), other.partsOf(path).size());
+                QCOMPARE(one.childDigests(path).size(), other.childDigests(path).size());
             }
         }
     }
@@ -101,17 +101,17 @@ private slots:
     /// Who has read both replaces both.
     void whatNobodyHasReadStays() {
         const auto first = set(at(1, 1), "/a", "first");
-        const eventual::Known read = eventual::afterWrite(nullptr, first, {});
-        const eventual::Known one = eventual::afterWrite(&read, set(at(2, 2), "/a", "one"), read.seen);
-        const eventual::Known both = eventual::afterWrite(&one, set(at(3, 3), "/a", "other"), read.seen);
+        const eventual::VersionSet read = eventual::afterWrite(nullptr, first, {});
+        const eventual::VersionSet one = eventual::afterWrite(&read, set(at(2, 2), "/a", "one"), read.seen);
+        const eventual::VersionSet both = eventual::afterWrite(&one, set(at(3, 3), "/a", "other"), read.seen);
         Versions v;
-        v.keep(read);
-        v.keep(both);
+        v.merge(read);
+        v.merge(both);
         QCOMPARE(contentOf(v)["/a"], std::string("other\none"));
-        QVERIFY(!v.keep(one));
-        v.keep(eventual::afterWrite(&both, set(at(4, 4), "/a", "last"), both.seen));
+        QVERIFY(!v.merge(one));
+        v.merge(eventual::afterWrite(&both, set(at(4, 4), "/a", "last"), both.seen));
         QCOMPARE(contentOf(v)["/a"], std::string("last"));
-        QVERIFY(!v.keep(both));
+        QVERIFY(!v.merge(both));
     }
 
     /// The same of siblings, and the marks tell how much is known: servers that have all the writes have the
@@ -120,13 +120,13 @@ private slots:
         Rng rng(5);
         for (int run = 0; run < 20'000; ++run) {
             constexpr std::size_t Servers = 3;
-            std::array<std::optional<eventual::Known>, Servers> at;
-            const auto learn = [&](std::size_t server, const eventual::Known& news) {
-                const eventual::Known after = at[server] ? eventual::merged(*at[server], news) : news;
+            std::array<std::optional<eventual::VersionSet>, Servers> at;
+            const auto learn = [&](std::size_t server, const eventual::VersionSet& news) {
+                const eventual::VersionSet after = at[server] ? eventual::merged(*at[server], news) : news;
                 if (at[server]) {
-                    const auto mark = eventual::markOf(after);
-                    QVERIFY(mark >= eventual::markOf(*at[server]) && mark >= eventual::markOf(news));
-                    QVERIFY(eventual::markOf(eventual::merged(news, *at[server])) == mark);
+                    const auto mark = eventual::revisionOf(after);
+                    QVERIFY(mark >= eventual::revisionOf(*at[server]) && mark >= eventual::revisionOf(news));
+                    QVERIFY(eventual::revisionOf(eventual::merged(news, *at[server])) == mark);
                     QCOMPARE(eventual::digestOf(eventual::merged(news, *at[server]).versions),
                              eventual::digestOf(after.versions));
                 }
@@ -134,12 +134,12 @@ private slots:
                          eventual::digestOf(after.versions));
                 at[server] = after;
             };
-            std::array<eventual::Seen, Servers> read;
+            std::array<eventual::VersionVector, Servers> read;
             for (std::uint32_t i = 1; i <= 8; ++i) {
                 const auto server = static_cast<std::size_t>(rng.below(Servers));
                 const auto other = static_cast<std::size_t>(rng.below(Servers));
                 if (at[server] && rng.chance(1, 2)) read[server] = at[server]->seen;
-                const Stamp stamp{i, i, NodeId{static_cast<std::uint16_t>(server + 1)}};
+                const Timestamp stamp{i, i, NodeId{static_cast<std::uint16_t>(server + 1)}};
                 at[server] = eventual::afterWrite(at[server] ? &*at[server] : nullptr,
                                                   set(stamp, "/a", std::to_string(i)), read[server]);
                 if (at[other] && other != server) learn(server, *at[other]);
@@ -154,25 +154,25 @@ private slots:
 
     void forgottenDeletionsLeaveNoTrace() {
         Versions v;
-        v.keep(set(at(1), "/a", "x"));
+        v.merge(set(at(1), "/a", "x"));
         const std::uint64_t before = v.digest();
-        v.keep(set(at(2, 2), "/b/c", "y"));
-        v.keep(erase(at(3, 3), "/b/c"));
+        v.merge(set(at(2, 2), "/b/c", "y"));
+        v.merge(erase(at(3, 3), "/b/c"));
         QCOMPARE(v.size(), 2U);
-        QVERIFY(v.oldestDeletion() == at(3, 3));
-        QCOMPARE(v.digestWithoutDeletions(at(2, 9)), v.digest());
-        QCOMPARE(v.digestWithoutDeletions(at(3, 3)), before);
-        QCOMPARE(v.forgetDeletions(at(3, 3)).size(), 1U);
+        QVERIFY(v.oldestTombstone() == at(3, 3));
+        QCOMPARE(v.digestWithoutTombstones(at(2, 9)), v.digest());
+        QCOMPARE(v.digestWithoutTombstones(at(3, 3)), before);
+        QCOMPARE(v.purgeTombstones(at(3, 3)).size(), 1U);
         QCOMPARE(v.digest(), before);
-        QCOMPARE(v.partsOf("/").size(), 1U);
-        QVERIFY(v.oldestDeletion() == Stamp{});
+        QCOMPARE(v.childDigests("/").size(), 1U);
+        QVERIFY(v.oldestTombstone() == Timestamp{});
     }
 
     void aCopyStaysAsItWas() {
         Versions v;
-        v.keep(set(at(1), "/a", "x"));
+        v.merge(set(at(1), "/a", "x"));
         const Versions copy = v;
-        v.keep(set(at(2, 2), "/a", "y"));
+        v.merge(set(at(2, 2), "/a", "y"));
         QCOMPARE(contentOf(copy).at("/a"), std::string("x"));
         QVERIFY(copy.digest() != v.digest());
     }

@@ -144,14 +144,15 @@ private:
                 [](const SetTimer& e) { return "timer " + std::string(toString(e.timer)); },
                 [](const CancelTimer& e) { return "no timer " + std::string(toString(e.timer)); },
                 [&](const Emit& e) {
-                    m_journal.write(m_node->config().self, e.what);
-                    return "event: " + trace::describe(m_journal.take().records.back(), m_journal.tables()).english();
+                    m_journal.write(m_node->config().self, e.event);
+                    return "event: " +
+                           trace::describe(m_journal.takeBatch().records.back(), m_journal.tables()).english();
                 },
             },
             effect);
     }
 
-    PaxosRules m_rules = PaxosRules::apart(2, 3, 1);
+    PaxosRules m_rules = PaxosRules::withSeparateRoles(2, 3, 1);
     std::optional<Node> m_node;
     Effects m_out;
     trace::Journal m_journal;

@@ -171,13 +171,13 @@ private:
         c.membership = m.savedConfig->membership;
         c.reconfigEnabled = true;
         c.newEnsembleId = m_storm && m_faults.mixed && m_rng.chance(3, 8) ? 0 : ++m_lastId;
-        c.committedWindow = 1'000'000;  // the whole history stays in memory
+        c.commitLogCount = 1'000'000;  // the whole history stays in memory
         c.tick = VirtualTime::ofMs(100);
         c.initLimit = 40;
         c.maxNotificationInterval = VirtualTime::ofMs(1000);
         if (m_faults.unlucky.value != 0) {
             c.tick = VirtualTime::ofMs(2000);
-            c.pausesInVain = true;
+            c.electionBackoff = true;
         }
         ++m.life;
         m.startedAt = m_now;
@@ -242,10 +242,10 @@ private:
                                    if (c.dialer == m.id) close(number, c.acceptor);
                            },
                            [](ServiceDown&) {},
-                           [&](StartAgain&) { fail("unexpected restart with a different history"); },
+                           [&](RestartReplica&) { fail("unexpected restart with a different history"); },
                            // The files may miss a change: the logs alone must be enough for safety.
                            [&](EnsembleChanged& e) {
-                               if (m_rng.chance(2, 3)) m.savedConfig = e.inForce;
+                               if (m_rng.chance(2, 3)) m.savedConfig = e.active;
                            },
                            [&](PacketForReplica& e) {
                                if (std::holds_alternative<Ping>(e.packet) && !m.peer->leading())
@@ -368,7 +368,7 @@ private:
     void write() {
         later(soon(80), [this] { write(); });
         Machine* m = leading();
-        if (!m || !m_storm || !m->peer->proposes()) return;
+        if (!m || !m_storm || !m->peer->canPropose()) return;
         const Leader& leader = *m->peer->asLeader();
         tree::Txn txn;
         txn.session = SessionId{++m_session};

@@ -16,7 +16,7 @@ Config configOf() {
     Config c;
     c.self = NodeId{1};
     c.membership = Membership::ofSize(3, 0);
-    c.committedWindow = Window;
+    c.commitLogCount = Window;
     return c;
 }
 
@@ -59,7 +59,7 @@ private slots:
         constexpr std::size_t Long = 1 << 20;
         const std::string text(Long, 'x');
         Config config = configOf();
-        config.committedWindow = 500;
+        config.commitLogCount = 500;
         for (const tree::TxnBody& body : std::vector<tree::TxnBody>{
                  tree::SetDataTxn{"/", tree::Data(text), 1},
                  tree::SetAclTxn{"/", tree::makeAcl({{31, "digest", text}}), 1}, tree::CloseSessionTxn{{"/" + text}},
@@ -96,7 +96,7 @@ private slots:
         QVERIFY(core.nextToApply()->zxid == Zxid::of(Epoch{1}, 41));
         core.truncate(Zxid::of(Epoch{1}, 50), out);
         QVERIFY(core.history().lastZxid() == Zxid::of(Epoch{1}, 50));
-        QVERIFY(core.treeOfLog().find("/50") && !core.treeOfLog().find("/51"));
+        QVERIFY(core.treeWithLogApplied().find("/50") && !core.treeWithLogApplied().find("/51"));
     }
 
     /// A leader applies its whole history before a quorum has it. Another leader may still cut it off.
@@ -108,7 +108,7 @@ private slots:
         core.fastForward(Zxid::of(Epoch{1}, 100), false, out);
         core.truncate(Zxid::of(Epoch{1}, 3), out);
         QVERIFY(core.history().lastZxid() == Zxid::of(Epoch{1}, 3));
-        QVERIFY(core.treeOfLog().find("/3") && !core.treeOfLog().find("/4"));
+        QVERIFY(core.treeWithLogApplied().find("/3") && !core.treeWithLogApplied().find("/4"));
     }
 
     /// The replica starts with only the end of a long history. Earlier transactions are in the tree of the base
@@ -121,19 +121,19 @@ private slots:
         PersistentVector<tree::TxnPtr> log;
         log.push_back(txn(11));
         found.history = History(std::make_shared<const Snapshot>(Snapshot{base, txn(10)}), log);
-        found.readAgainFrom = Zxid::of(Epoch{1}, 4);
+        found.reloadableFrom = Zxid::of(Epoch{1}, 4);
         Core core(configOf(), found);
         QVERIFY(core.appliedZxid() == Zxid::of(Epoch{1}, 10));
-        QVERIFY(!core.canReadAgain(Zxid::of(Epoch{1}, 3)));
-        QVERIFY(core.canReadAgain(Zxid::of(Epoch{1}, 4)));
-        QVERIFY(core.canReadAgain(Zxid::of(Epoch{1}, 9)));
-        QVERIFY(!core.canReadAgain(Zxid::of(Epoch{1}, 10)));
+        QVERIFY(!core.canReload(Zxid::of(Epoch{1}, 3)));
+        QVERIFY(core.canReload(Zxid::of(Epoch{1}, 4)));
+        QVERIFY(core.canReload(Zxid::of(Epoch{1}, 9)));
+        QVERIFY(!core.canReload(Zxid::of(Epoch{1}, 10)));
         Effects out;
         for (std::uint32_t i = 12; i <= 40; ++i)
             core.append(txn(i), out);
         core.fastForward(Zxid::of(Epoch{1}, 40), true, out);  // moves the base snapshot forward
         QVERIFY(core.history().base().zxid() > Zxid::of(Epoch{1}, 10));
-        QVERIFY(!core.canReadAgain(Zxid::of(Epoch{1}, 9)));
+        QVERIFY(!core.canReload(Zxid::of(Epoch{1}, 9)));
     }
 
     /// A truncation removes applied transactions, so the tree is built anew from the history that is kept.

@@ -35,8 +35,8 @@ private slots:
         const EnsembleId agreed{9, Epoch{1}, true};
         for (const auto& [a, b, decisive] :
              {std::tuple{none, early, early}, std::tuple{early, late, late}, std::tuple{late, agreed, agreed}}) {
-            QVERIFY(decisiveOf(a, b) == decisive);
-            QVERIFY(decisiveOf(b, a) == decisive);
+            QVERIFY(preferredId(a, b) == decisive);
+            QVERIFY(preferredId(b, a) == decisive);
         }
     }
 
@@ -83,9 +83,9 @@ private slots:
         QCOMPARE(ours.problem(), std::string());
         QVERIFY(ours.leader() == NodeId{1} || ours.leader() == NodeId{2});
         QVERIFY(ours.committed() > before);
-        QVERIFY(ours.peer(NodeId{3}).isStranger());
+        QVERIFY(ours.peer(NodeId{3}).isForeign());
         QVERIFY(!ours.peer(NodeId{3}).serving());
-        QVERIFY(!ours.peer(NodeId{1}).isStranger());
+        QVERIFY(!ours.peer(NodeId{1}).isForeign());
         QVERIFY(strange.history.lastZxid() == last);
         QVERIFY(strange.currentEpoch == other.disk(NodeId{3}).currentEpoch);
 

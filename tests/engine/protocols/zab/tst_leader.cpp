@@ -176,7 +176,7 @@ private slots:
         QFETCH(const bool, leads);
         Config config = Fixture::configOf();
         config.reconfigEnabled = true;
-        config.ensemble = readEnsemble("server.3=c:1:2:participant\nversion=1");
+        config.ensemble = parseEnsemble("server.3=c:1:2:participant\nversion=1");
         config.membership = config.ensemble->membership;
         const std::string next = "server.1=a:1:2:participant\nserver.2=b:1:2:participant\nserver.3=c:1:2:participant\n";
         auto txn = std::make_shared<tree::Txn>();
@@ -335,12 +335,12 @@ private slots:
             txn->body = tree::CreateSessionTxn{1000};
             disk.history.append(txn);
         }
-        disk.beforeAlone = HistoryEnd{Epoch{0}, Zxid::of(Epoch{0}, 2)};
+        disk.preStandaloneEnd = HistoryEnd{Epoch{0}, Zxid::of(Epoch{0}, 2)};
         Fixture f(disk);
         f.from(F1, LearnerInfo{Epoch{0}, false, 0, Epoch{0}});
         f.from(F1, AckEpoch{Zxid{last}, Epoch{0}});
         QCOMPARE(!f.leader.failure(), stands);
-        const auto startsAgain = [](const Effect& e) { return std::holds_alternative<StartAgain>(e); };
+        const auto startsAgain = [](const Effect& e) { return std::holds_alternative<RestartReplica>(e); };
         QCOMPARE(std::ranges::any_of(f.out, startsAgain), !stands);
         QCOMPARE(f.sent<NewLeader>(F1), stands ? 1 : 0);
         // Another server that ran alone can have another 1:2. So the learners get all of it, with a zxid of their own.

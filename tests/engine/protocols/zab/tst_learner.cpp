@@ -167,7 +167,7 @@ private slots:
             const auto isOther = [](const Effect& e) {
                 const auto* persist = std::get_if<Persist>(&e);
                 const auto* save = persist ? std::get_if<SaveSnapshot>(&persist->op) : nullptr;
-                return save && save->isOther;
+                return save && save->hasDiverged;
             };
             QVERIFY(std::ranges::any_of(f.out, isOther));
         } else {
@@ -179,7 +179,7 @@ private slots:
         for (int i = 0; i < 30 && !sameEpoch; ++i)
             write(own + 1);
         QVERIFY(!f.learner.failure());  // it leaves once only
-        QCOMPARE(f.core.fit.holdsOtherData(), !sameEpoch);
+        QCOMPARE(f.core.historyMatch.hasDiverged(), !sameEpoch);
     }
 
     /// A leader sent its snapshot up to 1:5 and died before it served. The next one has only 1:3, and a quorum.

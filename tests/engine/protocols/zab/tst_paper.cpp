@@ -105,15 +105,15 @@ private:
         return packets.at(kind);
     }
 
-    std::string described(const trace::Emitted& what) {
+    std::string described(const trace::EmittedEvent& what) {
         m_journal.write(m_core.config.self, what);
-        return trace::describe(m_journal.take().records.back(), m_journal.tables()).english();
+        return trace::describe(m_journal.takeBatch().records.back(), m_journal.tables()).english();
     }
     std::string textOf(const Effect& effect) {
         return std::visit(
             overload{
                 [&](const Send& e) {
-                    trace::Emitted sent = zab::describe(e.message);
+                    trace::EmittedEvent sent = zab::describe(e.message);
                     std::get<trace::MessageSent>(sent.event).to = e.to;
                     const std::string wait = e.afterPersist ? "after persist " + std::to_string(e.afterPersist) : "now";
                     return "send " + wait + ": " + described(sent);
@@ -134,11 +134,11 @@ private:
                 [](const CancelTimer& e) { return "no timer " + std::string(toString(e.timer)); },
                 [](const Dial& e) { return "dial " + toString(e.peer); },
                 [](const CloseConnection& e) { return "close the connection to " + toString(e.peer); },
-                [&](const Emit& e) { return "event: " + described(e.what); },
+                [&](const Emit& e) { return "event: " + described(e.event); },
                 [](const Delivered& e) { return "deliver " + toString(e.txn->zxid); },
                 [](const ServiceUp&) { return std::string("serve clients"); },
                 [](const ServiceDown&) { return std::string("stop serving clients"); },
-                [](const StartAgain&) { return std::string("restart"); },
+                [](const RestartReplica&) { return std::string("restart"); },
                 [](const EnsembleChanged&) { return std::string("change configuration"); },
                 [](const PacketForReplica&) { return std::string("pass packet to replica"); },
             },

@@ -85,12 +85,12 @@ private slots:
 
     void votesAreOrderedByEpochZxidAndId() {
         const Vote base{NodeId{2}, at(1, 5), Epoch{1}};
-        QVERIFY(betterVote({NodeId{1}, at(1, 1), Epoch{2}}, base));
-        QVERIFY(betterVote({NodeId{1}, at(1, 6), Epoch{1}}, base));
-        QVERIFY(betterVote({NodeId{3}, at(1, 5), Epoch{1}}, base));
-        QVERIFY(!betterVote({NodeId{1}, at(1, 5), Epoch{1}}, base));
-        QVERIFY(!betterVote(base, base));
-        QVERIFY(!betterVote({NodeId{9}, at(1, 4), Epoch{1}}, base));
+        QVERIFY(isBetterVote({NodeId{1}, at(1, 1), Epoch{2}}, base));
+        QVERIFY(isBetterVote({NodeId{1}, at(1, 6), Epoch{1}}, base));
+        QVERIFY(isBetterVote({NodeId{3}, at(1, 5), Epoch{1}}, base));
+        QVERIFY(!isBetterVote({NodeId{1}, at(1, 5), Epoch{1}}, base));
+        QVERIFY(!isBetterVote(base, base));
+        QVERIFY(!isBetterVote({NodeId{9}, at(1, 4), Epoch{1}}, base));
     }
 };
 

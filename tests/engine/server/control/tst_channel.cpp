@@ -14,8 +14,8 @@ namespace {
 const Status Leads{trace::Role::Leading, trace::Phase::Broadcast, NodeId{3}, Epoch{2}, Zxid::of(Epoch{2}, 17), true};
 
 std::string everything() {
-    return lineOf(Status{}) + '\n' + traceFrame(std::string("a\nb\0TRACE 3\n", 12)) + doneLine(3) + '\n' +
-           lineOf(Leads) + '\n' + traceFrame("c") + doneLine(18446744073709551615U) + '\n';
+    return toLine(Status{}) + '\n' + traceFrame(std::string("a\nb\0TRACE 3\n", 12)) + doneLine(3) + '\n' +
+           toLine(Leads) + '\n' + traceFrame("c") + doneLine(18446744073709551615U) + '\n';
 }
 
 struct Heard {
@@ -30,7 +30,7 @@ struct Heard {
             if (!said) problem = QString::fromStdString(said.error().message());
             if (!said || !*said) return;
             if (const auto* status = std::get_if<Status>(&**said)) statuses.push_back(*status);
-            if (const auto* d = std::get_if<ChannelReader::Done>(&**said)) done.push_back(d->orders);
+            if (const auto* d = std::get_if<ChannelReader::Done>(&**said)) done.push_back(d->commandCount);
             if (const auto* s = std::get_if<ChannelReader::Sections>(&**said)) sections.push_back(s->bytes);
         }
     }

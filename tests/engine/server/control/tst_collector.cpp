@@ -4,7 +4,7 @@
 
 #include "engine/server/control/collector.h"
 #include "engine/trace/stream/stream_writer.h"
-#include "engine/zookeeper/tree/stand_in.h"
+#include "engine/zookeeper/tree/placeholder_txn.h"
 #include "tests/support/process_trace.h"
 
 namespace tst_collector {
@@ -28,7 +28,7 @@ VirtualTime at(std::int64_t ms) {
 /// The trace that one process writes of itself. Times are milliseconds after Origin.
 class Process {
 public:
-    explicit Process(NodeId self) : m_self(self), m_writer(m_out, trace::Setting{Membership::ofSize(3, 0)}) {}
+    explicit Process(NodeId self) : m_self(self), m_writer(m_out, trace::EnsembleSettings{Membership::ofSize(3, 0)}) {}
 
     std::uint64_t says(std::int64_t ms, const Event& event, std::uint64_t cause = 0) {
         journal.setTime(at(ms));
@@ -63,7 +63,7 @@ public:
     /// is no snapshot.
     void finds(std::int64_t ms, std::uint32_t begin, std::uint32_t count);
     std::string told() {
-        m_writer.write(journal.take());
+        m_writer.write(journal.takeBatch());
         return std::exchange(m_out, {});
     }
 
@@ -83,7 +83,7 @@ void Process::finds(std::int64_t ms, std::uint32_t begin, std::uint32_t count) {
         tree::Tree state;
         for (std::uint32_t i = 1; i <= begin; ++i)
             state.apply(*txn(i));
-        const tree::TxnPtr standIn = tree::standInFor(Zxid::of(Epoch{1}, begin));
+        const tree::TxnPtr standIn = tree::placeholderTxn(Zxid::of(Epoch{1}, begin));
         last = journal.txn(standIn, {}, std::make_shared<const tree::Tree>(state));
         says(ms, Event{trace::Persisted{DurableKind::Snapshot, {}, last, standIn->zxid}}, 1);
     }
@@ -116,8 +116,9 @@ private slots:
     void aMessageComesAfterItWasSent() {
         Collector collector(Origin);
         collector.take(at(0));
-        const std::uint64_t command = collector.note(at(0), {}, {Event{trace::CommandIssued{}}, nullptr, "restart 1"});
-        collector.starting(at(0), One, command);
+        const std::uint64_t command =
+            collector.addEvent(at(0), {}, {Event{trace::CommandIssued{}}, nullptr, "restart 1"});
+        collector.onProcessStarting(at(0), One, command);
         Process one(One);
         Process two(Two);
         one.starts(10);
@@ -140,7 +141,7 @@ private slots:
         QCOMPARE(trace::as<trace::MessageReceived>(records[6])->sent, records[4].seq);
         QCOMPARE(trace::as<trace::MessageSent>(records[4])->expectedAt.ms(), std::int64_t{22});
         QCOMPARE(trace::as<trace::MessageSent>(records[4])->connection, std::uint32_t{1});
-        QCOMPARE(batch.upTo.ms(), std::int64_t{100});
+        QCOMPARE(batch.endTime.ms(), std::int64_t{100});
     }
 
     void theSenderIsWaitedFor() {
@@ -156,7 +157,7 @@ private slots:
         tell(collector, Two, two);
         trace::Batch batch = collector.take(at(50));
         QCOMPARE(names(batch).last(), u"2 ConnectionOpened"_qs);
-        QCOMPARE(batch.upTo.ms(), std::int64_t{6});
+        QCOMPARE(batch.endTime.ms(), std::int64_t{6});
         one.opens(3, Two, Link);
         one.sends(4, Two, Link, trace::MessageKind::FollowerInfo);
         tell(collector, One, one);
@@ -174,7 +175,7 @@ private slots:
         one.starts(1);
         one.votes(2, Two, true);
         tell(collector, One, one);
-        collector.ended(at(3), One, 0);
+        collector.onProcessExited(at(3), One, 0);
         const trace::Batch batch = collector.take(at(50));
         QCOMPARE(names(batch),
                  (QStringList{u"1 NodeStarted"_qs, u"1 MessageSent"_qs, u"1 NodeKilled"_qs, u"1 MessageDropped"_qs}));
@@ -192,7 +193,7 @@ private slots:
         two.says(7, Event{trace::ServingStopped{}});
         tell(collector, One, one);
         tell(collector, Two, two);
-        collector.ended(at(4), One, 0);
+        collector.onProcessExited(at(4), One, 0);
         QCOMPARE(names(collector.take(at(50))),
                  (QStringList{u"1 NodeStarted"_qs, u"2 NodeStarted"_qs, u"1 ServingStopped"_qs, u"1 NodeKilled"_qs,
                               u"2 ServingStopped"_qs}));
@@ -211,8 +212,8 @@ private slots:
         two.opens(3, One, Link);
         tell(collector, One, one);
         tell(collector, Two, two);
-        collector.note(at(4), {}, {Event{trace::LinkChanged{One, Two, trace::LinkState::Cut}}});
-        collector.note(at(8), {}, {Event{trace::LinkChanged{One, Two, trace::LinkState::Up}}});
+        collector.addEvent(at(4), {}, {Event{trace::LinkChanged{One, Two, trace::LinkState::Cut}}});
+        collector.addEvent(at(8), {}, {Event{trace::LinkChanged{One, Two, trace::LinkState::Up}}});
         two.receives(9, One, Link, 1, trace::MessageKind::Ping);
         two.receives(9, One, Link, 2, trace::MessageKind::Ping);
         tell(collector, Two, two);
@@ -245,7 +246,7 @@ private slots:
         two.receives(8, One, Link, 2, trace::MessageKind::Ack);
         two.says(9, Event{trace::ServingStopped{}});
         tell(collector, Two, two);
-        collector.ended(at(10), One, 0);
+        collector.onProcessExited(at(10), One, 0);
         const trace::Batch batch = collector.take(at(50));
         QCOMPARE(names(batch), (QStringList{u"2 ServingStopped"_qs, u"1 NodeKilled"_qs}));
     }
@@ -280,7 +281,7 @@ private slots:
         one.starts(1);
         tell(collector, One, one);
         collector.take(at(5));
-        collector.starting(at(10), Two, 0);
+        collector.onProcessStarting(at(10), Two, 0);
         const LinkName votes = LinkName::of(Two, 41'000);
         one.says(9, Event{trace::ServingStopped{}});
         one.opens(14, Two, votes, Channel::Election);
@@ -301,7 +302,7 @@ private slots:
         one.starts(1);
         tell(collector, One, one);
         collector.take(at(5));
-        collector.starting(at(10), Two, 0);
+        collector.onProcessStarting(at(10), Two, 0);
         one.says(20, Event{trace::ServingStopped{}});
         tell(collector, One, one);
         int turns = 0;
@@ -315,10 +316,10 @@ private slots:
         one.starts(1);
         tell(collector, One, one);
         collector.take(at(5));
-        collector.starting(at(10), Two, 0);
+        collector.onProcessStarting(at(10), Two, 0);
         one.says(20, Event{trace::ServingStopped{}});
         tell(collector, One, one);
-        collector.ended(at(30), Two, 0);
+        collector.onProcessExited(at(30), Two, 0);
         QCOMPARE(names(collector.take(at(50))), QStringList{u"1 ServingStopped"_qs});
     }
 
@@ -418,8 +419,8 @@ private slots:
         tell(collector, One, one);
         tell(collector, Two, two);
         collector.take(at(6));
-        const std::uint64_t kill = collector.note(at(7), {}, {Event{trace::CommandIssued{}}, nullptr, "kill 1"});
-        collector.ended(at(8), One, kill);
+        const std::uint64_t kill = collector.addEvent(at(7), {}, {Event{trace::CommandIssued{}}, nullptr, "kill 1"});
+        collector.onProcessExited(at(8), One, kill);
         two.says(9, Event{trace::ConnectionClosed{One, Channel::Quorum, Link.value}});
         tell(collector, Two, two);
         const trace::Batch batch = collector.take(at(50));
@@ -488,7 +489,7 @@ private slots:
         trace::Batch batch = collector.take(at(2));
         QCOMPARE(all<trace::Persisted>(batch).size(), std::size_t{3});
         const trace::TxnRef third = trace::as<trace::Persisted>(*all<trace::Persisted>(batch).back())->txn;
-        collector.ended(at(3), One, 0);
+        collector.onProcessExited(at(3), One, 0);
         Process after(One);
         after.starts(4);
         after.finds(4, 2, 3);
@@ -506,8 +507,8 @@ private slots:
         before.starts(1);
         before.finds(1, 0, 3);
         tell(collector, One, before);
-        collector.ended(at(3), One, 0);
-        collector.note(at(4), One, {Event{trace::DiskDamaged{{}, true}}, nullptr, "replaced with an empty disk"});
+        collector.onProcessExited(at(3), One, 0);
+        collector.addEvent(at(4), One, {Event{trace::DiskDamaged{{}, true}}, nullptr, "replaced with an empty disk"});
         Process after(One);
         after.starts(5);
         after.finds(5, 0, 0);
@@ -533,8 +534,8 @@ private slots:
     /// Server 1 has the first two transactions only in a snapshot. Server 2 reports later, and has them in its log.
     void whatOneForgotAnotherMayKnow() {
         Collector collector(Origin);
-        collector.starting(at(0), One, 0);
-        collector.starting(at(0), Two, 0);
+        collector.onProcessStarting(at(0), One, 0);
+        collector.onProcessStarting(at(0), Two, 0);
         Process one(One);
         one.starts(1);
         one.finds(1, 2, 3);
@@ -554,8 +555,8 @@ private slots:
     /// The merged trace begins after some time even if a process never reports its disk.
     void theTraceBeginsWithoutOneThatIsSilent() {
         Collector collector(Origin);
-        collector.starting(at(0), One, 0);
-        collector.starting(at(0), Two, 0);
+        collector.onProcessStarting(at(0), One, 0);
+        collector.onProcessStarting(at(0), Two, 0);
         Process one(One);
         one.starts(1);
         tell(collector, One, one);
@@ -568,8 +569,8 @@ private slots:
     /// The ensemble ends before the merged trace has begun. The records that were fed must not be lost.
     void whatWasToldBeforeAnEarlyEnd() {
         Collector collector(Origin);
-        collector.starting(at(0), One, 0);
-        collector.starting(at(0), Two, 0);
+        collector.onProcessStarting(at(0), One, 0);
+        collector.onProcessStarting(at(0), Two, 0);
         Process one(One);
         one.starts(1);
         tell(collector, One, one);
@@ -602,11 +603,11 @@ private slots:
         Process process(One);
         process.starts(1);
         for (std::uint16_t port = 4000; port <= 4002; ++port)
-            process.says(2, Event{trace::ClientConnected{clientName(port, 7), true}});
+            process.says(2, Event{trace::ClientConnected{makeClientId(port, 7), true}});
         tell(collector, One, process);
-        collector.ownClient("ada", Two, 4000);
-        collector.ownClient("bob", One, 4002);
-        collector.ownClient("bob", One, 4001);
+        collector.registerClient("ada", Two, 4000);
+        collector.registerClient("bob", One, 4002);
+        collector.registerClient("bob", One, 4001);
         std::vector<bool> external;
         const trace::Batch batch = collector.take(at(50));
         for (const trace::Record* each : all<trace::ClientConnected>(batch))
@@ -619,19 +620,20 @@ private slots:
         Collector collector(Origin);
         Process process(One);
         process.starts(1);
-        collector.ownClient("bob", One, 4000);
+        collector.registerClient("bob", One, 4000);
         for (std::uint16_t port = 4000; port <= 4001; ++port)
-            process.says(2, Event{trace::ClientConnected{clientName(port, 7), true}});
+            process.says(2, Event{trace::ClientConnected{makeClientId(port, 7), true}});
         const auto issueCommand = [&](std::int64_t ms) {
-            collector.ownRequest("bob", collector.note(at(ms), {}, {Event{trace::CommandIssued{}}, nullptr, "client"}));
+            collector.expectClientRequest(
+                "bob", collector.addEvent(at(ms), {}, {Event{trace::CommandIssued{}}, nullptr, "client"}));
         };
         issueCommand(3);
         for (std::uint16_t port = 4000; port <= 4001; ++port)
-            process.says(4, Event{trace::ClientCall{clientName(port, 7), SessionId{7}, 1, 5, {}}});
+            process.says(4, Event{trace::ClientCall{makeClientId(port, 7), SessionId{7}, 1, 5, {}}});
         issueCommand(5);
         issueCommand(7);
-        process.says(6, Event{trace::ClientCall{clientName(4000, 7), SessionId{7}, 2, 5, {}}});
-        process.says(8, Event{trace::ClientCall{clientName(4000, 7), SessionId{7}, 3, 5, {}}});
+        process.says(6, Event{trace::ClientCall{makeClientId(4000, 7), SessionId{7}, 2, 5, {}}});
+        process.says(8, Event{trace::ClientCall{makeClientId(4000, 7), SessionId{7}, 3, 5, {}}});
         tell(collector, One, process);
         const trace::Batch batch = collector.take(at(50));
         const auto commands = all<trace::CommandIssued>(batch);
@@ -646,23 +648,24 @@ private slots:
         Collector collector(Origin);
         Process process(One);
         process.starts(1);
-        const std::uint64_t command = collector.note(at(2), {}, {Event{trace::CommandIssued{}}, nullptr, "recipe"});
-        collector.ownStep("ada", command);
-        collector.ownClient("ada", One, 4000);
-        const ConnectionId ada = clientName(4000, 7);
+        const std::uint64_t command = collector.addEvent(at(2), {}, {Event{trace::CommandIssued{}}, nullptr, "recipe"});
+        collector.expectClientStep("ada", command);
+        collector.registerClient("ada", One, 4000);
+        const ConnectionId ada = makeClientId(4000, 7);
         process.says(3, Event{trace::ClientConnected{ada, false}});
         process.says(4, Event{trace::ClientCall{ada, SessionId{7}, 1, 5, {}}});
         process.says(5, Event{trace::ClientReturn{ada, SessionId{7}, 1, 5, {}, {}}});
-        collector.note(at(6), Event{trace::LockBelieved{}}, {"ada", {}});
+        collector.addEvent(at(6), Event{trace::ClientLockChanged{}}, {"ada", {}});
         process.says(7, Event{trace::WatchFired{ada, SessionId{7}, tree::WatchEventType::NodeDeleted, {}}});
         process.says(8, Event{trace::ClientCall{ada, SessionId{7}, 2, 5, {}}});
-        collector.note(at(9), Event{trace::LockBelieved{}}, {"eve", {}});  // nobody whom this program runs
-        collector.ownStep("ada", collector.note(at(10), {}, {Event{trace::CommandIssued{}}, nullptr, "release lock"}));
+        collector.addEvent(at(9), Event{trace::ClientLockChanged{}}, {"eve", {}});  // nobody whom this program runs
+        collector.expectClientStep(
+            "ada", collector.addEvent(at(10), {}, {Event{trace::CommandIssued{}}, nullptr, "release lock"}));
         process.says(11, Event{trace::ClientCall{ada, SessionId{7}, 3, 2, {}}});
         tell(collector, One, process);
         const trace::Batch batch = collector.take(at(50));
         const auto calls = all<trace::ClientCall>(batch);
-        const auto beliefs = all<trace::LockBelieved>(batch);
+        const auto beliefs = all<trace::ClientLockChanged>(batch);
         QCOMPARE(calls[0]->cause, all<trace::CommandIssued>(batch)[0]->seq);
         QCOMPARE(beliefs[0]->cause, all<trace::ClientReturn>(batch)[0]->seq);
         QCOMPARE(calls[1]->cause, all<trace::WatchFired>(batch)[0]->seq);
@@ -678,8 +681,8 @@ private slots:
         const SessionId ordered{7};
         const SessionId silent{8};
         for (const SessionId session : {ordered, silent})
-            collector.endingSession(session,
-                                    collector.note(at(2), {}, {Event{trace::CommandIssued{}}, nullptr, "expire"}));
+            collector.expectSessionExpiry(
+                session, collector.addEvent(at(2), {}, {Event{trace::CommandIssued{}}, nullptr, "expire"}));
         process.says(3, Event{trace::SessionExpired{ordered}});
         process.says(4, Event{trace::TimerFired{trace::TimerKind::SessionTick}});
         process.says(4, Event{trace::SessionExpired{silent}}, 3);

@@ -21,15 +21,15 @@ private slots:
             {ResetLink{NodeId{63}}, "reset 63"},
             {ExpireSession{SessionId{0x1234}}, "expire 0x1234"},
             {DropClient{SessionId{0x1234}}, "drop 0x1234"},
-            {ChangeClient{SessionId{0x1234}, true, {}}, "client 0x1234 cut 0"},
-            {ChangeClient{SessionId{0x1234}, false, VirtualTime::ofMs(20)}, "client 0x1234 open 20000"},
-            {ChangeDisk{{trace::DiskState::Full, 1}}, "disk full"},
-            {ChangeDisk{{trace::DiskState::NoFiles, 1}}, "disk nofiles"},
-            {ChangeDisk{{trace::DiskState::Slow, 50}}, "disk slow 50"},
-            {ChangeDisk{{trace::DiskState::Ok, 1}}, "disk ok"},
+            {SetClientFault{SessionId{0x1234}, true, {}}, "client 0x1234 cut 0"},
+            {SetClientFault{SessionId{0x1234}, false, VirtualTime::ofMs(20)}, "client 0x1234 open 20000"},
+            {SetDiskFault{{trace::DiskState::Full, 1}}, "disk full"},
+            {SetDiskFault{{trace::DiskState::NoFiles, 1}}, "disk nofiles"},
+            {SetDiskFault{{trace::DiskState::Slow, 50}}, "disk slow 50"},
+            {SetDiskFault{{trace::DiskState::Ok, 1}}, "disk ok"},
         };
         for (const auto& [command, line] : orders) {
-            QCOMPARE(lineOf(command), line);
+            QCOMPARE(toLine(command), line);
             const auto read = parseControlCommand(line);
             QVERIFY2(read.ok(), line.c_str());
             QVERIFY(*read == command);

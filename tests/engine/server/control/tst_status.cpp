@@ -16,17 +16,17 @@ private slots:
             for (int phase = 0; phase <= static_cast<int>(trace::Phase::Broadcast); ++phase) {
                 const Status status{static_cast<trace::Role>(role),
                                     static_cast<trace::Phase>(phase),
-                                    NodeId::ofByte(static_cast<std::uint8_t>(phase)),
+                                    NodeId::fromByte(static_cast<std::uint8_t>(phase)),
                                     Epoch{7},
                                     Zxid::of(Epoch{7}, 4'000'000'000),
                                     role % 2 == 1};
-                const auto read = parseStatus(lineOf(status));
-                QVERIFY2(read.ok(), lineOf(status).c_str());
+                const auto read = parseStatus(toLine(status));
+                QVERIFY2(read.ok(), toLine(status).c_str());
                 QVERIFY(*read == status);
             }
         }
         QCOMPARE(
-            lineOf({trace::Role::Leading, trace::Phase::Broadcast, NodeId{3}, Epoch{2}, Zxid::of(Epoch{2}, 17), true}),
+            toLine({trace::Role::Leading, trace::Phase::Broadcast, NodeId{3}, Epoch{2}, Zxid::of(Epoch{2}, 17), true}),
             std::string("LEADING broadcast 3 2 2:17 serving"));
     }
 

@@ -1,9 +1,9 @@
-// Tests of BeforeAlone with real files, also after crashes between its steps.
+// Tests of PreStandaloneBackup with real files, also after crashes between its steps.
 #include <QTemporaryDir>
 #include <QTest>
 
-#include "engine/server/files/before_alone.h"
 #include "engine/server/files/inventory.h"
+#include "engine/server/files/pre_standalone_backup.h"
 #include "engine/server/files/whole_file.h"
 
 namespace tst_before_alone {
@@ -53,26 +53,26 @@ private slots:
 
     /// Epochs 1 to 3 are those of the ensemble. The standalone server begins 4 and 5.
     void aMemberKnowsWhatItHeldBefore() {
-        const BeforeAlone before = make();
-        QVERIFY(!before.end(disk(3, 3)).value());
-        QVERIFY(before.setAside(disk(3, 3)).empty());
-        QVERIFY(!before.end(disk(3, 3)).value());  // nothing was written alone
+        const PreStandaloneBackup before = make();
+        QVERIFY(!before.historyEnd(disk(3, 3)).value());
+        QVERIFY(before.create(disk(3, 3)).empty());
+        QVERIFY(!before.historyEnd(disk(3, 3)).value());  // nothing was written alone
         put(m_logs / "version-2" / "log.400000001", "alone");
         put(m_data / "version-2" / "snapshot.400000001", "alone");
-        QVERIFY(before.setAside(disk(4, 4)).empty());
+        QVERIFY(before.create(disk(4, 4)).empty());
         zab::DurableState found = disk(5, 5);
-        found.beforeAlone = before.end(found).value();
-        QCOMPARE(found.beforeAlone->currentEpoch.value, 3U);
-        QVERIFY(found.beforeAlone->lastZxid == Zxid::of(Epoch{3}, 1));
-        QVERIFY(before.join(found).empty());
-        QVERIFY(before.end(found).value());
+        found.preStandaloneEnd = before.historyEnd(found).value();
+        QCOMPARE(found.preStandaloneEnd->currentEpoch.value, 3U);
+        QVERIFY(found.preStandaloneEnd->lastZxid == Zxid::of(Epoch{3}, 1));
+        QVERIFY(before.joinEnsemble(found).empty());
+        QVERIFY(before.historyEnd(found).value());
         QVERIFY(fs::exists(m_data / "version-2" / "ensemble" / "snapshot.0"));
         putEpochs("6");  // it has led the ensemble
-        QVERIFY(!before.end(disk(6, 6)).value());
-        QVERIFY(before.join(disk(6, 6)).empty());
+        QVERIFY(!before.historyEnd(disk(6, 6)).value());
+        QVERIFY(before.joinEnsemble(disk(6, 6)).empty());
         QVERIFY(!fs::exists(m_data / "version-2" / "ensemble"));
-        QVERIFY(before.setAside(disk(6, 6)).empty());
-        QCOMPARE(before.end(disk(7, 7)).value()->currentEpoch.value, 6U);
+        QVERIFY(before.create(disk(6, 6)).empty());
+        QCOMPARE(before.historyEnd(disk(7, 7)).value()->currentEpoch.value, 6U);
     }
 
     void anotherServerHasBeenAMemberSince_data() {
@@ -89,30 +89,30 @@ private slots:
     void anotherServerHasBeenAMemberSince() {
         QFETCH(const QString, file);
         QFETCH(const QString, text);
-        const BeforeAlone before = make();
-        QVERIFY(before.setAside(disk(3, 3)).empty());
-        QVERIFY(before.end(disk(4, 4)).value());
+        const PreStandaloneBackup before = make();
+        QVERIFY(before.create(disk(3, 3)).empty());
+        QVERIFY(before.historyEnd(disk(4, 4)).value());
         put((file.startsWith("log") ? m_logs : m_data) / "version-2" / file.toStdString(), text.toStdString());
-        QVERIFY(!before.end(disk(4, 4)).value());
+        QVERIFY(!before.historyEnd(disk(4, 4)).value());
     }
 
     /// Apache's standalone server writes no epochs.
     void whoWasNeverAMemberWroteAllAlone() {
         for (const char* name : {"acceptedEpoch", "currentEpoch"})
             fs::remove(m_data / "version-2" / name);
-        const BeforeAlone before = make();
-        QVERIFY(!before.end(disk(0, 0)).value());
-        QVERIFY(before.setAside(disk(1, 1)).empty());
+        const PreStandaloneBackup before = make();
+        QVERIFY(!before.historyEnd(disk(0, 0)).value());
+        QVERIFY(before.create(disk(1, 1)).empty());
         zab::DurableState found = disk(1, 1);
-        found.beforeAlone = before.end(found).value();
-        QVERIFY(found.beforeAlone && *found.beforeAlone == zab::HistoryEnd{});
-        QVERIFY(before.join(found).empty());
+        found.preStandaloneEnd = before.historyEnd(found).value();
+        QVERIFY(found.preStandaloneEnd && *found.preStandaloneEnd == zab::HistoryEnd{});
+        QVERIFY(before.joinEnsemble(found).empty());
         put(m_data / "version-2" / "acceptedEpoch", "2");  // it has tried to lead
-        QVERIFY(before.end(disk(2, 1)).value());
-        QCOMPARE(before.takeBack(), std::string());
+        QVERIFY(before.historyEnd(disk(2, 1)).value());
+        QCOMPARE(before.restore(), std::string());
         QVERIFY(fs::is_empty(m_data / "version-2"));
-        QCOMPARE(textOf(m_data / "version-2.alone" / "snapshot.0"), std::string("member"));
-        QCOMPARE(textOf(m_logs / "version-2.alone" / "log.1"), std::string("member"));
+        QCOMPARE(readFileOrEmpty(m_data / "version-2.alone" / "snapshot.0"), std::string("member"));
+        QCOMPARE(readFileOrEmpty(m_logs / "version-2.alone" / "log.1"), std::string("member"));
     }
 
     void takesBackWhatItHeld_data() {
@@ -122,26 +122,26 @@ private slots:
     }
     void takesBackWhatItHeld() {
         QFETCH(const int, steps);
-        const BeforeAlone before = make();
-        QVERIFY(before.setAside(disk(3, 3)).empty());
+        const PreStandaloneBackup before = make();
+        QVERIFY(before.create(disk(3, 3)).empty());
         put(m_data / "version-2" / "snapshot.0", "alone");
         put(m_logs / "version-2" / "log.2", "alone");
-        // The steps of takeBack() in the first directory, up to the crash.
+        // The steps of restore() in the first directory, up to the crash.
         const fs::path first = m_logs / "version-2";
         put(m_data / "version-2" / "leaving", "\n");
         if (steps > 0) fs::rename(first / "ensemble", m_logs / "version-2.next");
         if (steps > 1) fs::rename(first, m_logs / "version-2.alone");
         if (steps > 2) fs::rename(m_logs / "version-2.next", first);
-        QCOMPARE(before.finish(), std::string());
-        QCOMPARE(textOf(m_data / "version-2" / "snapshot.0"), std::string("member"));
-        QCOMPARE(textOf(m_logs / "version-2" / "log.1"), std::string("member"));
-        QCOMPARE(textOf(m_data / "version-2" / "ensembleId"), std::string("7 1 1"));
+        QCOMPARE(before.finishRestore(), std::string());
+        QCOMPARE(readFileOrEmpty(m_data / "version-2" / "snapshot.0"), std::string("member"));
+        QCOMPARE(readFileOrEmpty(m_logs / "version-2" / "log.1"), std::string("member"));
+        QCOMPARE(readFileOrEmpty(m_data / "version-2" / "ensembleId"), std::string("7 1 1"));
         QVERIFY(!fs::exists(m_logs / "version-2" / "log.2"));
-        QCOMPARE(textOf(m_data / "version-2.alone" / "snapshot.0"), std::string("alone"));
-        QCOMPARE(textOf(m_logs / "version-2.alone" / "log.2"), std::string("alone"));
-        QVERIFY(!before.end(disk(3, 3)).value());
-        QCOMPARE(before.finish(), std::string());
-        QCOMPARE(textOf(m_data / "version-2" / "snapshot.0"), std::string("member"));
+        QCOMPARE(readFileOrEmpty(m_data / "version-2.alone" / "snapshot.0"), std::string("alone"));
+        QCOMPARE(readFileOrEmpty(m_logs / "version-2.alone" / "log.2"), std::string("alone"));
+        QVERIFY(!before.historyEnd(disk(3, 3)).value());
+        QCOMPARE(before.finishRestore(), std::string());
+        QCOMPARE(readFileOrEmpty(m_data / "version-2" / "snapshot.0"), std::string("member"));
     }
 
     /// Apache's server does not know that the files are about to be exchanged.
@@ -152,14 +152,14 @@ private slots:
     }
     void anotherServerHasUsedTheDiskSinceTheCrash() {
         QFETCH(const int, steps);
-        const BeforeAlone before = make();
-        QVERIFY(before.setAside(disk(3, 3)).empty());
+        const PreStandaloneBackup before = make();
+        QVERIFY(before.create(disk(3, 3)).empty());
         put(m_data / "version-2" / "leaving", inventoryOf({m_logs / "version-2", m_data / "version-2"}));
         if (steps > 0) fs::rename(m_logs / "version-2" / "ensemble", m_logs / "version-2.next");
         put(m_logs / "version-2" / "log.300000002", "later");
         for (int start = 0; start < 2; ++start) {
-            QCOMPARE(before.finish(), std::string());
-            QCOMPARE(textOf(m_logs / "version-2" / "log.300000002"), std::string("later"));
+            QCOMPARE(before.finishRestore(), std::string());
+            QCOMPARE(readFileOrEmpty(m_logs / "version-2" / "log.300000002"), std::string("later"));
         }
         QVERIFY(!fs::exists(m_data / "version-2" / "leaving"));
         QVERIFY(!fs::exists(m_logs / "version-2.next"));
@@ -167,18 +167,18 @@ private slots:
 
     /// The crash fell between the two renames, so that Apache's server began with an empty disk.
     void anotherServerHasMadeTheDirectorySince() {
-        const BeforeAlone before = make();
+        const PreStandaloneBackup before = make();
         put(m_data / "version-2.next" / "snapshot.0", "member");
-        QCOMPARE(before.finish(), std::string());
+        QCOMPARE(before.finishRestore(), std::string());
         QVERIFY(fs::exists(m_data / "version-2" / "currentEpoch"));
         QVERIFY(fs::exists(m_data / "version-2.alone" / "snapshot.0"));
     }
 
     void keepsWhatWasWrittenAloneEachTime() {
-        const BeforeAlone before = make();
+        const PreStandaloneBackup before = make();
         for (const char* name : {"version-2.alone", "version-2.alone.2"}) {
-            QVERIFY(before.setAside(disk(3, 3)).empty());
-            QCOMPARE(before.takeBack(), std::string());
+            QVERIFY(before.create(disk(3, 3)).empty());
+            QCOMPARE(before.restore(), std::string());
             QVERIFY(fs::exists(m_data / name));
         }
     }
@@ -188,7 +188,7 @@ private:
         for (const char* name : {"acceptedEpoch", "currentEpoch"})
             put(m_data / "version-2" / name, epoch);
     }
-    BeforeAlone make() const { return {m_data.string(), m_logs == m_data ? "" : m_logs.string()}; }
+    PreStandaloneBackup make() const { return {m_data.string(), m_logs == m_data ? "" : m_logs.string()}; }
 
     std::unique_ptr<QTemporaryDir> m_folder;
     fs::path m_data;

@@ -38,8 +38,8 @@ private slots:
             "server.1=a:1:2\nserver.2=b:1:2\n";
         write(first);
         const zab::EnsemblePtr one =
-            zab::readEnsemble("server.1=a:1:2:participant\nserver.2=b:1:2:participant\nversion=0");
-        const zab::EnsemblePtr two = zab::readEnsemble("server.1=a:1:2:participant;a:3\nversion=10000000a");
+            zab::parseEnsemble("server.1=a:1:2:participant\nserver.2=b:1:2:participant\nversion=0");
+        const zab::EnsemblePtr two = zab::parseEnsemble("server.1=a:1:2:participant;a:3\nversion=10000000a");
         QCOMPARE(saveEnsemble(parsed(), NodeId{1}, {one, two}), std::string());
         QCOMPARE(textOf(m_file + ".dynamic.next"), two->text);
         QCOMPARE(textOf(m_file), first);  // a proposed configuration does not change zoo.cfg
@@ -55,7 +55,7 @@ private slots:
         const config::ZooConfig again = parsed();
         QCOMPARE(again.ensemble.text(), two->text);
 
-        const zab::EnsemblePtr three = zab::readEnsemble("server.1=a:1:2:participant;a:4\nversion=10000000b");
+        const zab::EnsemblePtr three = zab::parseEnsemble("server.1=a:1:2:participant;a:4\nversion=10000000b");
         QCOMPARE(saveEnsemble(again, NodeId{1}, {three, nullptr}), std::string());
         QCOMPARE(parsed().ensemble.text(), three->text);
         QCOMPARE(textOf(m_file + ".bak"), first);
@@ -65,7 +65,7 @@ private slots:
     void theClientPortStaysWhereTheListHasNone() {
         write("dataDir=/d\nclientPort=2181\nserver.1=a:1:2\n");
         const zab::EnsemblePtr one =
-            zab::readEnsemble("server.1=a:1:2:participant\nserver.2=b:1:2:participant;b:3\nversion=10000000c");
+            zab::parseEnsemble("server.1=a:1:2:participant\nserver.2=b:1:2:participant;b:3\nversion=10000000c");
         QCOMPARE(saveEnsemble(parsed(), NodeId{1}, {one, nullptr}), std::string());
         QVERIFY(textOf(m_file).starts_with("dataDir=/d\nclientPort=2181\ndynamicConfigFile="));
         write("dataDir=/d\nclientPort=2181\nserver.1=a:1:2\n");
@@ -77,7 +77,7 @@ private slots:
     void whatCannotBeWrittenIsNamed() {
         config::ZooConfig nowhere;
         nowhere.file = m_folder.path().toStdString() + "/none/zoo.cfg";
-        const zab::EnsemblePtr one = zab::readEnsemble("server.1=a:1:2:participant\nversion=5");
+        const zab::EnsemblePtr one = zab::parseEnsemble("server.1=a:1:2:participant\nversion=5");
         QVERIFY(saveEnsemble(nowhere, NodeId{1}, {one, nullptr}).find("/none/zoo.cfg.dynamic.5") != std::string::npos);
     }
 
@@ -86,9 +86,9 @@ private slots:
         const std::string settings = "dataDir=" + m_folder.path().toStdString() + "/data\nclientPort=2181\n";
         std::filesystem::create_directories(m_folder.path().toStdString() + "/data/version-2");
         write(settings + "server.1=a:1:2\n");
-        const zab::EnsemblePtr one = zab::readEnsemble("server.1=a:1:2:participant;a:3\nversion=10000000d");
+        const zab::EnsemblePtr one = zab::parseEnsemble("server.1=a:1:2:participant;a:3\nversion=10000000d");
         QVERIFY(!loadEnsembleFallback(parsed()));
-        QCOMPARE(keepEnsemble(parsed(), *one), std::string());
+        QCOMPARE(saveEnsembleFallback(parsed(), *one), std::string());
         QCOMPARE(loadEnsembleFallback(parsed())->text, one->text);
         write("# more\n" + settings + "server.1=a:1:2\n");
         QVERIFY(loadEnsembleFallback(parsed()));
@@ -101,7 +101,7 @@ private slots:
         const std::string first = "dataDir=/d\nserver.1=a:1:2\n" + std::string(4000, '#') + "\n";
         write(first);
         std::filesystem::remove(m_file + ".bak");
-        const zab::EnsemblePtr one = zab::readEnsemble("server.1=a:1:2:participant\nversion=10000000e");
+        const zab::EnsemblePtr one = zab::parseEnsemble("server.1=a:1:2:participant\nversion=10000000e");
         const auto limited = std::signal(SIGXFSZ, SIG_IGN);
         rlimit before{};
         QCOMPARE(::getrlimit(RLIMIT_FSIZE, &before), 0);

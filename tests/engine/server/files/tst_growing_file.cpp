@@ -1,4 +1,4 @@
-// Tests of GrowingFile with and without the page cache: the file holds what was written. Zeros may follow the content
+// Tests of AppendFile with and without the page cache: the file holds what was written. Zeros may follow the content
 // while the file is open, but not once it is closed.
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -9,7 +9,7 @@
 #include <QTest>
 #include <algorithm>
 
-#include "engine/server/files/growing_file.h"
+#include "engine/server/files/append_file.h"
 #include "tests/support/page_cache.h"
 
 namespace tst_growing_file {
@@ -46,22 +46,22 @@ class TestGrowingFile : public QObject {
 
 private slots:
     void itHoldsWhatWasWritten_data() {
-        QTest::addColumn<GrowingFile::Way>("way");
+        QTest::addColumn<AppendFile::IoMode>("way");
         QTest::addColumn<QString>("folder");
-        for (const auto way : {GrowingFile::Way::PageCache, GrowingFile::Way::PastIt}) {
-            const char* const name = way == GrowingFile::Way::PastIt ? "direct I/O" : "page cache";
+        for (const auto way : {AppendFile::IoMode::PageCache, AppendFile::IoMode::Direct}) {
+            const char* const name = way == AppendFile::IoMode::Direct ? "direct I/O" : "page cache";
             QTest::addRow("%s", name) << way << QString();
             QTest::addRow("%s, in memory", name) << way << "/dev/shm";  // may support only the page cache
         }
     }
     void itHoldsWhatWasWritten() {
-        QFETCH(const GrowingFile::Way, way);
+        QFETCH(const AppendFile::IoMode, way);
         QFETCH(const QString, folder);
         const QTemporaryDir directory((folder.isEmpty() ? QDir::tempPath() : folder) + "/qs-XXXXXX");
         if (!directory.isValid()) QSKIP("the directory does not exist");
         const QString path = directory.filePath("log");
         std::string all;
-        GrowingFile file;
+        AppendFile file;
         for (const std::size_t count : {1, 4095, 1, 4096, 100, 0, 8192, 300'000, 7, 1'048'576, 4089}) {
             if (file.name().empty()) QVERIFY(file.open("log", path.toStdString(), O_CREAT, way));
             const std::string bytes = someBytes(count, all.size());
@@ -87,18 +87,18 @@ private slots:
 
     void openClosesPreviousFile() {
         const QTemporaryDir directory;
-        GrowingFile file;
+        AppendFile file;
         for (const char* const name : {"a", "b"}) {
-            QVERIFY(file.open(name, directory.filePath(name).toStdString(), O_CREAT, GrowingFile::Way::PastIt));
+            QVERIFY(file.open(name, directory.filePath(name).toStdString(), O_CREAT, AppendFile::IoMode::Direct));
             QCOMPARE(file.name(), std::string(name));
             QVERIFY(file.append(name, 1 << 20));
         }
         QCOMPARE(bytesOf(directory.filePath("a")), QByteArray("a"));
-        QVERIFY(file.open("a", directory.filePath("a").toStdString(), O_TRUNC, GrowingFile::Way::PastIt));
+        QVERIFY(file.open("a", directory.filePath("a").toStdString(), O_TRUNC, AppendFile::IoMode::Direct));
         file.close();
         QCOMPARE(bytesOf(directory.filePath("a")), QByteArray());
         QCOMPARE(bytesOf(directory.filePath("b")), QByteArray("b"));
-        QVERIFY(!file.open("c", directory.filePath("none/c").toStdString(), O_CREAT, GrowingFile::Way::PastIt));
+        QVERIFY(!file.open("c", directory.filePath("none/c").toStdString(), O_CREAT, AppendFile::IoMode::Direct));
         QCOMPARE(errno, ENOENT);
         QCOMPARE(file.name(), std::string());
     }
@@ -106,14 +106,14 @@ private slots:
     void pastThePageCacheNothingStaysThere() {
         const QTemporaryDir directory;
         const QString path = directory.filePath("probe");
-        GrowingFile file;
-        QVERIFY(file.open("probe", path.toStdString(), O_CREAT, GrowingFile::Way::PastIt));
+        AppendFile file;
+        QVERIFY(file.open("probe", path.toStdString(), O_CREAT, AppendFile::IoMode::Direct));
         if (!canGoPastThePageCache(directory.path())) QSKIP("this file system does not support direct I/O");
         for (std::size_t i = 0; i < 100; ++i)
             QVERIFY(file.append(someBytes(10'000, i), 0));
         QVERIFY(file.sync());
         QCOMPARE(inMemory(path), std::size_t{0});
-        QVERIFY(file.open("probe", path.toStdString(), 0, GrowingFile::Way::PageCache));
+        QVERIFY(file.open("probe", path.toStdString(), 0, AppendFile::IoMode::PageCache));
         QVERIFY(file.append(someBytes(10'000, 0), 0));
         QVERIFY(inMemory(path) > 0);
     }

@@ -1,10 +1,10 @@
-// Tests of ElectionLinks over real sockets: two servers that dial each other must settle on one connection.
+// Tests of ElectionConnectionManager over real sockets: two servers that dial each other must settle on one connection.
 #include <QDeadlineTimer>
 #include <QTest>
 #include <asio/io_context.hpp>
 #include <memory>
 
-#include "engine/server/net/election_links.h"
+#include "engine/server/net/election_connection_manager.h"
 #include "engine/server/net/socket_transport.h"
 
 namespace tst_election_links {
@@ -40,7 +40,7 @@ class Voter {
 public:
     Voter(asio::io_context& loop, NodeId self, const config::ZooConfig& config)
         : m_transport(loop), m_config(config), m_speaker{self, {}}, m_members(self, m_config.ensemble) {
-        ElectionLinks::Reports reports;
+        ElectionConnectionManager::Callbacks reports;
         reports.received = [this](NodeId from, const codec::ElectionNotification& n) {
             ++received;
             named = n.config;
@@ -50,15 +50,15 @@ public:
         reports.unreachable = [](NodeId) {};
         reports.connected = [this](NodeId, control::LinkName) { ++connections; };
         reports.sent = [](NodeId, const zab::Notification&, bool) { return std::uint64_t{0}; };
-        reports.left = [](std::uint64_t) {};
-        reports.lost = [](std::uint64_t, trace::DropReason) {};
-        links =
-            std::make_unique<ElectionLinks>(m_transport, m_config, m_speaker, m_members, m_faults, std::move(reports));
+        reports.released = [](std::uint64_t) {};
+        reports.dropped = [](std::uint64_t, trace::DropReason) {};
+        links = std::make_unique<ElectionConnectionManager>(m_transport, m_config, m_speaker, m_members, m_faults,
+                                                            std::move(reports));
     }
     int received = 0;
     int connections = 0;
     std::string named;  ///< configuration in the last vote received
-    std::unique_ptr<ElectionLinks> links;
+    std::unique_ptr<ElectionConnectionManager> links;
 
     static zab::Notification settled() {
         zab::Notification out;
@@ -70,7 +70,7 @@ public:
 private:
     SocketTransport m_transport;
     config::ZooConfig m_config;
-    wire::Speaker m_speaker;
+    wire::SenderInfo m_speaker;
     Members m_members;
     LinkFaults m_faults;
 };
@@ -108,7 +108,7 @@ private slots:
         Voter large(loop, NodeId{2}, config);
         QVERIFY(large.links->listen().empty());
         const auto before = std::make_shared<const zab::Ensemble>(config.ensemble);
-        const auto after = std::make_shared<const zab::Ensemble>(before->as(7));
+        const auto after = std::make_shared<const zab::Ensemble>(before->withVersion(7));
         {
             asio::io_context first;  // its end closes the connection
             Voter small(first, NodeId{1}, config);
@@ -119,7 +119,7 @@ private slots:
             QVERIFY(until(first, [&] { return small.named == before->text; }));
         }
         loop.run_for(std::chrono::milliseconds(150));  // a younger connection is not replaced
-        large.links->heedEnsemble(after);
+        large.links->updateEnsemble(after);
         asio::io_context second;
         Voter restarted(second, NodeId{1}, config);
         QVERIFY(restarted.links->listen().empty());

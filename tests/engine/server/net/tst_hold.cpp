@@ -2,7 +2,7 @@
 #include <QTest>
 #include <asio/io_context.hpp>
 
-#include "engine/server/net/turns.h"
+#include "engine/server/net/time_slicer.h"
 
 namespace tst_hold {
 
@@ -14,15 +14,15 @@ namespace {
 /// A server with a packet that waits behind 100 chores of 1 ms each.
 struct Held {
     asio::io_context loop;
-    Turns::Clock::time_point now;
+    TimeSlicer::Clock::time_point now;
     int chores = 100;
     int maxInARow = 0;  ///< chores between two rounds of the clients
     int inARow = 0;
-    std::optional<Turns::Clock::duration> waited;  ///< by the packet
-    Turns turns;
+    std::optional<TimeSlicer::Clock::duration> waited;  ///< by the packet
+    TimeSlicer turns;
 
     /// `round`: time that the clients take between two turns.
-    Held(Turns::Clock::duration round, Turns::Clock::duration maxHold)
+    Held(TimeSlicer::Clock::duration round, TimeSlicer::Clock::duration maxHold)
         : turns(loop, maxHold,
                 {[this, round] {
                      now += round;
@@ -32,8 +32,8 @@ struct Held {
                  {[this] { return doChore(); }, [this] { return passPacket(); }},
                  [this] { return now; }}) {
         turns.hold(true);
-        turns.hurry(true);
-        turns.soon();
+        turns.setUrgent(true);
+        turns.schedule();
         loop.run();
     }
     bool doChore() {
@@ -41,11 +41,11 @@ struct Held {
         now += 1ms;
         maxInARow = std::max(maxInARow, ++inARow);
         turns.hold(--chores > 0);
-        turns.hurry(chores > 0);
+        turns.setUrgent(chores > 0);
         return chores > 0;
     }
     bool passPacket() {
-        if (!waited && turns.isOpen()) waited = now.time_since_epoch();
+        if (!waited && turns.acceptsInput()) waited = now.time_since_epoch();
         return !waited;
     }
 };

@@ -99,7 +99,7 @@ private slots:
         const tcp::endpoint six(asio::ip::address_v6::loopback(), 1);
         const tcp::endpoint four(asio::ip::address_v4::loopback(), 1);
         const auto chosen = [](std::vector<tcp::endpoint> all) {
-            return firstChoice(tcp::resolver::results_type::create(all.begin(), all.end(), "localhost", "1"));
+            return preferredEndpoint(tcp::resolver::results_type::create(all.begin(), all.end(), "localhost", "1"));
         };
         QVERIFY(chosen({six, four}) == four);
         QVERIFY(chosen({four, six}) == four);
@@ -326,11 +326,11 @@ private slots:
         Two* both = nullptr;
         Two two([&](std::size_t) {
             const bool inRound =
-                Readiness::of(both->loop.get_executor()).afterRound([&] { heardThen.push_back(both->heard); });
+                ReadPoller::of(both->loop.get_executor()).afterRound([&] { heardThen.push_back(both->heard); });
             QVERIFY(inRound);
         });
         both = &two;
-        QVERIFY(!Readiness::of(two.loop.get_executor()).afterRound([] { QFAIL("there was no round"); }));
+        QVERIFY(!ReadPoller::of(two.loop.get_executor()).afterRound([] { QFAIL("there was no round"); }));
         two.loop.run_for(20ms);
         QCOMPARE(heardThen, (std::vector<std::string>{"xx", "xx"}));
     }

@@ -1,7 +1,7 @@
 // Tests of how the reports of the disk are divided.
 #include <QTest>
 
-#include "engine/server/process/commit_stops.h"
+#include "engine/server/process/commit_batcher.h"
 #include "tests/engine/server/replica/lone_server.h"
 
 namespace tst_commit_stops {
@@ -15,18 +15,18 @@ namespace {
 /// from 1, and more than 512 changes make a long one.
 Numbers reportsOf(const Numbers& changes) {
     node::ReplicaConfig config = node::standalone();
-    config.turn = 128 * 1024;
+    config.sliceBudget = 128 * 1024;
     const node::Replica replica(config, {}, {});
-    host::CommitStops stops(config.turn);
+    host::CommitBatcher stops(config.sliceBudget);
     std::uint64_t id = 0;
     for (const std::uint64_t count : changes) {
         tree::Txn txn;
         txn.body = tree::MultiTxn{{count, tree::DeleteTxn{"/a"}}};
-        stops.note({++id, zab::AppendTxn{std::make_shared<const tree::Txn>(txn)}}, replica);
+        stops.onSubmitted({++id, zab::AppendTxn{std::make_shared<const tree::Txn>(txn)}}, replica);
     }
-    Numbers out{stops.next(id)};
+    Numbers out{stops.nextBatchEnd(id)};
     while (out.back() < id)
-        out.push_back(stops.next(id));
+        out.push_back(stops.nextBatchEnd(id));
     return out;
 }
 

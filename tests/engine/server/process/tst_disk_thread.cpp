@@ -27,10 +27,10 @@ DataDirectory opened(const QTemporaryDir& folder, bool forceSync) {
 }
 
 storage::Recovered recovered(DataDirectory& directory) {
-    auto found = storage::recover(directory, storage::Keep{});
+    auto found = storage::recover(directory, storage::HistoryLimit{});
     if (!found) qFatal("%s", found.error().message().c_str());
     for (const storage::Step& step : found->repairs)
-        if (const std::string problem = directory.carryOut(step.op); !problem.empty()) qFatal("%s", problem.c_str());
+        if (const std::string problem = directory.execute(step.op); !problem.empty()) qFatal("%s", problem.c_str());
     return std::move(found).value();
 }
 
@@ -44,7 +44,7 @@ public:
     Disk(const QTemporaryDir& folder, bool forceSync) {
         DataDirectory directory = opened(folder, forceSync);
         storage::Store store = recovered(directory).store;
-        DiskThread::Reports reports;
+        DiskThread::Callbacks reports;
         reports.durable = [this](std::uint64_t id) {
             const std::lock_guard lock(m_mutex);
             m_durable.push_back(id);
@@ -137,24 +137,24 @@ class TestDiskThread : public QObject {
 private slots:
     void aSyncWaitsForThoseWhoAreAboutToWrite() {
         using namespace std::chrono_literals;
-        Gathering gathering;
-        QCOMPARE(gathering.enough(), std::size_t{1});
-        gathering.synced(1, 400us, 2);
-        QCOMPARE(gathering.enough(), std::size_t{1});
-        gathering.synced(1, 400us, 3);
-        QCOMPARE(gathering.enough(), std::size_t{3});
-        gathering.synced(4, 100us, 0);
+        GroupCommitPolicy gathering;
+        QCOMPARE(gathering.targetBatchSize(), std::size_t{1});
+        gathering.onSynced(1, 400us, 2);
+        QCOMPARE(gathering.targetBatchSize(), std::size_t{1});
+        gathering.onSynced(1, 400us, 3);
+        QCOMPARE(gathering.targetBatchSize(), std::size_t{3});
+        gathering.onSynced(4, 100us, 0);
         QVERIFY(gathering.maxWait() == 800us);
-        gathering.synced(30, 400us, 12);
-        QCOMPARE(gathering.enough(), std::size_t{31});
-        gathering.synced(500, 80ms, 300);
-        QCOMPARE(gathering.enough(), Gathering::MaxBatchSize);
-        QVERIFY(gathering.maxWait() == Gathering::MaxDelay);
-        gathering.synced(60, 80ms, 0);  // the estimated number of writers falls slowly
-        QCOMPARE(gathering.enough(), Gathering::MaxBatchSize);
+        gathering.onSynced(30, 400us, 12);
+        QCOMPARE(gathering.targetBatchSize(), std::size_t{31});
+        gathering.onSynced(500, 80ms, 300);
+        QCOMPARE(gathering.targetBatchSize(), GroupCommitPolicy::MaxBatchSize);
+        QVERIFY(gathering.maxWait() == GroupCommitPolicy::MaxDelay);
+        gathering.onSynced(60, 80ms, 0);  // the estimated number of writers falls slowly
+        QCOMPARE(gathering.targetBatchSize(), GroupCommitPolicy::MaxBatchSize);
         std::size_t rounds = 0;
-        for (; gathering.enough() > 1; ++rounds)
-            gathering.synced(1, 400us, 0);
+        for (; gathering.targetBatchSize() > 1; ++rounds)
+            gathering.onSynced(1, 400us, 0);
         QVERIFY2(rounds > 10 && rounds < 60, qPrintable(QString::number(rounds)));
     }
 

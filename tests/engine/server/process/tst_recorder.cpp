@@ -36,28 +36,28 @@ private slots:
     /// missing.
     void streamsFollowOneAnother() {
         QFETCH(int, longest);
-        Recorder recorder(Self, trace::Setting{Membership::ofSize(3, 0)}, static_cast<std::size_t>(longest));
+        Recorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)}, static_cast<std::size_t>(longest));
         control::Collector collector({});
-        recorder.read(storage::recover(storage::Files{}).value());
+        recorder.recovered(storage::recover(storage::Files{}).value());
         pass(recorder, collector);
-        recorder.clock();
-        recorder.timerSet({TimerKind::LearnerSilence, VirtualTime::ofMs(10)});
+        recorder.updateClock();
+        recorder.timerSet({TimerKind::LeaderTimeout, VirtualTime::ofMs(10)});
         recorder.emitted({trace::ClientConnected{ConnectionId{7}, true}});
         pass(recorder, collector);
         for (std::uint32_t i = 1; i <= 3; ++i) {
-            recorder.clock();
-            recorder.ordered({i, zab::AppendTxn{txn(i)}});
+            recorder.updateClock();
+            recorder.submitted({i, zab::AppendTxn{txn(i)}});
             pass(recorder, collector);  // no new stream begins while a persist is under way
-            recorder.clock();
+            recorder.updateClock();
             recorder.durable(i);
             recorder.emitted({trace::Committed{{}, txn(i)->zxid, 2}, txn(i)});
             pass(recorder, collector);
         }
-        recorder.clock();
-        recorder.ordered({4, zab::TruncateLog{txn(1)->zxid}});
+        recorder.updateClock();
+        recorder.submitted({4, zab::TruncateLog{txn(1)->zxid}});
         recorder.durable(4);
-        recorder.timerSet({TimerKind::LearnerSilence, VirtualTime::ofMs(10)});  // the timer runs already: no new record
-        recorder.timerFired(TimerKind::LearnerSilence);
+        recorder.timerSet({TimerKind::LeaderTimeout, VirtualTime::ofMs(10)});  // the timer runs already: no new record
+        recorder.timerFired(TimerKind::LeaderTimeout);
         recorder.emitted(
             {trace::ClientDisconnected{ConnectionId{7}, {}, {}}, nullptr, "the client closed the connection"});
         pass(recorder, collector);
@@ -88,13 +88,13 @@ private slots:
         QFETCH(std::uint32_t, committed);
         constexpr std::size_t Size = 512 * 1024;
         constexpr std::uint32_t Count = 60;
-        Recorder recorder(Self, trace::Setting{Membership::ofSize(3, 0)}, 10 * Size);
+        Recorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)}, 10 * Size);
         control::Collector collector({});
-        recorder.read(storage::recover(storage::Files{}).value());
+        recorder.recovered(storage::recover(storage::Files{}).value());
         std::size_t told = 0;
         const auto persist = [&](std::uint64_t id, const zab::DurableOp& op) {
-            recorder.clock();
-            recorder.ordered({id, op});
+            recorder.updateClock();
+            recorder.submitted({id, op});
             recorder.durable(id);
             const std::string sections = recorder.take();
             told += sections.size();
@@ -116,14 +116,14 @@ private slots:
     /// Later records refer to a waiting vote by its seq in the stream. So no new stream begins before the vote has been
     /// sent.
     void aVoteThatWaitsKeepsItsStream() {
-        Recorder recorder(Self, trace::Setting{Membership::ofSize(3, 0)}, 1);
+        Recorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)}, 1);
         control::Collector collector({});
-        recorder.read(storage::recover(storage::Files{}).value());
-        recorder.clock();
-        const std::uint64_t vote = recorder.voted(Peer, {}, true);
+        recorder.recovered(storage::recover(storage::Files{}).value());
+        recorder.updateClock();
+        const std::uint64_t vote = recorder.voteSent(Peer, {}, true);
         pass(recorder, collector);
-        recorder.votesGoOver(Peer, control::LinkName::of(Peer, 40'000));
-        recorder.voteLeft(vote);
+        recorder.electionConnected(Peer, control::LinkName::of(Peer, 40'000));
+        recorder.voteReleased(vote);
         pass(recorder, collector);
         const trace::Batch batch = collector.take(VirtualTime::never());
         const auto sent = all<trace::MessageSent>(batch);
@@ -136,18 +136,18 @@ private slots:
     /// What a server does for a client has the client's request as its cause. Requests that arrive together cause
     /// nothing of each other.
     void aRequestIsACause() {
-        Recorder recorder(Self, trace::Setting{Membership::ofSize(3, 0)});
+        Recorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)});
         control::Collector collector({});
-        recorder.read(storage::recover(storage::Files{}).value());
-        recorder.clock();
+        recorder.recovered(storage::recover(storage::Files{}).value());
+        recorder.updateClock();
         for (int xid = 1; xid <= 2; ++xid) {
             recorder.emitted({trace::ClientCall{ConnectionId{7}, SessionId{7}, xid, 5, {}}});
-            recorder.emitted({trace::Noted{}});
+            recorder.emitted({trace::Notice{}});
         }
         pass(recorder, collector);
         const trace::Batch batch = collector.take(VirtualTime::never());
         const auto calls = all<trace::ClientCall>(batch);
-        const auto effects = all<trace::Noted>(batch);
+        const auto effects = all<trace::Notice>(batch);
         for (std::size_t i = 0; i < 2; ++i) {
             QCOMPARE(calls[i]->cause, std::uint64_t{0});
             QCOMPARE(effects[i]->cause, calls[i]->seq);
@@ -156,10 +156,10 @@ private slots:
 
     /// All pieces of a snapshot count as one message, because they arrive as one.
     void snapshotsAreSentOnce() {
-        Recorder recorder(Self, trace::Setting{Membership::ofSize(3, 0)});
+        Recorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)});
         control::Collector collector({});
-        recorder.read(storage::recover(storage::Files{}).value());
-        recorder.clock();
+        recorder.recovered(storage::recover(storage::Files{}).value());
+        recorder.updateClock();
         recorder.opened(Peer, 5, control::LinkName::of(Peer, 40'000));
         for (std::uint32_t piece = 1; piece <= 3; ++piece)
             recorder.sent(Peer, 5, zab::SnapData{{}, piece});

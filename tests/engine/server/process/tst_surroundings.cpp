@@ -5,7 +5,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-#include "engine/server/process/surroundings.h"
+#include "engine/server/process/environment.h"
 
 namespace tst_surroundings {
 
@@ -40,13 +40,13 @@ private slots:
         write(folder, "data/myid", 2);  // not in version-2, so it does not count
         write(folder, "logs/version-2/log.1", 300);
         write(folder, "logs/version-2/log.2", 4);
-        const node::Surroundings both = surroundings(config, nullptr);
+        const node::ProcessEnvironment both = collectEnvironment(config, nullptr);
         QCOMPARE(both.dataBytes, std::uint64_t{70});
         QCOMPARE(both.logBytes, std::uint64_t{304});
         QCOMPARE(*both.dataDir, path + "/data/version-2");
         QCOMPARE(*both.dataLogDir, path + "/logs/version-2");
         config.dataLogDir.clear();
-        const node::Surroundings one = surroundings(config, nullptr);
+        const node::ProcessEnvironment one = collectEnvironment(config, nullptr);
         QCOMPARE(one.dataBytes, std::uint64_t{70});
         QCOMPARE(one.logBytes, std::uint64_t{70});
         QCOMPARE(*one.dataLogDir, path + "/data/version-2");
@@ -55,22 +55,22 @@ private slots:
     void portsAreThoseOfTheOwnLine() {
         const std::string alone = "tickTime=500\ninitLimit=5\nsyncLimit=5\ndataDir=/nowhere\n";
         const config::ServerLine own{NodeId{2}, {"b", 21}, {"b", 22}, true, config::HostPort{"0.0.0.0", 23}};
-        const node::Surroundings ensemble = surroundings(parsed(alone + "clientPort=2181\n"), &own);
+        const node::ProcessEnvironment ensemble = collectEnvironment(parsed(alone + "clientPort=2181\n"), &own);
         QCOMPARE(*ensemble.clientPort, std::uint16_t{23});
         QCOMPARE(*ensemble.quorumPort, std::uint16_t{21});
         QCOMPARE(*ensemble.electionPort, std::uint16_t{22});
         QCOMPARE(ensemble.dataBytes, std::uint64_t{0});
-        const node::Surroundings standalone = surroundings(parsed(alone + "clientPort=2181\n"), nullptr);
+        const node::ProcessEnvironment standalone = collectEnvironment(parsed(alone + "clientPort=2181\n"), nullptr);
         QCOMPARE(*standalone.clientPort, std::uint16_t{2181});
         QVERIFY(!standalone.quorumPort && !standalone.electionPort);
     }
 
     void descriptors() {
         const config::ZooConfig config = parsed("clientPort=2181\ndataDir=/nowhere\n");
-        const auto before = surroundings(config, nullptr).openDescriptors;
+        const auto before = collectEnvironment(config, nullptr).openDescriptors;
         QFile file(QStringLiteral("/dev/null"));
         QVERIFY(file.open(QIODevice::ReadOnly));
-        const node::Surroundings after = surroundings(config, nullptr);
+        const node::ProcessEnvironment after = collectEnvironment(config, nullptr);
         QCOMPARE(*after.openDescriptors, *before + 1);
         QVERIFY(*after.maxDescriptors > *after.openDescriptors);
     }

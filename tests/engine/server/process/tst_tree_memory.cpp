@@ -1,5 +1,5 @@
-// Tests of expectTree(): the memory that the program allocates afterwards is usable, whether or not the system provides
-// large pages.
+// Tests of reserveTreeMemory(): the memory that the program allocates afterwards is usable, whether or not the system
+// provides large pages.
 #include <QTest>
 #include <algorithm>
 #include <cstring>
@@ -17,7 +17,7 @@ private slots:
         constexpr std::uint64_t SnapshotBytes = std::uint64_t{100} << 20U;
         constexpr std::size_t Blocks = 200'000;
         constexpr std::size_t BlockBytes = 200;
-        qs::host::expectTree(SnapshotBytes);
+        qs::host::reserveTreeMemory(SnapshotBytes);
         for (int round = 0; round < 2; ++round) {
             std::vector<std::unique_ptr<char[]>> blocks(Blocks);
             for (std::size_t i = 0; i < Blocks; ++i) {
@@ -29,7 +29,7 @@ private slots:
                 const auto expected = static_cast<char>(i % 251);
                 QVERIFY(blocks[i][0] == expected && blocks[i][BlockBytes - 1] == expected);
             }
-            qs::host::expectTree(SnapshotBytes);  // another call does nothing
+            qs::host::reserveTreeMemory(SnapshotBytes);  // another call does nothing
         }
     }
 };

@@ -6,7 +6,7 @@
 #include "engine/server/replay/input_log.h"
 #include "engine/server/replay/replay.h"
 #include "engine/zookeeper/codec/jute.h"
-#include "engine/zookeeper/tree/stand_in.h"
+#include "engine/zookeeper/tree/placeholder_txn.h"
 
 namespace tst_replay {
 
@@ -54,12 +54,12 @@ public:
     std::uint64_t steps = 0;
 
 private:
-    static replay::Begin beginning() {
-        replay::Begin out;
+    static replay::Header beginning() {
+        replay::Header out;
         out.config.zab.self = NodeId{1};
         out.config.zab.membership = Membership::ofSize(1, 0);
         out.config.zab.finalizeWait = {};
-        out.config.traced = trace::Level::Off;
+        out.config.traceLevel = trace::Level::Off;
         out.config.standalone = true;
         return out;
     }
@@ -72,7 +72,7 @@ private:
         }
     }
 
-    replay::Begin m_begin;
+    replay::Header m_begin;
     node::Replica m_replica;
     VirtualTime m_now;
 };
@@ -143,7 +143,7 @@ private slots:
 
     void everyInputComesBack() {
         auto snapshot = std::make_shared<zab::Snapshot>();
-        snapshot->last = tree::standInFor(Zxid::of(Epoch{1}, 3));
+        snapshot->last = tree::placeholderTxn(Zxid::of(Epoch{1}, 3));
         const tree::WriteRequest create{tree::CreateRequest{"/a", tree::Data("x"), *tree::openAcl()}};
         const tree::WriteRequest longWrite{tree::SetDataRequest{"/a", tree::Data(std::string(2000, 'x'))}};
         const std::vector<zab::QuorumPacket> packets{zab::LearnerInfo{Epoch{1}, true},
@@ -178,7 +178,7 @@ private slots:
             node::ClientOpened{Client, true, "10.0.0.1", 65535},
             node::ClientReceived{Client, std::string("\0\1", 2)},
             node::ClientClosed{Client},
-            node::ClientTurn{Client}};
+            node::ClientSlice{Client}};
         for (const zab::QuorumPacket& packet : packets)
             inputs.emplace_back(zab::Input{zab::Received{NodeId{3}, 9, packet}});
         for (const node::Input& input : inputs) {

@@ -25,7 +25,7 @@ public:
         for (int n = 1; n <= voters + observers; ++n) {
             ReplicaConfig config = memberOf(voters, observers);
             config.zab.self = NodeId{static_cast<std::uint8_t>(n)};
-            config.turn = turn;
+            config.sliceBudget = turn;
             m_servers.emplace(config.zab.self, Replica(config, {}, {}));
         }
         for (auto& [node, replica] : m_servers) {
@@ -34,7 +34,7 @@ public:
             take(node, out);
         }
         run();
-        QS_CHECK(at(leader()).peer().proposes());
+        QS_CHECK(at(leader()).peer().canPropose());
     }
 
     NodeId leader() const { return m_leader; }
@@ -70,8 +70,8 @@ public:
 
     /// Gives the server one turn for its chores. Returns false if it has none.
     bool doChore(NodeId node) {
-        if (!at(node).hasChores()) return false;
-        feed(node, ClientTurn{});
+        if (!at(node).hasDeferredWork()) return false;
+        feed(node, ClientSlice{});
         run();
         return true;
     }
@@ -138,10 +138,10 @@ private:
     void feed(NodeId node, const Input& input) {
         Effects out;
         m_servers.at(node).step(input, {}, out);
-        const std::vector<ConnectionId> waiting = at(node).turnsOver();
+        const std::vector<ConnectionId> waiting = at(node).yieldedConnections();
         take(node, out);
         for (const ConnectionId id : waiting)
-            feed(node, ClientTurn{id});
+            feed(node, ClientSlice{id});
     }
     void deliver(Lane lane) {
         const zab::Received next = std::move(m_lanes.at(lane).front());

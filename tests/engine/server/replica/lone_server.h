@@ -107,7 +107,7 @@ public:
     /// Every transaction that the server has written to its log.
     const std::vector<tree::TxnPtr>& logged() const { return m_logged; }
 
-    Surroundings around;
+    ProcessEnvironment around;
 
 private:
     void take(Effects& effects) {
@@ -128,7 +128,7 @@ private:
                         if (e.timer != TimerKind::FinalizeWait) return;
                         m_replica.step(zab::Input{zab::TimerFired{e.timer}}, m_now, more);
                     },
-                    [&](const zab::Emit& e) { m_traced.push_back(e.what.event); },
+                    [&](const zab::Emit& e) { m_traced.push_back(e.event.event); },
                     [&](const ClientSend& e) {
                         m_sent[e.connection] += e.bytes;
                         ++m_sends;

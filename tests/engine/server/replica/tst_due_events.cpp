@@ -20,7 +20,7 @@ struct Watched : Server {
     explicit Watched(std::size_t turn = Turn)
         : Server([turn] {
               ReplicaConfig config = standalone();
-              config.turn = turn;
+              config.sliceBudget = turn;
               return config;
           }()) {
         for (int i = 0; i < 4; ++i)
@@ -30,8 +30,8 @@ struct Watched : Server {
     /// Gives the client its turns, and none to the chores.
     void serve(ConnectionId id) {
         do
-            feed(ClientTurn{id});
-        while (!replica().turnsOver().empty());
+            feed(ClientSlice{id});
+        while (!replica().yieldedConnections().empty());
     }
     void read(ConnectionId id, const codec::Request& request) {
         sendRequest(id, 1, request);
@@ -43,11 +43,11 @@ struct Watched : Server {
         const std::size_t before = logged().size();
         sendRequest(id, 1, request);
         while (logged().size() == before)
-            feed(ClientTurn{});
+            feed(ClientSlice{});
     }
     void doChores() {
-        while (replica().hasChores())
-            feed(ClientTurn{});
+        while (replica().hasDeferredWork())
+            feed(ClientSlice{});
     }
     ConnectionId watcher(const std::string& path) {
         const ConnectionId id = client(10000);
@@ -84,12 +84,12 @@ private slots:
         const std::size_t before = server.received(last).size();
         server.write(server.writer, changes(count));
         QVERIFY(server.events() <= Turn / frame + watchers);
-        QVERIFY(server.replica().preparesCommit());
+        QVERIFY(server.replica().isPreparingCommit());
         const std::size_t firstSends = server.sends();
-        while (server.replica().hasChores()) {
+        while (server.replica().hasDeferredWork()) {
             const std::size_t events = server.events();
             const std::size_t sends = server.sends();
-            server.feed(ClientTurn{});
+            server.feed(ClientSlice{});
             QVERIFY(server.events() - events <= Turn / frame + watchers);
             QVERIFY(server.sends() - sends <= Turn / 1024);
         }
@@ -117,7 +117,7 @@ private slots:
             return std::stoi(summary.substr(summary.rfind(':') + 1));
         };
         const int before = watches();
-        server.feed(ClientTurn{});
+        server.feed(ClientSlice{});
         QVERIFY(before > 2000 && before - watches() < 300);
     }
 
@@ -197,7 +197,7 @@ private slots:
             server.write(server.writer, tree::CreateRequest{deep += "/a", {}, *tree::openAcl()});
         codec::SetWatchesRequest restored;
         restored.persistentRecursive = {deep};
-        restored.second = true;
+        restored.isSetWatches2 = true;
         server.read(server.client(10000), restored);
         server.read(server.client(10000), codec::AddWatchRequest{deep, 1});
         QVERIFY(server.traced<trace::ClientReturn>().back().error == tree::ErrorCode::BadArguments);
@@ -213,7 +213,7 @@ private slots:
             server.write(server.writer, tree::CreateRequest{deep += "/a", {}, *tree::openAcl()});
         server.read(server.client(10000), codec::AddWatchRequest{deep + "x", 1});
         server.write(server.writer, tree::MultiRequest{{40, tree::SetDataRequest{deep, {}}}});
-        QVERIFY(server.replica().preparesCommit());
+        QVERIFY(server.replica().isPreparingCommit());
     }
 
 private:
@@ -234,7 +234,7 @@ private:
             if (what == 3) server.read(who, codec::AddWatchRequest{path(), 0});
             if (what == 4) server.read(who, codec::RemoveWatchesRequest{path(), 3});
             if (what >= 5 && what < 20) server.read(who, codec::GetDataRequest{path(), true});
-            if (what >= 20 && what < 30) server.feed(ClientTurn{});
+            if (what >= 20 && what < 30) server.feed(ClientSlice{});
             if (what < 30) continue;
             const auto ephemeral = static_cast<std::int32_t>(tree::CreateMode::EphemeralSequential);
             tree::MultiRequest multi;

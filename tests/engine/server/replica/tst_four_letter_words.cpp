@@ -72,7 +72,7 @@ private slots:
 
     void notInTheWhitelist() {
         ReplicaConfig config = standalone();
-        config.words = {"ruok", "gtmk"};
+        config.fourLetterWords = {"ruok", "gtmk"};
         Server server(config);
         SAME(server.word("ruok"), "imok");
         for (const string word : {"conf", "envi", "crst", "mntr"})
@@ -328,7 +328,7 @@ private slots:
         SAME(alone.substr(alone.find("membership")),
              "membership: \nserver.1=participant\nserver.2=observer\nversion=0");
         ReplicaConfig listed = memberOf(1);
-        listed.zab.ensemble = zab::readEnsemble("server.1=h:2888:3888:participant\nversion=0");
+        listed.zab.ensemble = zab::parseEnsemble("server.1=h:2888:3888:participant\nversion=0");
         Server server(listed);
         server.around.clientPort = 2181;
         server.around.quorumPort = 2888;

@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::size_t Turn = 1024;
 constexpr int Children = 1000;
-constexpr int InOneStep = 8 * Turn / LookAtZnode;  ///< most znodes that a step looks at
+constexpr int InOneStep = 8 * Turn / ZnodeVisitCost;  ///< most znodes that a step looks at
 const codec::GetChildrenRequest watchedList{"/p", true};
 
 tree::CreateRequest create(const std::string& path, tree::CreateMode mode = tree::CreateMode::Persistent) {
@@ -31,8 +31,8 @@ struct Listed : Server {
                     std::size_t maxFrame = codec::MaxFrame)
         : Server([=] {
               ReplicaConfig config = standalone();
-              config.turn = turn;
-              config.traced = traced;
+              config.sliceBudget = turn;
+              config.traceLevel = traced;
               config.maxFrame = maxFrame;
               return config;
           }()) {
@@ -46,26 +46,26 @@ struct Listed : Server {
     /// Returns right after the step that commits the write.
     void write(const codec::Request& request, ConnectionId id = {}) {
         const std::size_t before = logged().size();
-        feed(ClientTurn{id ? id : writer});
+        feed(ClientSlice{id ? id : writer});
         sendRequest(id ? id : writer, 1, request);
         while (logged().size() == before) {
-            feed(ClientTurn{});
-            feed(ClientTurn{id ? id : writer});
+            feed(ClientSlice{});
+            feed(ClientSlice{id ? id : writer});
         }
     }
     /// Lets `reader` begin a read, even if its frame takes a whole turn.
     void begin(const codec::Request& read) {
         sendRequest(reader, 2, read);
-        feed(ClientTurn{reader});
+        feed(ClientSlice{reader});
     }
     /// Gives turns to the chores and to the client until all is answered. Returns the number of rounds.
     int finish(ConnectionId id) {
         int turns = 0;
         do {
-            feed(ClientTurn{});
-            feed(ClientTurn{id});
+            feed(ClientSlice{});
+            feed(ClientSlice{id});
             ++turns;
-        } while (replica().hasChores() || !replica().turnsOver().empty());
+        } while (replica().hasDeferredWork() || !replica().yieldedConnections().empty());
         return turns;
     }
     /// The payload of the last frame that the client has got.
@@ -111,7 +111,7 @@ private slots:
             server->write(tree::DeleteRequest{"/p/1999"});
             server->sendRequest(server->reader, 3, codec::ExistsRequest{"/p/1999"});
         }
-        QVERIFY(inTurns.replica().awaitsChores(inTurns.reader));
+        QVERIFY(inTurns.replica().awaitsDeferredWork(inTurns.reader));
         QVERIFY(inTurns.finish(inTurns.reader) >= Children / InOneStep - 1);
         QVERIFY(inTurns.received(inTurns.reader) == atOnce.received(atOnce.reader));
         QCOMPARE(inTurns.word("srvr"), atOnce.word("srvr"));
@@ -166,9 +166,9 @@ private slots:
         server.finish(server.reader);
         const std::size_t before = server.received(server.reader).size();
         server.begin(codec::MultiReadRequest{{100, codec::GetDataRequest{"/p"}}});
-        while (server.replica().hasChores()) {
+        while (server.replica().hasDeferredWork()) {
             const std::size_t size = server.received(server.reader).size();
-            server.feed(ClientTurn{});
+            server.feed(ClientSlice{});
             QVERIFY(server.received(server.reader).size() - size < 20 * Turn);
         }
         QVERIFY(server.received(server.reader).size() - before > 400 * Turn);
@@ -206,7 +206,7 @@ private slots:
             server.sendRequest(id, 2, codec::GetChildrenRequest{"/p"});
         for (const ConnectionId id : {second, server.reader})
             server.feed(ClientClosed{id});
-        QVERIFY(!server.replica().hasChores());
+        QVERIFY(!server.replica().hasDeferredWork());
         QCOMPARE(server.replica().outstanding(), std::size_t{0});
     }
 
@@ -220,7 +220,7 @@ private slots:
         server.begin(codec::MultiReadRequest{{100, watchedList}});
         const std::size_t before = server.received(server.reader).size();
         std::size_t writes = 0;
-        for (; !server.replica().preparesCommit() && writes < 1000; ++writes)
+        for (; !server.replica().isPreparingCommit() && writes < 1000; ++writes)
             server.write(tree::SetDataRequest{path, {}});
         QVERIFY(writes > 400 && writes < 450);
         server.finish(server.reader);
@@ -246,7 +246,7 @@ private slots:
         for (int i = 0; i < 7; ++i)
             server.sendRequest(server.reader, 2, codec::GetChildrenRequest{"/long"});
         server.sendRequest(server.reader, 3, tree::SetDataRequest{"/", {}});
-        server.feed(ClientTurn{server.reader});
+        server.feed(ClientSlice{server.reader});
         server.holdDisk(false);
         QCOMPARE(server.replica().outstanding() == 0, grows);
         server.finish(server.reader);
@@ -265,8 +265,8 @@ private slots:
         for (const ConnectionId id : crowd)
             server.sendRequest(id, 2, lists);
         server.sendRequest(server.reader, 2, watchedList);
-        while (server.replica().awaitsChores(server.reader))
-            server.feed(ClientTurn{});
+        while (server.replica().awaitsDeferredWork(server.reader))
+            server.feed(ClientSlice{});
         QVERIFY(server.replica().outstanding() >= 18);
     }
 
@@ -296,9 +296,9 @@ private slots:
                 if (what == 0) server.sendRequest(who, 2, codec::GetChildrenRequest{"/p"}), ++lists;
                 if (what == 1) server.sendRequest(who, 1, child);
                 if (what == 2) server.write(tree::MultiRequest{{random.below(30), child}});
-                if (what > 2) server.feed(ClientTurn{what < 10 ? who : ConnectionId{}});
+                if (what > 2) server.feed(ClientSlice{what < 10 ? who : ConnectionId{}});
             }
-            for (std::size_t i = 0; i < 100; ++i)  // a commit hides the turnsOver() of the step before
+            for (std::size_t i = 0; i < 100; ++i)  // a commit hides the yieldedConnections() of the step before
                 server.finish(clients[i % clients.size()]);
             for (const ConnectionId id : clients)
                 lists -= trueLists(server.received(id));

@@ -23,7 +23,7 @@ struct Turns {
     explicit Turns(std::size_t maxFrame = codec::MaxFrame)
         : server([maxFrame] {
               ReplicaConfig config = standalone();
-              config.turn = Turn;
+              config.sliceBudget = Turn;
               config.maxFrame = maxFrame;
               return config;
           }()),
@@ -34,11 +34,11 @@ struct Turns {
         goOn(other);
     }
 
-    void goOn(ConnectionId client) { server.feed(ClientTurn{client}); }
+    void goOn(ConnectionId client) { server.feed(ClientSlice{client}); }
     /// Lets the server do all its chores, and returns the number of turns.
     int doChores() {
         int turns = 0;
-        for (; server.replica().hasChores(); ++turns)
+        for (; server.replica().hasDeferredWork(); ++turns)
             goOn({});
         return turns;
     }
@@ -85,7 +85,7 @@ private slots:
         Turns t;
         t.sendRequest(50, codec::GetDataRequest{"/large"});
         QCOMPARE(t.responseCount(t.greedy), std::size_t{1});
-        QCOMPARE(t.server.replica().turnsOver(), std::vector<ConnectionId>{t.greedy});
+        QCOMPARE(t.server.replica().yieldedConnections(), std::vector<ConnectionId>{t.greedy});
         t.server.sendRequest(t.other, 2, codec::ExistsRequest{"/large"});
         QCOMPARE(t.responseCount(t.other), std::size_t{2});
         for (std::size_t turn = 2; turn <= 50; ++turn) {
@@ -230,7 +230,7 @@ private slots:
         t.goOn(t.greedy);
         QCOMPARE(t.responseCount(t.greedy), std::size_t{1});
         QCOMPARE(t.server.replica().outstanding(), std::size_t{9 + 1});
-        QVERIFY(!t.server.replica().hasChores() && t.server.replica().awaitsChores(crowd.back()));
+        QVERIFY(!t.server.replica().hasDeferredWork() && t.server.replica().awaitsDeferredWork(crowd.back()));
         t.server.feed(ClientClosed{crowd[20]});
         const std::size_t first = t.server.logged().size();
         t.server.holdDisk(false);
@@ -245,9 +245,9 @@ private slots:
         Turns t;
         t.server.holdDisk(true);
         t.sendRequest(1, Turns::creates(2560));
-        QVERIFY(t.server.replica().delaysWrites() && !t.server.replica().preparesCommit());
+        QVERIFY(t.server.replica().delaysWrites() && !t.server.replica().isPreparingCommit());
         int turns = 0;
-        for (; t.server.replica().hasChores(); ++turns) {
+        for (; t.server.replica().hasDeferredWork(); ++turns) {
             t.server.sendRequest(t.other, 2, codec::ExistsRequest{"/0"});
             QVERIFY(t.responses(t.other).back().error == tree::ErrorCode::NoNode);
             t.goOn({});
@@ -315,7 +315,7 @@ private slots:
             while (e.doChore(e.leader())) {
             }
             int turns = 0;
-            for (; e.at(observer).tree().size() == sizeUntilThen && e.at(observer).preparesCommit(); ++turns)
+            for (; e.at(observer).tree().size() == sizeUntilThen && e.at(observer).isPreparingCommit(); ++turns)
                 e.doChore(observer);
             QVERIFY(turns >= 10);
             QCOMPARE(e.at(observer).tree().digest(), e.at(e.leader()).tree().digest());
@@ -498,8 +498,8 @@ private slots:
         }
         e.create(clients[2], 1, "/new");
         e.create(clients[3], 2, "/small");
-        QVERIFY(e.at(follower).awaitsChores(clients[2]) && !e.at(follower).awaitsChores(clients[3]));
-        QVERIFY(!e.at(follower).hasChores());
+        QVERIFY(e.at(follower).awaitsDeferredWork(clients[2]) && !e.at(follower).awaitsDeferredWork(clients[3]));
+        QVERIFY(!e.at(follower).hasDeferredWork());
         e.release();
         while (e.doChore(follower) || e.doChore(e.leader())) {
         }
@@ -598,7 +598,7 @@ private slots:
 
     void watchesHaveALimitInBytes() {
         ReplicaConfig config = standalone();
-        config.traced = trace::Level::Off;
+        config.traceLevel = trace::Level::Off;
         Server server(config);
         const ConnectionId greedy = server.client(10000);
         const ConnectionId modest = server.client(10000);
@@ -630,7 +630,7 @@ private slots:
         for (int i = 0; i < 2000; ++i)
             t.server.client(10000);
         t.server.passUntil(12000);
-        QVERIFY(t.server.replica().tree().sessions().size() > 1000 && t.server.replica().hasChores());
+        QVERIFY(t.server.replica().tree().sessions().size() > 1000 && t.server.replica().hasDeferredWork());
         t.doChores();
         QCOMPARE(t.server.replica().tree().sessions().size(), std::size_t{0});
     }
@@ -662,7 +662,7 @@ private slots:
         QFETCH(int, watchers);
         QFETCH(int, changes);
         ReplicaConfig config = standalone();
-        config.traced = trace::Level::Off;
+        config.traceLevel = trace::Level::Off;
         Server server(config);
         const ConnectionId writer = server.client(10000);
         const std::string path = "/" + std::string(static_cast<std::size_t>(nameSize), 'x');

@@ -33,12 +33,12 @@ private slots:
     /// Only the removal itself is durable. The other changes of the directory may still be lost.
     void aVanishedFileTakesNoOtherWithIt() {
         MemoryFiles files;
-        files.carryOut(Create{"old"});
-        files.carryOut(SyncDirectory{});
-        files.carryOut(Create{"new"});
-        files.carryOut(Remove{"old"});
-        files.carryOut(Create{"gone"});
-        files.vanish("gone");
+        files.execute(Create{"old"});
+        files.execute(SyncDirectory{});
+        files.execute(Create{"new"});
+        files.execute(Remove{"old"});
+        files.execute(Create{"gone"});
+        files.loseFile("gone");
         QVERIFY(!files.read().contains("gone"));
         QCOMPARE(survivals(files, "gone"), std::uint64_t{0});
         for (const char* name : {"new", "old"}) {
@@ -52,11 +52,11 @@ private slots:
         constexpr std::size_t Sector = 512;
         constexpr std::size_t Before = 100;
         MemoryFiles files;
-        files.carryOut(Create{"log"});
-        files.carryOut(SyncDirectory{});
-        files.carryOut(Append{"log", std::string(Before, 'a')});
-        files.carryOut(Fsync{"log"});
-        files.carryOut(Append{"log", std::string(4 * Sector - Before, 'b')});
+        files.execute(Create{"log"});
+        files.execute(SyncDirectory{});
+        files.execute(Append{"log", std::string(Before, 'a')});
+        files.execute(Fsync{"log"});
+        files.execute(Append{"log", std::string(4 * Sector - Before, 'b')});
         std::set<std::string> seen;  // for each outcome a letter a sector: its last byte
         for (std::uint64_t seed = 1; seed <= 10 * Seeds; ++seed) {
             MemoryFiles after = files;
@@ -78,11 +78,11 @@ private slots:
     /// replaced.
     void aVanishedFileHasNoEarlierName() {
         MemoryFiles files;
-        files.carryOut(Create{"log"});
-        files.carryOut(Create{"log.new"});
-        files.carryOut(SyncDirectory{});
-        files.carryOut(Rename{"log.new", "log"});
-        files.vanish("log");
+        files.execute(Create{"log"});
+        files.execute(Create{"log.new"});
+        files.execute(SyncDirectory{});
+        files.execute(Rename{"log.new", "log"});
+        files.loseFile("log");
         QVERIFY(files.read().empty());
         QCOMPARE(survivals(files, "log"), std::uint64_t{0});
         QCOMPARE(survivals(files, "log.new"), std::uint64_t{0});

@@ -65,11 +65,11 @@ std::string gzipped(const std::string& file) {
 storage::Files afterRepairs(const storage::Files& files, const storage::Steps& repairs) {
     storage::MemoryFiles disk;
     for (const auto& [name, bytes] : files) {
-        disk.carryOut(storage::Create{name});
-        disk.carryOut(storage::Append{name, bytes});
+        disk.execute(storage::Create{name});
+        disk.execute(storage::Append{name, bytes});
     }
     for (const storage::Step& step : repairs)
-        disk.carryOut(step.op);
+        disk.execute(step.op);
     return disk.read();
 }
 
@@ -181,7 +181,7 @@ public:
         for (const storage::Step& step : steps) {
             if (dead()) break;
             --m_left;
-            m_files.carryOut(step.op);
+            m_files.execute(step.op);
             if (step.durable != 0) durable = step.durable;
         }
         return durable;
@@ -199,7 +199,7 @@ constexpr std::uint64_t Ever = ~std::uint64_t{0};
 constexpr std::size_t Sector = 512;  ///< bytes that a disk writes completely or not at all
 
 /// A directory in memory that notes how its files are read.
-class Counted : public storage::Folder {
+class Counted : public storage::DirectoryReader {
 public:
     explicit Counted(storage::Files files) : m_files(std::move(files)) {}
     Result<std::vector<std::string>> names() const override {
@@ -292,13 +292,13 @@ private slots:
         QVERIFY(all.ok());
         const std::string snapshot = snapshotOf(all->state, 3);
         files["snapshot.100000003"] = snapshot;
-        QVERIFY(!storage::recover(files)->replaced);
+        QVERIFY(!storage::recover(files)->snapshotError);
         for (const std::size_t size : {std::size_t{0}, std::size_t{10}, snapshot.size() / 2, snapshot.size() - 1}) {
             files["snapshot.100000003"] = snapshot.substr(0, size);
             const auto found = storage::recover(files);
             QVERIFY2(found.ok(), found ? "" : found.error().message().c_str());
             QCOMPARE(summary(found->state), summary(all->state));
-            QVERIFY(found->replaced && found->replaced->message().starts_with("snapshot.100000003, byte "));
+            QVERIFY(found->snapshotError && found->snapshotError->message().starts_with("snapshot.100000003, byte "));
             QVERIFY(!afterRepairs(files, found->repairs).contains("snapshot.100000003"));
         }
     }
@@ -352,7 +352,7 @@ private slots:
     void anotherCompressionIsNotPassedOver() {
         storage::Files files = directoryWithLog({1, 2, 3});
         files["snapshot.100000002.snappy"] = "";
-        QVERIFY(storage::recover(files)->replaced);
+        QVERIFY(storage::recover(files)->snapshotError);
         QVERIFY(afterRepairs(files, storage::recover(files)->repairs).contains("snapshot.100000002.snappy"));
         for (const char* missing : {"snapshot.0", "log.100000001"}) {
             files.erase(missing);
@@ -365,7 +365,8 @@ private slots:
 
     void logsAlone() {
         const auto read = [](const storage::Files& files) {
-            return storage::recover(Counted(files), storage::Keep{}, tree::Tree(), storage::LogsAlone::Read);
+            return storage::recover(Counted(files), storage::HistoryLimit{}, tree::Tree(),
+                                    storage::LogsWithoutSnapshot::Accept);
         };
         storage::Files files = directoryWithLives({{{1, 1}, {1, 2}}, {{2, 1}}});
         const auto all = storage::recover(files);
@@ -481,14 +482,14 @@ private slots:
     void foldsUnretainedTransactionsIntoTree() {
         const storage::Files files = directoryWithLog({1, 2, 3, 4, 5, 6, 7, 8, 9});
         const auto all = storage::recover(files);
-        const auto some = storage::recover(Counted(files), storage::Keep{2});
+        const auto some = storage::recover(Counted(files), storage::HistoryLimit{2});
         QVERIFY(all.ok() && some.ok());
         const zab::History& history = some->state.history;
         QVERIFY(history.log().size() >= 2 && history.log().size() < 4);
         QVERIFY(history.lastZxid() == all->state.history.lastZxid());
         QVERIFY(history.log()[0]->zxid.counter() == history.base().zxid().counter() + 1);
         QVERIFY(history.base().tree.lastZxid() == history.base().zxid());
-        QVERIFY(some->state.readAgainFrom == Zxid{});
+        QVERIFY(some->state.reloadableFrom == Zxid{});
         QCOMPARE(some->sinceSnapshot, std::size_t{9});
     }
 
@@ -499,7 +500,7 @@ private slots:
         std::iota(counters.begin(), counters.end(), 1);
         const storage::Files files = directoryWithLog(counters);
         const Counted folder(files);
-        const auto found = storage::recover(folder, storage::Keep{});
+        const auto found = storage::recover(folder, storage::HistoryLimit{});
         QVERIFY(found.ok());
         QCOMPARE(found->state.history.log().size(), std::size_t{Many});
         QCOMPARE(folder.wasRead, (std::set<std::string>{"acceptedEpoch", "log.100000001", "snapshot.0"}));
@@ -510,7 +511,7 @@ private slots:
         Counted folder(directoryWithLog({1, 2, 3}));
         for (const std::string bad : {"snapshot.0", "log.100000001", "acceptedEpoch"}) {
             folder.bad = bad;
-            const auto found = storage::recover(folder, storage::Keep{});
+            const auto found = storage::recover(folder, storage::HistoryLimit{});
             QVERIFY(!found.ok());
             QCOMPARE(found.error().message(), bad + ": injected read error");
         }
@@ -521,18 +522,18 @@ private slots:
         const storage::Files before = directoryWithLives({{{1, 1}, {1, 2}}});
         storage::MemoryFiles disk;
         for (const auto& [name, bytes] : before) {
-            disk.carryOut(storage::Create{name});
-            disk.carryOut(storage::Append{name, bytes});
+            disk.execute(storage::Create{name});
+            disk.execute(storage::Append{name, bytes});
         }
         storage::Recovered found = storage::recover(before).value();
-        found.store.serveAlone(true);
+        found.store.setStandalone(true);
         tree::Tree tree = replayed(found.state);
         std::uint64_t id = 0;
         const auto submit = [&](const zab::DurableOp& op) {
             const zab::Persist persist{++id, op};
             const storage::Steps steps = found.store.write({&persist, 1});
             for (const storage::Step& step : steps)
-                disk.carryOut(step.op);
+                disk.execute(step.op);
             QCOMPARE(steps.back().durable, id);
         };
         const auto append = [&](std::uint32_t counter, tree::TxnBody body) {
@@ -560,7 +561,7 @@ private slots:
         QVERIFY(again->state.history.lastZxid() == Zxid::of(Epoch{2}, 3));
         QCOMPARE(replayed(again->state).digest(), tree.digest());
         QCOMPARE(again->state.acceptedEpoch.value, 2U);
-        QCOMPARE(again->aloneEpoch.value, 2U);
+        QCOMPARE(again->standaloneEpoch.value, 2U);
     }
 
     void twoThingsUnderWayAreRefused() {

@@ -14,7 +14,7 @@ using captured::hex;
 
 namespace {
 
-const Speaker Two{NodeId{2}, "server.1=a:1:2:participant\nversion=0"};
+const SenderInfo Two{NodeId{2}, "server.1=a:1:2:participant\nversion=0"};
 constexpr std::size_t MaxPacketBytes = 1U << 20U;
 
 /// Everything in a packet that its receiver sees, as 64-bit words, so that packets can be compared.
@@ -25,7 +25,7 @@ std::vector<std::uint64_t> stateOf(const zab::QuorumPacket& packet) {
 }
 
 struct End {
-    QuorumPackets packets;
+    QuorumPacketDecoder packets;
     explicit End(bool fromLeader, const std::string& all) : packets(fromLeader, MaxPacketBytes) { packets.feed(all); }
 };
 
@@ -64,12 +64,12 @@ private slots:
         End end(true, stream);
         for (const auto& each : all) {
             const auto read = end.packets.next();
-            QVERIFY2(read, end.packets.problem().c_str());
+            QVERIFY2(read, end.packets.errorMessage().c_str());
             QCOMPARE(read->index(), each.index());
             QVERIFY(stateOf(*read) == stateOf(each));
         }
         QVERIFY(!end.packets.next());
-        QVERIFY(end.packets.problem().empty());
+        QVERIFY(end.packets.errorMessage().empty());
     }
 
     void fromLearnerAndBack() {
@@ -93,13 +93,13 @@ private slots:
         End end(false, stream);
         for (const auto& each : all) {
             const auto read = end.packets.next();
-            QVERIFY2(read, end.packets.problem().c_str());
+            QVERIFY2(read, end.packets.errorMessage().c_str());
             QCOMPARE(read->index(), each.index());
             QVERIFY(stateOf(*read) == stateOf(each));
             if (const auto* request = std::get_if<zab::Request>(&*read)) {
                 const auto& sent = std::get<zab::Request>(each);
                 QCOMPARE(request->op.index(), sent.op.index());
-                QVERIFY(request->who == sent.who);
+                QVERIFY(request->identities == sent.identities);
             }
         }
         QVERIFY(end.packets.learner() == NodeId{2});
@@ -133,12 +133,12 @@ private slots:
     /// The leader must refuse a request for the same reason as the learner.
     void aRefusedRequestKeepsItsReason() {
         for (const tree::ErrorCode code : {tree::ErrorCode::MarshallingError, tree::ErrorCode::BadArguments}) {
-            const zab::Request refused{SessionId{8}, 5, tree::WriteRequest{tree::RefusedRequest{code}}, {}};
+            const zab::Request refused{SessionId{8}, 5, tree::WriteRequest{tree::RejectedRequest{code}}, {}};
             End end(false, encodeQuorumPacket(refused, false, Two));
             const auto read = end.packets.next();
-            QVERIFY2(read, end.packets.problem().c_str());
+            QVERIFY2(read, end.packets.errorMessage().c_str());
             const auto& op = std::get<tree::WriteRequest>(std::get<zab::Request>(*read).op);
-            QVERIFY(std::get<tree::RefusedRequest>(op).code == code);
+            QVERIFY(std::get<tree::RejectedRequest>(op).code == code);
         }
     }
 
@@ -150,7 +150,7 @@ private slots:
         codec::RawPacket raw{codec::PacketType::ForwardedRequest, Zxid{~std::uint64_t{0}}, tree::Data(data), {}};
         End end(false, codec::encodePacket(raw));
         const auto read = end.packets.next();
-        QVERIFY2(read, end.packets.problem().c_str());
+        QVERIFY2(read, end.packets.errorMessage().c_str());
         const auto& request = std::get<zab::Request>(*read);
         QCOMPARE(request.session.value, std::int64_t{0x01000016bc2d0000});
         const auto& create = std::get<tree::CreateRequest>(std::get<tree::WriteRequest>(request.op));
@@ -166,7 +166,7 @@ private slots:
         codec::RawPacket raw{codec::PacketType::ForwardedRequest, Zxid{~std::uint64_t{0}}, tree::Data(data), {}};
         End end(false, codec::encodePacket(raw));
         const auto read = end.packets.next();
-        QVERIFY2(read, end.packets.problem().c_str());
+        QVERIFY2(read, end.packets.errorMessage().c_str());
         const auto& request = std::get<zab::Request>(*read);
         const auto& reconfig = std::get<tree::ReconfigRequest>(std::get<tree::WriteRequest>(request.op));
         QVERIFY(!reconfig.joining && !reconfig.newMembers);
@@ -178,7 +178,7 @@ private slots:
     }
 
     void whatMakesAnotherEnsemble() {
-        const zab::EnsemblePtr ensemble = zab::readEnsemble("server.2=h:1:2:participant;h:3\nversion=10000000a");
+        const zab::EnsemblePtr ensemble = zab::parseEnsemble("server.2=h:1:2:participant;h:3\nversion=10000000a");
         QVERIFY(ensemble);
         const std::vector<zab::QuorumPacket> all{zab::NewLeader{Epoch{2}, ensemble}, zab::Commit{Zxid{9}, NodeId{3}},
                                                  zab::Inform{txn(1), NodeId{3}}, zab::Inform{txn(1)}};
@@ -188,10 +188,10 @@ private slots:
         End end(true, stream);
         QCOMPARE(std::get<zab::NewLeader>(*end.packets.next()).ensemble->text, ensemble->text);
         const auto commit = std::get<zab::Commit>(*end.packets.next());
-        QVERIFY(commit.zxid == Zxid{9} && commit.designated == NodeId{3});
+        QVERIFY(commit.zxid == Zxid{9} && commit.designatedLeader == NodeId{3});
         const auto inform = std::get<zab::Inform>(*end.packets.next());
-        QVERIFY(inform.txn->zxid == txn(1)->zxid && inform.designated == NodeId{3});
-        QVERIFY(!std::get<zab::Inform>(*end.packets.next()).designated);
+        QVERIFY(inform.txn->zxid == txn(1)->zxid && inform.designatedLeader == NodeId{3});
+        QVERIFY(!std::get<zab::Inform>(*end.packets.next()).designatedLeader);
         const zab::Notification vote{trace::Role::Leading, {NodeId{3}, Zxid{9}, Epoch{1}}, 4, ensemble};
         const auto frame = encodeVote(vote, Two);
         const auto read = decodeVote(codec::decodeNotification(std::string_view(frame).substr(4)).value());
@@ -206,7 +206,7 @@ private slots:
               std::pair{"00000014 0000000000000002 00010000 0000000000000007", 7}}) {
             End end(false, bytes(std::string("0000000b 0000000300000000 ") + said + " ffffffff"));
             const auto read = end.packets.next();
-            QVERIFY2(read, end.packets.problem().c_str());
+            QVERIFY2(read, end.packets.errorMessage().c_str());
             QCOMPARE(std::get<zab::LearnerInfo>(*read).configVersion, static_cast<std::uint64_t>(version));
         }
     }
@@ -226,12 +226,12 @@ private slots:
         for (std::uint32_t piece = 1; piece <= 3; ++piece)
             stream += encodeQuorumPacket(zab::SnapData{txn(1)->zxid, piece}, true, Two);
         stream += encodeQuorumPacket(zab::NewLeader{Epoch{2}}, true, Two);
-        QuorumPackets packets(true, MaxPacketBytes);
+        QuorumPacketDecoder packets(true, MaxPacketBytes);
         packets.feed(std::string_view(stream).substr(0, 100));
         QVERIFY(!packets.next());
         packets.feed(std::string_view(stream).substr(100));
         const auto snap = packets.next();
-        QVERIFY2(snap, packets.problem().c_str());
+        QVERIFY2(snap, packets.errorMessage().c_str());
         const auto& read = std::get<zab::Snap>(*snap);
         QCOMPARE(read.pieces, 1U);
         QVERIFY(read.snapshot->zxid() == txn(1)->zxid);
@@ -266,7 +266,7 @@ private slots:
         QFETCH(QString, problem);
         End end(fromLeader, bytes(all.toStdString()));
         QVERIFY(!end.packets.next());
-        QCOMPARE(QString::fromStdString(end.packets.problem()), problem);
+        QCOMPARE(QString::fromStdString(end.packets.errorMessage()), problem);
     }
 
     void votes() {

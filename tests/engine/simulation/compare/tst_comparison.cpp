@@ -3,7 +3,7 @@
 #include <QFile>
 #include <QTest>
 
-#include "engine/simulation/compare/breach.h"
+#include "engine/simulation/compare/anomaly.h"
 #include "engine/simulation/compare/comparison.h"
 #include "engine/simulation/scenario/runner.h"
 #include "engine/trace/stream/stream_writer.h"
@@ -54,7 +54,7 @@ private slots:
         m_comparison.emplace(plan);
         m_comparison->runUntil(plan.end);
         for (const System& system : m_comparison->systems()) {
-            QVERIFY(system.refusals().empty());
+            QVERIFY(system.rejections().empty());
             for (const trace::CheckerStatus& check : system.checks())
                 QVERIFY2(check.violations == 0, check.id.data());
         }
@@ -74,19 +74,19 @@ private slots:
         for (const Operation& op : store().history())
             QVERIFY(op.outcome == Outcome::Ok);
         const Availability all = availabilityOf(store().history(), m_comparison->plan().load.deadline, {}, HealedAt);
-        QCOMPARE(all.together.succeeded, all.together.due);
-        QVERIFY(all.together.due > 1000);
+        QCOMPARE(all.overall.succeeded, all.overall.due);
+        QVERIFY(all.overall.due > 1000);
     }
 
     void zabLosesNothingThatItConfirmed() {
-        QCOMPARE(lostIn(zab().history(), zab().lineage(), zab().cuts()).count(), 0U);
+        QCOMPARE(countLostWrites(zab().history(), zab().lineage(), zab().partitions()).count(), 0U);
         QCOMPARE(zab().atRisk(), 0U);
     }
 
     /// What is at risk is read from the disks before the cut ends. What is lost is counted afterwards, from what the
     /// clients were told and from the writes that replaced theirs.
     void theStoreLosesWhatWasAtRisk() {
-        const Lost lost = lostIn(store().history(), store().lineage(), store().cuts());
+        const LostWriteCounts lost = countLostWrites(store().history(), store().lineage(), store().partitions());
         QVERIFY(store().atRisk() > 0);
         QCOMPARE(lost.toOtherSide, store().atRisk());
         QCOMPARE(lost.toNothing, 0U);
@@ -127,7 +127,7 @@ private slots:
         Comparison comparison(plan);
         comparison.runUntil(VirtualTime::ofMs(31000));
         const System& system = comparison.systems().front();
-        QVERIFY(system.refusals().empty());
+        QVERIFY(system.rejections().empty());
         Writes seen;
         for (const Operation& op : system.history())
             if (op.invokedAt == before) seen.emplace(op.key, op.value);
@@ -135,7 +135,7 @@ private slots:
             if (op.invokedAt == after) seen.erase({op.key, op.value});
         QVERIFY(!seen.empty());
         QCOMPARE(system.atRisk(), seen.size());
-        QCOMPARE(lostIn(system.history(), system.lineage(), system.cuts()).toOtherSide, seen.size());
+        QCOMPARE(countLostWrites(system.history(), system.lineage(), system.partitions()).toOtherSide, seen.size());
     }
 
     void countsWritesThatZabLosesWithItsDisks_data() {
@@ -152,9 +152,9 @@ private slots:
         const Comparison comparison = played(script, {}, "rate=4/s until=7500ms");
         const System& system = comparison.systems()[0];
         const auto expected = std::ranges::count_if(system.history(), [&](const Operation& op) {
-            return op.isWrite && op.outcome == Outcome::Ok && op.ended.ms() > sinceMs;
+            return op.isWrite && op.outcome == Outcome::Ok && op.completedAt.ms() > sinceMs;
         });
-        QCOMPARE(lostIn(system.history(), system.lineage(), system.cuts()).toNothing,
+        QCOMPARE(countLostWrites(system.history(), system.lineage(), system.partitions()).toNothing,
                  static_cast<std::size_t>(expected));
     }
 
@@ -163,7 +163,7 @@ private slots:
             played("at 4s skew 1 20s\ncut 1<->2,3,4,5\nat 4150ms kill 1\nat 12s restart 1\nheal all", {},
                    "rate=10/s keys=1 until=10s");
         const System& system = comparison.systems()[1];
-        const Lost lost = lostIn(system.history(), system.lineage(), system.cuts());
+        const LostWriteCounts lost = countLostWrites(system.history(), system.lineage(), system.partitions());
         QVERIFY(lost.toOtherSide > 50);
         QCOMPARE(system.atRisk(), lost.toOtherSide);
     }
@@ -171,7 +171,7 @@ private slots:
     void aReadThatFindsNoRegisterIsStale() {
         const Comparison comparison = played("at 8s kill all\ndisk all wipe\nrestart all");
         const History& history = comparison.systems()[1].history();
-        const std::vector<VirtualTime> ages = agesOfReads(history);
+        const std::vector<VirtualTime> ages = readStaleness(history);
         int empty = 0;
         for (std::size_t i = 0; i < history.size(); ++i) {
             if (history[i].isWrite || history[i].outcome != Outcome::Ok || !history[i].value.empty()) continue;
@@ -187,15 +187,15 @@ private slots:
                 NodeId{1},  isWrite, 0, value, std::move(beside), VirtualTime::ofMs(ms), VirtualTime::ofMs(ms + 1),
                 Outcome::Ok};
         };
-        QCOMPARE(oldReadsIn({op(true, "1", 10), op(true, "2", 20), op(false, "1", 30, {"2"})}).count, 0U);
-        QCOMPARE(oldReadsIn({op(true, "1", 10), op(true, "2", 20), op(false, "1", 30)}).count, 1U);
+        QCOMPARE(countStaleReads({op(true, "1", 10), op(true, "2", 20), op(false, "1", 30, {"2"})}).count, 0U);
+        QCOMPARE(countStaleReads({op(true, "1", 10), op(true, "2", 20), op(false, "1", 30)}).count, 1U);
     }
 
     void overlappingQuorumsMissWritesUnderClockSkew() {
         const auto staleReads = [](const QString& skew) {
             const Comparison comparison =
                 played("at 4s delay all->2 500ms\n" + skew, "r=3 w=3", "rate=20/s reads=90% keys=4");
-            return oldReadsIn(comparison.systems()[1].history()).count;
+            return countStaleReads(comparison.systems()[1].history()).count;
         };
         QCOMPARE(staleReads({}), 0U);
         QVERIFY(staleReads("skew 1 5s") > 0);
@@ -212,14 +212,14 @@ private slots:
         const auto plan = parsePlan("system zab replicas=2 observers=1\nsystem eventual replicas=3\nat 4s\n", "f");
         Comparison comparison(*plan);
         comparison.runUntil(plan->end);
-        QCOMPARE(servedBy(comparison.systems()[0]).size(), 3U);
+        QCOMPARE(metricsByDistance(comparison.systems()[0]).size(), 3U);
     }
 
     void verdictsNameWhatWasGivenUp() {
-        QVERIFY(consistencyOf(zab().history(), zab().lineage()) == Consistency::Sequential);
+        QVERIFY(classifyConsistency(zab().history(), zab().lineage()) == Consistency::Sequential);
         // No client both reads and writes, so some order may still explain what each of them saw.
-        QVERIFY(consistencyOf(store().history(), store().lineage()) == Consistency::Undecided);
-        QVERIFY(oldReadsIn(store().history()).count > 0);
+        QVERIFY(classifyConsistency(store().history(), store().lineage()) == Consistency::Undecided);
+        QVERIFY(countStaleReads(store().history()).count > 0);
         QVERIFY(latencyOf(store().history(), true).median < latencyOf(zab().history(), true).median);
     }
 
@@ -227,7 +227,7 @@ private slots:
         for (System& system : m_comparison->systems()) {
             std::string together;
             trace::StreamWriter(together, system.simulator().setting()).write(system.takeBatch());
-            const scenario::Outcome alone = scenario::run(system.alone());
+            const scenario::Outcome alone = scenario::run(system.toScenario());
             QVERIFY(!alone.failure);
             QVERIFY(alone.trace == together);
         }
@@ -239,8 +239,8 @@ private slots:
         Comparison half(m_comparison->plan());
         half.runUntil(end);
         for (std::size_t i = 0; i < half.systems().size(); ++i)
-            QCOMPARE(scenario::format(m_comparison->systems()[i].alone(end)),
-                     scenario::format(half.systems()[i].alone()));
+            QCOMPARE(scenario::format(m_comparison->systems()[i].toScenario(end)),
+                     scenario::format(half.systems()[i].toScenario()));
     }
 
     /// A plan with everything that was done to it can be saved, and gives the same run.
@@ -251,7 +251,7 @@ private slots:
         comparison.add({VirtualTime::ofMs(7000), "heal all"});
         comparison.add({VirtualTime::ofMs(9000), "kill 1"});
         comparison.runUntil(VirtualTime::ofMs(8000));
-        comparison.dropLater();
+        comparison.dropFutureCommands();
         comparison.runUntil(VirtualTime::ofMs(9990));  // between two requests
         Plan plan = comparison.plan();
         QCOMPARE(plan.script.size(), std::size_t{2});
@@ -280,7 +280,7 @@ private slots:
         Comparison comparison(plan);
         comparison.runUntil(VirtualTime::ofMs(12000));
         const auto writeAt = [&](std::size_t system, int node, int distanceMs) {
-            for (const Served& served : servedBy(comparison.systems()[system]))
+            for (const DistanceMetrics& served : metricsByDistance(comparison.systems()[system]))
                 if (served.node.value == node && served.distance == VirtualTime::ofMs(distanceMs))
                     return static_cast<int>(served.writes.median.ms());
             return -1;
@@ -306,10 +306,10 @@ private slots:
         comparison.runUntil(read->end);
         const System& plain = comparison.systems()[0];
         System& synced = comparison.systems()[1];
-        QVERIFY(synced.refusals().empty());
-        QVERIFY(oldReadsIn(plain.history()).count > 0);
-        QCOMPARE(oldReadsIn(synced.history()).count, 0U);
-        QVERIFY(consistencyOf(synced.history(), synced.lineage()) == Consistency::Linearizable);
+        QVERIFY(synced.rejections().empty());
+        QVERIFY(countStaleReads(plain.history()).count > 0);
+        QCOMPARE(countStaleReads(synced.history()).count, 0U);
+        QVERIFY(classifyConsistency(synced.history(), synced.lineage()) == Consistency::Linearizable);
         QVERIFY(latencyOf(synced.history(), false).median >=
                 latencyOf(plain.history(), false).median + VirtualTime::ofMs(10));
         int lateReads = 0;
@@ -318,13 +318,13 @@ private slots:
             if (op.isWrite || !isMinority(op.node) || op.invokedAt < CutAt ||
                 op.invokedAt >= HealedAt - VirtualTime::ofMs(3000))
                 continue;
-            QVERIFY(op.outcome != Outcome::Ok || op.ended >= HealedAt);
+            QVERIFY(op.outcome != Outcome::Ok || op.completedAt >= HealedAt);
             if (plain.history()[i].outcome == Outcome::Ok) ++lateReads;
         }
         QVERIFY(lateReads > 0);
         std::string together;
         trace::StreamWriter(together, synced.simulator().setting()).write(synced.takeBatch());
-        QVERIFY(scenario::run(synced.alone()).trace == together);
+        QVERIFY(scenario::run(synced.toScenario()).trace == together);
     }
 
     /// The servers of the small side become read-only, and take no session of the ensemble: the readers there open
@@ -339,7 +339,7 @@ private slots:
         System& system = comparison.systems()[1];
         QVERIFY2(!system.firstViolation(),
                  system.firstViolation() ? system.firstViolation()->text.english.c_str() : "");
-        QVERIFY(system.refusals().empty());
+        QVERIFY(system.rejections().empty());
         const VirtualTime isReadOnly = CutAt + VirtualTime::ofMs(5000);
         int reads = 0;
         for (const Operation& op : system.history()) {
@@ -350,11 +350,11 @@ private slots:
             if (isHealed && op.invokedAt < plan.end - plan.load.deadline) QVERIFY(op.outcome == Outcome::Ok);
         }
         QVERIFY(reads > 100);
-        QVERIFY(oldReadsIn(system.history()).count > oldReadsIn(comparison.systems()[0].history()).count);
-        QCOMPARE(lostIn(system.history(), system.lineage(), system.cuts()).count(), 0U);
+        QVERIFY(countStaleReads(system.history()).count > countStaleReads(comparison.systems()[0].history()).count);
+        QCOMPARE(countLostWrites(system.history(), system.lineage(), system.partitions()).count(), 0U);
         std::string together;
         trace::StreamWriter(together, system.simulator().setting()).write(system.takeBatch());
-        QVERIFY(scenario::run(system.alone()).trace == together);
+        QVERIFY(scenario::run(system.toScenario()).trace == together);
     }
 
     /// A leader without a quorum shows what it could not commit, once it is read-only. That is newer than what its
@@ -370,8 +370,8 @@ private slots:
         QVERIFY(std::ranges::any_of(system.history(), [&](const Operation& op) {
             return !op.isWrite && op.outcome == Outcome::Ok && !system.lineage().find(pathOf(op.key), op.value);
         }));
-        QVERIFY(consistencyOf(system.history(), system.lineage()) == Consistency::Undecided);
-        QVERIFY(stepBackIn(system.history(), system.lineage()).empty());
+        QVERIFY(classifyConsistency(system.history(), system.lineage()) == Consistency::Undecided);
+        QVERIFY(findMonotonicityAnomaly(system.history(), system.lineage()).empty());
     }
 
     /// A leader that is cut off and becomes read-only shows its last writes, which were never confirmed. They get old
@@ -384,7 +384,7 @@ private slots:
         Comparison comparison(plan);
         comparison.runUntil(HealedAt);
         const System& system = comparison.systems()[0];
-        const std::vector<VirtualTime> ages = agesOfReads(system.history());
+        const std::vector<VirtualTime> ages = readStaleness(system.history());
         int reads = 0;
         int old = 0;
         for (std::size_t i = 0; i < ages.size(); ++i) {
@@ -456,17 +456,17 @@ private slots:
         System& system = comparison.systems()[1];
         QVERIFY2(!system.firstViolation(),
                  system.firstViolation() ? system.firstViolation()->text.english.c_str() : "");
-        QVERIFY(system.refusals().empty());
+        QVERIFY(system.rejections().empty());
         const Availability all = availabilityOf(system.history(), read->load.deadline, {}, HealedAt);
-        QCOMPARE(all.together.succeeded, all.together.due);
+        QCOMPARE(all.overall.succeeded, all.overall.due);
         QCOMPARE(system.atRisk(), 0U);
-        QCOMPARE(lostIn(system.history(), system.lineage(), system.cuts()).count(), 0U);
-        QVERIFY(system.lineage().settled() > 0);
-        QVERIFY(std::ranges::any_of(system.history(), [](const Operation& op) { return !op.beside.empty(); }));
+        QCOMPARE(countLostWrites(system.history(), system.lineage(), system.partitions()).count(), 0U);
+        QVERIFY(system.lineage().mergeCount() > 0);
+        QVERIFY(std::ranges::any_of(system.history(), [](const Operation& op) { return !op.siblings.empty(); }));
         QVERIFY(system.simulator().converged());
         std::string together;
         trace::StreamWriter(together, system.simulator().setting()).write(system.takeBatch());
-        QVERIFY(scenario::run(system.alone()).trace == together);
+        QVERIFY(scenario::run(system.toScenario()).trace == together);
     }
 
     void aBadPlanNamesItsLine_data() {

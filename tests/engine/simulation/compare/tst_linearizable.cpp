@@ -4,7 +4,7 @@
 #include <numeric>
 
 #include "engine/base/rng.h"
-#include "engine/simulation/compare/breach.h"
+#include "engine/simulation/compare/anomaly.h"
 #include "engine/simulation/compare/linearizable.h"
 #include "engine/simulation/compare/metrics.h"
 
@@ -19,7 +19,7 @@ Operation op(bool isWrite, const std::string& value, std::int64_t invoked, std::
     out.isWrite = isWrite;
     out.value = value;
     out.invokedAt = VirtualTime{invoked};
-    out.ended = outcome == Outcome::Open ? VirtualTime::never() : VirtualTime{ended};
+    out.completedAt = outcome == Outcome::Pending ? VirtualTime::never() : VirtualTime{ended};
     out.outcome = outcome;
     return out;
 }
@@ -28,7 +28,9 @@ Operation op(bool isWrite, const std::string& value, std::int64_t invoked, std::
 /// last write before it. A write of unknown outcome may be left out, and may come long after its end.
 bool searchFrom(const History& history, std::uint32_t done, const std::string& value) {
     const auto has = [&](std::size_t i) { return (done >> i & 1U) != 0; };
-    const auto endOf = [&](const Operation& o) { return o.outcome == Outcome::Ok ? o.ended : VirtualTime::never(); };
+    const auto endOf = [&](const Operation& o) {
+        return o.outcome == Outcome::Ok ? o.completedAt : VirtualTime::never();
+    };
     bool allDone = true;
     for (std::size_t i = 0; i < history.size(); ++i)
         allDone = allDone && (has(i) || history[i].outcome != Outcome::Ok);
@@ -70,16 +72,16 @@ private slots:
         constexpr int Runs = 100'000;
         for (int run = 0; run < Runs; ++run) {
             const History history = anyHistory(rng);
-            const bool found = searchFrom(history, 0, FirstValue);
+            const bool found = searchFrom(history, 0, InitialValue);
             yes += found ? 1 : 0;
-            if (found) QCOMPARE(oldReadsIn(history).count, 0U);
-            if (found == !contradictionIn(history)) continue;
+            if (found) QCOMPARE(countStaleReads(history).count, 0U);
+            if (found == !findContradiction(history)) continue;
             QString text;
             for (const Operation& o : history)
                 text += QStringLiteral("%1 %2 %3..%4%5; ")
                             .arg(o.isWrite ? "write" : "read", QString::fromStdString(o.value))
                             .arg(o.invokedAt.us)
-                            .arg(o.ended.us)
+                            .arg(o.completedAt.us)
                             .arg(o.outcome == Outcome::Ok ? "" : " unknown");
             QFAIL(qPrintable(text + (found ? "is linearizable" : "is not linearizable")));
         }
@@ -92,12 +94,12 @@ private slots:
         int broken = 0;
         for (int run = 0; run < 20'000; ++run) {
             const History history = anyHistory(rng);
-            const History breach = breachOf(history);
-            QCOMPARE(breach.empty(), !contradictionIn(history));
+            const History breach = findLinearizabilityAnomaly(history);
+            QCOMPARE(breach.empty(), !findContradiction(history));
             if (breach.empty()) continue;
             ++broken;
             QVERIFY(breach.size() <= 4);
-            QVERIFY(contradictionIn(breach));
+            QVERIFY(findContradiction(breach));
             QVERIFY(std::ranges::is_sorted(breach, {}, &Operation::invokedAt));
         }
         QVERIFY(broken > 1000);
@@ -107,7 +109,7 @@ private slots:
         const History history{op(true, "1", 0, 2),  op(false, "1", 3, 4),   op(true, "2", 5, 7),
                               op(false, "2", 8, 9), op(false, "1", 10, 11), op(false, "2", 12, 13)};
         QStringList shown;
-        for (const Operation& o : breachOf(history))
+        for (const Operation& o : findLinearizabilityAnomaly(history))
             shown << QString::fromStdString((o.isWrite ? "write " : "read ") + o.value);
         QCOMPARE(shown, (QStringList{"write 1", "write 2", "read 1"}));
     }
@@ -121,20 +123,20 @@ private slots:
                               op(false, "2", 10, 11),
                               op(true, "3", 12, 13),
                               op(false, "1", 15, 16)};
-        const OldReads old = oldReadsIn(history);
+        const StaleReads old = countStaleReads(history);
         QCOMPARE(old.count, 1U);
-        QCOMPARE(old.oldest.us, 2);
+        QCOMPARE(old.maxStaleness.us, 2);
         QStringList shown;
-        for (const Operation& o : breachOf(history))
+        for (const Operation& o : findLinearizabilityAnomaly(history))
             shown << QString::fromStdString((o.isWrite ? "write " : "read ") + o.value);
         QCOMPARE(shown, (QStringList{"read 1", "write 3", "read 1"}));
     }
 
     void aRefusedWriteMustNotBeSeen() {
         const History seen{op(true, "1", 0, 5, Outcome::Withdrawn), op(false, "1", 6, 7)};
-        QVERIFY(contradictionIn(seen));
+        QVERIFY(findContradiction(seen));
         const History unseen{op(true, "1", 0, 5, Outcome::Withdrawn), op(false, "0", 6, 7)};
-        QVERIFY(!contradictionIn(unseen));
+        QVERIFY(!findContradiction(unseen));
     }
 };
 

@@ -29,7 +29,7 @@ bool searchFrom(const std::map<Client, History>& clients, const std::map<Client,
         allDone = false;
         const Operation& next = operations[index];
         const auto value = values.find(next.key);
-        if (!next.isWrite && next.value != (value == values.end() ? FirstValue : value->second)) continue;
+        if (!next.isWrite && next.value != (value == values.end() ? InitialValue : value->second)) continue;
         auto doneNext = done;
         ++doneNext[client];
         Values valuesNext = values;
@@ -62,13 +62,13 @@ Lineage lineageOf(const History& history) {
         batch.records.push_back({number, {}, 0, NodeId{1}, trace::VersionStored{trace::TxnRef{number}, {}}});
     };
     for (const std::uint32_t key : {0U, 1U})
-        keep(key, FirstValue);
+        keep(key, InitialValue);
     for (const Operation& op : history)
         if (op.isWrite) keep(op.key, op.value);
     trace::Tables tables;
     tables.append({}, batch.txns);
     Lineage out;
-    out.take(batch, tables);
+    out.observe(batch, tables);
     return out;
 }
 
@@ -84,7 +84,7 @@ bool goesBack(const History& history) {
 
 /// Requires: no two operations overlap, so that real time allows one order only.
 bool isLinearizable(const History& history) {
-    Values values{{0, FirstValue}, {1, FirstValue}};
+    Values values{{0, InitialValue}, {1, InitialValue}};
     for (const Operation& op : history) {
         if (op.isWrite) values[op.key] = op.value;
         if (values[op.key] != op.value) return false;
@@ -109,7 +109,7 @@ class TestSequentialConsistency : public QObject {
             if (!op.isWrite) {  // the first value, or that of some write
                 const auto shown = static_cast<std::size_t>(rng.between(0, writes));
                 if (shown > 0) op.key = out[shown - 1].key;
-                op.value = shown > 0 ? out[shown - 1].value : FirstValue;
+                op.value = shown > 0 ? out[shown - 1].value : InitialValue;
             }
             out.push_back(op);
         }
@@ -145,8 +145,8 @@ private slots:
             std::ranges::stable_sort(history, {}, &Operation::invokedAt);
             VirtualTime now;
             for (Operation& op : history)
-                op.invokedAt = op.ended = now = now + VirtualTime{1};
-            const Consistency verdict = consistencyOf(history, lineageOf(history));
+                op.invokedAt = op.completedAt = now = now + VirtualTime{1};
+            const Consistency verdict = classifyConsistency(history, lineageOf(history));
             ++verdicts[verdict];
             QCOMPARE(verdict == Consistency::Linearizable, isLinearizable(history));
             if (verdict >= Consistency::Sequential) QVERIFY(isSequential(history));

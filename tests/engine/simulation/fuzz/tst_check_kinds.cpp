@@ -3,7 +3,7 @@
 #include <QTest>
 
 #include "engine/invariants/committed_tree.h"
-#include "engine/simulation/fuzz/swarm.h"
+#include "engine/simulation/fuzz/fuzz_campaign.h"
 #include "engine/simulation/scenario/runner.h"
 
 namespace tst_check_kinds {
@@ -30,11 +30,11 @@ private slots:
         const trace::Batch batch = runner.takeBatch();
         QVERIFY(batch.records.size() > 1000);
 
-        const trace::Setting setting = runner.simulator().setting();
-        for (const auto& check : check::checksFor(setting, check::Shared(setting))) {
+        const trace::EnsembleSettings setting = runner.simulator().setting();
+        for (const auto& check : check::makeCheckers(setting, check::SharedState(setting))) {
             const auto choosy = check->clone();
-            check->share(check::Shared(setting));
-            choosy->share(check::Shared(setting));
+            check->setSharedState(check::SharedState(setting));
+            choosy->setSharedState(check::SharedState(setting));
             for (const trace::Record& r : batch.records) {
                 check->observe(r, runner.simulator().tables());
                 if (check->kinds().contains(r.event.index())) choosy->observe(r, runner.simulator().tables());

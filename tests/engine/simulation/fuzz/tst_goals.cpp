@@ -1,4 +1,4 @@
-// Tests how GoalWatch finds the reachability goals (verification.md 4c) that several records decide together. The
+// Tests how GoalTracker finds the reachability goals (verification.md 4c) that several records decide together. The
 // traces are made by hand; some of them just miss a goal.
 #include <QTest>
 
@@ -15,7 +15,7 @@ using check::node;
 namespace {
 
 std::uint64_t reached(const History& h, int number, int voters = 3) {
-    GoalWatch watch(Membership::ofSize(voters, 0));
+    GoalTracker watch(Membership::ofSize(voters, 0));
     for (const trace::Record& r : h.records())
         watch.observe(r, h.tables());
     watch.finish();

@@ -4,7 +4,7 @@
 
 #include <set>
 
-#include "engine/simulation/fuzz/hostile_bytes.h"
+#include "engine/simulation/fuzz/malformed_requests.h"
 #include "engine/simulation/fuzz/out_of_model_faults.h"
 #include "tests/engine/invariants/history.h"
 
@@ -112,7 +112,7 @@ private slots:
         std::set<std::string> all;
         for (std::uint64_t seed = 0; seed < 300; ++seed) {
             Rng rng(seed);
-            const auto pieces = drawHostileBytes(rng);
+            const auto pieces = drawMalformedRequests(rng);
             QVERIFY(!pieces.empty());
             for (const std::string& piece : pieces) {
                 QVERIFY(!piece.empty());

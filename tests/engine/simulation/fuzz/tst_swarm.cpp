@@ -5,7 +5,7 @@
 
 #include "engine/simulation/cli/report.h"
 #include "engine/simulation/cli/trace_json.h"
-#include "engine/simulation/fuzz/swarm.h"
+#include "engine/simulation/fuzz/fuzz_campaign.h"
 #include "engine/simulation/scenario/runner.h"
 
 namespace tst_swarm {
@@ -25,15 +25,15 @@ private slots:
     }
 
     void aSeedDoesNotDependOnTheOthers() {
-        const SwarmResult both = runSwarm({11, 12, 3, {}});
-        const SwarmResult first = runSwarm({11, 11, 3, {}});
-        const SwarmResult second = runSwarm({12, 12, 3, {}});
+        const FuzzResult both = runFuzzCampaign({11, 12, 3, {}});
+        const FuzzResult first = runFuzzCampaign({11, 11, 3, {}});
+        const FuzzResult second = runFuzzCampaign({12, 12, 3, {}});
         QCOMPARE(both.totals.records, first.totals.records + second.totals.records);
         QCOMPARE(both.totals.committed, first.totals.committed + second.totals.committed);
     }
 
     void theFirstSeedRunsTwiceAndOneFailureIsShrunk() {
-        const SwarmResult r = runSwarm({31, 33, 3, {}});
+        const FuzzResult r = runFuzzCampaign({31, 33, 3, {}});
         QCOMPARE(r.traceHashes.size(), std::size_t{1});
         QCOMPARE(r.traceHashes.begin()->first, std::uint64_t{31});
         for (const trace::CheckerStatus& c : r.meta.statuses()) {
@@ -43,21 +43,21 @@ private slots:
     }
 
     void hashesNameTheTrace() {
-        SwarmOptions options{41, 43, 3, {}};
+        FuzzOptions options{41, 43, 3, {}};
         options.hash = true;
-        const auto first = runSwarm(options).traceHashes;
+        const auto first = runFuzzCampaign(options).traceHashes;
         QCOMPARE(first.size(), std::size_t{3});
-        QVERIFY(first == runSwarm(options).traceHashes);
+        QVERIFY(first == runFuzzCampaign(options).traceHashes);
         options.first = 42;
-        const auto fewer = runSwarm(options).traceHashes;
+        const auto fewer = runFuzzCampaign(options).traceHashes;
         QCOMPARE(fewer.at(42), first.at(42));
         QVERIFY(first.at(41) != first.at(42) && first.at(42) != first.at(43));
     }
 
     void tracesThatDifferAreAViolation() {
         MetaChecks meta;
-        QVERIFY(!meta.ranTwice(7, 7));
-        QVERIFY(meta.ranTwice(7, 8));
+        QVERIFY(!meta.checkDeterminism(7, 7));
+        QVERIFY(meta.checkDeterminism(7, 8));
         QCOMPARE(meta.statuses()[0].id, std::string("M-01"));
         QCOMPARE(meta.statuses()[0].evaluated, std::uint64_t{2});
         QCOMPARE(meta.statuses()[0].violations, std::uint64_t{1});
@@ -71,12 +71,12 @@ private slots:
             "f");
         QVERIFY2(failing.ok(), failing.ok() ? "" : failing.error().message().c_str());
         scenario::Scenario less = *failing;
-        std::vector<scenario::Step>& steps = less.steps.own();
+        std::vector<scenario::Step>& steps = less.steps.detach();
         steps.erase(steps.end() - 4);  // the step `disk 1 wipe`
         MetaChecks meta;
-        QVERIFY(!meta.wasShrunk(*failing, *failing, "Z-08"));
-        QVERIFY(meta.wasShrunk(*failing, less, "Z-08"));
-        QVERIFY(!meta.wasShrunk(less, less, "Z-08"));  // the run to be shrunk does not violate Z-08
+        QVERIFY(!meta.checkShrinking(*failing, *failing, "Z-08"));
+        QVERIFY(meta.checkShrinking(*failing, less, "Z-08"));
+        QVERIFY(!meta.checkShrinking(less, less, "Z-08"));  // the run to be shrunk does not violate Z-08
         QCOMPARE(meta.statuses()[1].evaluated, std::uint64_t{3});
         QCOMPARE(meta.statuses()[1].premiseTrue, std::uint64_t{2});
         QCOMPARE(meta.statuses()[1].violations, std::uint64_t{1});
@@ -86,7 +86,7 @@ private slots:
         scenario::Scenario broken;
         broken.config.voters = 0;
         MetaChecks meta;
-        QVERIFY(!meta.wasShrunk(broken, broken, "internal"));
+        QVERIFY(!meta.checkShrinking(broken, broken, "internal"));
         QCOMPARE(meta.statuses()[1].premiseTrue, std::uint64_t{0});
     }
 
@@ -163,7 +163,7 @@ private slots:
     }
 
     void reportsNameTheSeedAndItsReplay() {
-        SwarmResult r;
+        FuzzResult r;
         r.seeds = 3;
         r.invalidSeeds = {2};
         SeedResult f;

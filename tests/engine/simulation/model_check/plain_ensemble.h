@@ -7,8 +7,8 @@
 #include <memory>
 #include <set>
 
-#include "engine/simulation/model_check/explore_event.h"
-#include "engine/simulation/model_check/explore_ghost.h"
+#include "engine/simulation/model_check/ghost_state.h"
+#include "engine/simulation/model_check/model_event.h"
 
 namespace qs::explorer {
 
@@ -22,23 +22,23 @@ public:
             zab::Config config;
             config.self = id;
             config.membership = m_membership;
-            m_nodes.emplace(id, ExploreNode(config, histories));
+            m_nodes.emplace(id, ModelNode(config, histories));
         }
         for (const NodeId id : m_membership.voters.nodes())
             feed(id, StartProcess{});
     }
 
-    void perform(const ExploreEvent& e) {
-        using enum ExploreEvent::Kind;
+    void perform(const ModelEvent& e) {
+        using enum ModelEvent::Kind;
         if (e.kind == DeliverVote) {
             const zab::Notification vote = m_votes.at({e.a, e.b});
             m_votes.erase({e.a, e.b});
-            feed(e.b, TakeMessage{e.a, vote});
+            feed(e.b, ReceiveMessage{e.a, vote});
         } else if (e.kind == DeliverPacket) {
             auto& queue = m_queues.at({e.a, e.b});
             const std::optional<zab::PeerMessage> first = queue.front();
             queue.pop_front();
-            first ? feed(e.b, TakeMessage{e.a, *first}) : feed(e.b, TakeEnd{e.a});
+            first ? feed(e.b, ReceiveMessage{e.a, *first}) : feed(e.b, ReceiveClose{e.a});
         } else if (e.kind == Sync) {
             feed(e.a, FinishSync{});
         } else if (e.kind == Fire) {
@@ -61,9 +61,9 @@ public:
     }
 
     /// The events that are possible within `bounds`, in no particular order.
-    std::vector<ExploreEvent> events(const ExploreBounds& bounds) const {
-        using enum ExploreEvent::Kind;
-        std::vector<ExploreEvent> out;
+    std::vector<ModelEvent> events(const ModelBounds& bounds) const {
+        using enum ModelEvent::Kind;
+        std::vector<ModelEvent> out;
         for (const auto& [link, vote] : m_votes)
             out.push_back({DeliverVote, link.first, link.second});
         for (const auto& [link, queue] : m_queues)
@@ -192,22 +192,22 @@ private:
                 if (closed->silently) m_queues.erase({id, closed->peer});
                 if (!closed->silently && m_nodes.at(closed->peer).openEnds().contains(id))
                     m_queues[{id, closed->peer}].push_back(std::nullopt);
-            } else if (const auto* dial = std::get_if<Dialled>(&output)) {
+            } else if (const auto* dial = std::get_if<Dialed>(&output)) {
                 dialled = dial->peer;
             } else {
                 m_ghost.observe(id, output, disks, m_membership, *m_histories);
             }
         }
-        m_broken = m_broken || m_ghost.broken() || m_nodes.at(id).broken();
+        m_broken = m_broken || m_ghost.violation() || m_nodes.at(id).violation();
         if (!dialled) return;
-        if (!m_nodes.at(dialled).acceptsLearners()) return feed(id, TakeRefusal{dialled});
+        if (!m_nodes.at(dialled).acceptsLearners()) return feed(id, ConnectionRefused{dialled});
         m_queues.erase({id, dialled});
         m_queues.erase({dialled, id});
-        feed(dialled, TakeConnection{id});
-        feed(id, TakeConnection{dialled});
+        feed(dialled, ConnectionOpened{id});
+        feed(id, ConnectionOpened{dialled});
     }
     void take(NodeId from, const SentMessage& sent) {
-        const ExploreNode& receiver = m_nodes.at(sent.to);
+        const ModelNode& receiver = m_nodes.at(sent.to);
         if (const auto* vote = std::get_if<zab::Notification>(&sent.message)) {
             if (receiver.alive()) m_votes[{from, sent.to}] = *vote;
         } else if (receiver.openEnds().contains(from)) {
@@ -217,13 +217,13 @@ private:
 
     Histories* m_histories;
     Membership m_membership;
-    std::map<NodeId, ExploreNode> m_nodes;
+    std::map<NodeId, ModelNode> m_nodes;
     /// Votes under way, by sender and receiver. A newer vote replaces an older one.
     std::map<Link, zab::Notification> m_votes;
     /// Messages under way on quorum connections; nullopt: the end of the connection.
     std::map<Link, std::deque<std::optional<zab::PeerMessage>>> m_queues;
-    ExploreGhost m_ghost;
-    ExploreBounds m_used;
+    GhostState m_ghost;
+    ModelBounds m_used;
     bool m_broken = false;
 };
 

@@ -2,7 +2,7 @@
 #include <QTest>
 #include <map>
 
-#include "engine/simulation/model_check/explore_paxos.h"
+#include "engine/simulation/model_check/paxos_model.h"
 
 namespace tst_explore_paxos {
 
@@ -12,7 +12,7 @@ using namespace qs::explorer;
 namespace {
 
 PaxosRules rulesOf(int proposers, int acceptors, ProtocolVariant variant) {
-    PaxosRules out = PaxosRules::apart(proposers, acceptors, 0);
+    PaxosRules out = PaxosRules::withSeparateRoles(proposers, acceptors, 0);
     out.variant = variant;
     return out;
 }
@@ -68,7 +68,7 @@ private slots:
         QFETCH(const int, acceptors);
         QFETCH(const int, ballots);
         QFETCH(const int, values);
-        PaxosModel model(PaxosRules::apart(ballots, acceptors, 0), static_cast<std::size_t>(values));
+        PaxosModel model(PaxosRules::withSeparateRoles(ballots, acceptors, 0), static_cast<std::size_t>(values));
         const auto result = Search<PaxosModel>(model, {}).run();
         QTEST(quint64(result.states), "states");
         QTEST(quint32(result.depth + 1), "levels");
@@ -81,9 +81,9 @@ private slots:
         QTest::addColumn<ProtocolVariant>("variant");
         QTest::addColumn<int>("acceptors");
         QTest::addColumn<int>("events");
-        QTest::newRow("ignore-accepted") << ProtocolVariant::Notes << 3 << 12;
+        QTest::newRow("ignore-accepted") << ProtocolVariant::IgnoreAccepted << 3 << 12;
         QTest::newRow("forgetful") << ProtocolVariant::Forgetful << 3 << 13;
-        QTest::newRow("half") << ProtocolVariant::Half << 4 << 12;
+        QTest::newRow("half") << ProtocolVariant::HalfQuorum << 4 << 12;
     }
     void eachVariantLetsTwoValuesBeChosen() {
         QFETCH(const ProtocolVariant, variant);
@@ -100,7 +100,7 @@ private slots:
         QTest::addColumn<ProtocolVariant>("variant");
         QTest::addColumn<int>("acceptors");
         QTest::newRow("none") << ProtocolVariant::None << 3;
-        QTest::newRow("half") << ProtocolVariant::Half << 2;
+        QTest::newRow("half") << ProtocolVariant::HalfQuorum << 2;
     }
     void canStillWinIsExact() {
         QFETCH(const ProtocolVariant, variant);

@@ -1,7 +1,7 @@
 // Tests of Search, with the explorer's model of Paxos as an example.
 #include <QTest>
 
-#include "engine/simulation/model_check/explore_paxos.h"
+#include "engine/simulation/model_check/paxos_model.h"
 
 namespace tst_explore_search {
 
@@ -12,7 +12,7 @@ class TestExploreSearch : public QObject {
     Q_OBJECT
 private slots:
     void aLimitEndsTheSearch() {
-        PaxosModel model(PaxosRules::apart(2, 3, 0), 1);
+        PaxosModel model(PaxosRules::withSeparateRoles(2, 3, 0), 1);
         const auto shallow = Search<PaxosModel>(model, {3, 1'000'000}).run();
         QCOMPARE(shallow.depth, 3U);
         QVERIFY(!shallow.complete);
@@ -24,8 +24,8 @@ private slots:
     }
 
     void thePathLeadsToTheViolation() {
-        PaxosRules rules = PaxosRules::apart(2, 3, 0);
-        rules.variant = ProtocolVariant::Notes;
+        PaxosRules rules = PaxosRules::withSeparateRoles(2, 3, 0);
+        rules.variant = ProtocolVariant::IgnoreAccepted;
         PaxosModel model(rules, 2);
         const auto result = Search<PaxosModel>(model, {}).run();
         QVERIFY(result.violation);

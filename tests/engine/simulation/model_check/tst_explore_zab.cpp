@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "engine/base/rng.h"
-#include "engine/simulation/model_check/explore.h"
+#include "engine/simulation/model_check/model_checker.h"
 #include "engine/simulation/scenario/runner.h"
 #include "tests/engine/simulation/model_check/plain_ensemble.h"
 
@@ -22,8 +22,8 @@ scenario::Scenario parsed(const std::string& text) {
     return std::move(out).value();
 }
 
-ExplorePlan plan(const std::string& text) {
-    auto out = planOf(parsed(text));
+ModelCheckPlan plan(const std::string& text) {
+    auto out = planModelCheck(parsed(text));
     if (!out) qFatal("%s", out.error().message().c_str());
     return std::move(out).value();
 }
@@ -33,7 +33,7 @@ constexpr std::uint32_t Depth = 8;
 /// Searches depth first, one event deeper in each round. Keeps whole states and compares them word by word.
 class DeepeningWalk {
 public:
-    explicit DeepeningWalk(const ExploreBounds& bounds) : m_bounds(bounds) {}
+    explicit DeepeningWalk(const ModelBounds& bounds) : m_bounds(bounds) {}
 
     void run(const PlainEnsemble& start) {
         for (int limit = 0; limit <= static_cast<int>(Depth); ++limit) {
@@ -51,30 +51,30 @@ private:
         if (!isNew && known->second >= left) return;
         known->second = left;
         if (left == 0) return;
-        for (const ExploreEvent& event : at.events(m_bounds)) {
+        for (const ModelEvent& event : at.events(m_bounds)) {
             PlainEnsemble next = at;
             next.perform(event);
             walk(next, left - 1);
         }
     }
 
-    ExploreBounds m_bounds;
+    ModelBounds m_bounds;
     std::map<PlainEnsemble::Encoding, int> m_left;  ///< highest number of events left before the limit, by state
     std::set<Fingerprint> m_fingerprints;
 };
 
-std::set<Fingerprint> explored(const ExplorePlan& plan, const ExploreBounds& bounds, Caching caching) {
-    ZabModel model(exploredConfig(), plan.voters, caching);
-    model.beginAt(replayed(model, plan.events), bounds);
+std::set<Fingerprint> explored(const ModelCheckPlan& plan, const ModelBounds& bounds, Caching caching) {
+    ZabModel model(modelConfig(), plan.voters, caching);
+    model.setInitialState(replayEvents(model, plan.events), bounds);
     Search<ZabModel> search(model, {Depth, 10'000'000});
     const auto result = search.run();
     if (result.violation) qWarning("%s: %s", result.violation->check.c_str(), result.violation->text.c_str());
     return {search.fingerprints().begin(), search.fingerprints().end()};
 }
 
-ExploreBounds total(const ExplorePlan& plan) {
-    ZabModel model(exploredConfig(), plan.voters);
-    ExploreBounds out = replayed(model, plan.events).used;
+ModelBounds total(const ModelCheckPlan& plan) {
+    ZabModel model(modelConfig(), plan.voters);
+    ModelBounds out = replayEvents(model, plan.events).used;
     out.crashes = static_cast<std::uint8_t>(out.crashes + plan.bounds.crashes);
     out.resets = static_cast<std::uint8_t>(out.resets + plan.bounds.resets);
     out.transactions = static_cast<std::uint8_t>(out.transactions + plan.bounds.transactions);
@@ -84,18 +84,18 @@ ExploreBounds total(const ExplorePlan& plan) {
 }
 
 /// A random sequence of at most `length` events that the bounds allow.
-std::vector<ExploreEvent> randomWalk(ZabModel& model, const ExploreBounds& bounds, std::uint64_t seed, int length) {
+std::vector<ModelEvent> randomWalk(ZabModel& model, const ModelBounds& bounds, std::uint64_t seed, int length) {
     Rng rng(seed);
     ZabModel::State state = model.initial();
-    model.beginAt(state, bounds);
-    std::vector<ExploreEvent> out;
+    model.setInitialState(state, bounds);
+    std::vector<ModelEvent> out;
     for (int i = 0; i < length; ++i) {
-        std::vector<ExploreEvent> events;
+        std::vector<ModelEvent> events;
         model.enabled(state, events);
         if (events.empty()) break;
         // Faults are possible in every state. Without a bias the walk would use up all of them before a leader is
         // elected.
-        const auto isNotFault = [](const ExploreEvent& e) { return e.kind <= ExploreEvent::Kind::Sync; };
+        const auto isNotFault = [](const ModelEvent& e) { return e.kind <= ModelEvent::Kind::Sync; };
         const auto end = std::stable_partition(events.begin(), events.end(), isNotFault);
         if (end != events.begin() && rng.chance(9, 10)) events.erase(end, events.end());
         out.push_back(events[rng.below(events.size())]);
@@ -120,7 +120,7 @@ private slots:
     }
     void statesAreTheSameByEveryWay() {
         QFETCH(QString, scenario);
-        const ExplorePlan p = plan(scenario.toStdString());
+        const ModelCheckPlan p = plan(scenario.toStdString());
         const auto withCaches = explored(p, p.bounds, Caching::On);
         const auto without = explored(p, p.bounds, Caching::Off);
         QVERIFY(withCaches.size() > 1000);
@@ -128,7 +128,7 @@ private slots:
 
         Histories histories;
         PlainEnsemble start(p.voters, histories);
-        for (const ExploreEvent& event : p.events)
+        for (const ModelEvent& event : p.events)
             start.perform(event);
         DeepeningWalk walk(total(p));
         walk.run(start);
@@ -144,14 +144,14 @@ private slots:
     }
     void simulatorMatchesModel() {
         QFETCH(int, voters);
-        ZabModel model(exploredConfig(), voters);
+        ZabModel model(modelConfig(), voters);
         const ZabModel::State start = model.initial();
         int served = 0;
         for (std::uint64_t seed = 1; seed <= 40; ++seed) {
             const auto walk = randomWalk(model, {2, 2, 3, 6, 2}, seed, 40 * voters);
-            model.beginAt(start, {});
-            const ZabModel::State end = replayed(model, walk);
-            const scenario::Scenario schedule = scheduleOf(model, walk, "walk");
+            model.setInitialState(start, {});
+            const ZabModel::State end = replayEvents(model, walk);
+            const scenario::Scenario schedule = buildReplayScenario(model, walk, "walk");
             scenario::Runner runner(schedule);
             runner.run();
             const std::string seedText = "seed " + std::to_string(seed) + ": ";
@@ -165,20 +165,20 @@ private slots:
     }
 
     void aScheduleIsAScenarioToExploreFrom() {
-        ZabModel model(exploredConfig(), 3);
+        ZabModel model(modelConfig(), 3);
         const ZabModel::State start = model.initial();
         const auto walk = randomWalk(model, {1, 1, 2, 3, 1}, 7, 100);
-        model.beginAt(start, {});
-        const scenario::Scenario schedule = scheduleOf(model, walk, "a \"walk\"");
-        const auto again = planOf(parsed(scenario::format(schedule)));
+        model.setInitialState(start, {});
+        const scenario::Scenario schedule = buildReplayScenario(model, walk, "a \"walk\"");
+        const auto again = planModelCheck(parsed(scenario::format(schedule)));
         QVERIFY2(again.ok(), again.ok() ? "" : again.error().message().c_str());
         QVERIFY(again->events == walk);
     }
 
     void theEngineHolds() {
-        const auto e = explore(parsed("param crashes=1\nparam transactions=1\nensemble zab replicas=3\n"
-                                      "expect leader as A\n"),
-                               {10, 1'000'000});
+        const auto e = modelCheck(parsed("param crashes=1\nparam transactions=1\nensemble zab replicas=3\n"
+                                         "expect leader as A\n"),
+                                  {10, 1'000'000});
         QVERIFY(e.ok());
         QVERIFY(!e->search.violation);
         QVERIFY(!e->counterexample);
@@ -187,7 +187,7 @@ private slots:
     }
 
     void thereAreNoEventsWithoutEnd() {
-        const auto e = explore(parsed("ensemble zab replicas=3\nwait 1ms\n"), {1000, 1'000'000});
+        const auto e = modelCheck(parsed("ensemble zab replicas=3\nwait 1ms\n"), {1000, 1'000'000});
         QVERIFY(e.ok());
         QVERIFY(e->search.complete);
         QVERIFY(e->search.depth > 20);
@@ -224,7 +224,7 @@ private slots:
     }
     void refusals() {
         QFETCH(QString, scenario);
-        const auto refused = planOf(parsed(scenario.toStdString()));
+        const auto refused = planModelCheck(parsed(scenario.toStdString()));
         QVERIFY(!refused.ok());
         QTEST(QString::fromStdString(refused.error().message()), "error");
     }

@@ -49,7 +49,8 @@ private:
         sim::SimulatorConfig out;
         out.protocol = Protocol::Paxos;
         out.variant = variant;
-        out.paxos.rules = PaxosRules::apart(2, acceptors + (variant == ProtocolVariant::Half ? 1 : 0), 1);
+        out.paxos.rules =
+            PaxosRules::withSeparateRoles(2, acceptors + (variant == ProtocolVariant::HalfQuorum ? 1 : 0), 1);
         out.paxos.rules.variant = variant;
         out.paxos.backoff = Backoff::None;
         return out;
@@ -78,9 +79,9 @@ void addVariants() {
     QTest::addColumn<ProtocolVariant>("variant");
     QTest::addColumn<int>("moves");
     // A ballot takes its proposal, and two each of PREPARE, PROMISE and ACCEPT.
-    QTest::newRow("ignore-accepted") << ProtocolVariant::Notes << 14;
+    QTest::newRow("ignore-accepted") << ProtocolVariant::IgnoreAccepted << 14;
     QTest::newRow("forgetful") << ProtocolVariant::Forgetful << 15;
-    QTest::newRow("half") << ProtocolVariant::Half << 14;
+    QTest::newRow("half") << ProtocolVariant::HalfQuorum << 14;
 }
 
 }  // namespace
@@ -95,7 +96,7 @@ private slots:
         QFETCH(const int, moves);
         Table table(variant);
         int left = moves;
-        for (auto way = table.coach.way(); !way.empty(); way = table.coach.way()) {
+        for (auto way = table.coach.solve(); !way.empty(); way = table.coach.solve()) {
             QCOMPARE(int(way.size()), left);
             QVERIFY2(table.execute(way.front().command), way.front().command.c_str());
             if (way.front().kind != PaxosMove::Kind::Crash) --left;  // a crash and the start after it are one move
@@ -106,16 +107,16 @@ private slots:
 
     /// With a quorum of three the search has to leave out what leads nowhere.
     void theWayIsFoundWithFiveAcceptors() {
-        Table table(ProtocolVariant::Notes, 5);
-        QCOMPARE(table.coach.way().size(), std::size_t{20});
-        QCOMPARE(Table(ProtocolVariant::Half, 5).coach.way().size(), std::size_t{20});
+        Table table(ProtocolVariant::IgnoreAccepted, 5);
+        QCOMPARE(table.coach.solve().size(), std::size_t{20});
+        QCOMPARE(Table(ProtocolVariant::HalfQuorum, 5).coach.solve().size(), std::size_t{20});
     }
 
     /// The search is right only if no event brings two chosen values nearer by more than one.
     void noMoveIsWorthMoreThanOne_data() { addVariants(); }
     void noMoveIsWorthMoreThanOne() {
         QFETCH(const ProtocolVariant, variant);
-        PaxosRules rules = PaxosRules::apart(2, variant == ProtocolVariant::Half ? 4 : 3, 0);
+        PaxosRules rules = PaxosRules::withSeparateRoles(2, variant == ProtocolVariant::HalfQuorum ? 4 : 3, 0);
         rules.variant = variant;
         int won = 0;
         for (std::uint64_t seed = 1; seed <= 100; ++seed) {
@@ -147,15 +148,15 @@ private slots:
             Table table(variant);
             for (std::uint64_t i = 0; i < 2 * seed; ++i)
                 table.play(rng);
-            auto way = table.coach.way();
+            auto way = table.coach.solve();
             if (way.empty() && table.chosen().size() < 2) ++lost;
-            for (int moves = 0; !way.empty(); way = table.coach.way()) {
+            for (int moves = 0; !way.empty(); way = table.coach.solve()) {
                 QVERIFY2(table.execute(way.front().command), (std::to_string(seed) + way.front().command).c_str());
                 QVERIFY(++moves < 60);
                 if (way.size() == 1 && way.front().kind != PaxosMove::Kind::Crash) QCOMPARE(table.chosen().size(), 2U);
             }
         }
-        if (variant == ProtocolVariant::Notes) QCOMPARE(lost, 0);
+        if (variant == ProtocolVariant::IgnoreAccepted) QCOMPARE(lost, 0);
         QVERIFY(lost < 8);
     }
 
@@ -173,7 +174,7 @@ private slots:
                                               paxos::Ask{},
                                               paxos::Ask{true}};
         for (const paxos::Message& message : all) {
-            const trace::Emitted said = describe(message);
+            const trace::EmittedEvent said = describe(message);
             StateEncoding want;
             paxos::appendState(message, want);
             StateEncoding got;

@@ -27,14 +27,14 @@ Runner taught(const std::string& text, std::size_t page = 1) {
     const auto parsed = parse(text, "f");
     if (!parsed) qFatal("%s", parsed.error().message().c_str());
     Runner runner(*parsed);
-    runner.teach(page);
+    runner.startLesson(page);
     return runner;
 }
 
 /// Gives a command as the window does.
 void give(Runner& runner, const std::string& text) {
     const auto command = command::parse(text);
-    const command::Command meant = withNumbers(*command, runner.simulator());
+    const command::Command meant = resolveSelectors(*command, runner.simulator());
     const auto response = runner.simulator().execute(*command, trace::CommandSource::User);
     if (!response) qFatal("%s", response.error().message().c_str());
     runner.collect();
@@ -97,19 +97,19 @@ private slots:
         QVERIFY(r.lessonPosition().stage == Stage::Question);
         r.runUntil(asked + VirtualTime::ofMs(5000));
         QVERIFY(r.simulator().now() == asked);
-        r.goOn();
+        r.continueLesson();
         r.runUntil(asked + VirtualTime::ofMs(5000));
         QVERIFY(r.lessonPosition().stage == Stage::Task);
         QVERIFY(r.lessonPosition().task == std::vector<std::string>{"kill 3"});
-        r.goOn();  // a second click on Next does nothing here
+        r.continueLesson();  // a second click on Next does nothing here
         QVERIFY(r.lessonPosition().stage == Stage::Task);
         QVERIFY(r.simulator().now() == asked);
         r.doTask();
         QVERIFY(!r.simulator().alive(NodeId{3}));
         r.runUntil(asked + VirtualTime::ofMs(5000));
-        QVERIFY(r.lessonPosition().stage == Stage::Explained);
-        r.goOn();
-        QVERIFY(r.lessonPosition().stage == Stage::Over);
+        QVERIFY(r.lessonPosition().stage == Stage::Explanation);
+        r.continueLesson();
+        QVERIFY(r.lessonPosition().stage == Stage::Finished);
         QVERIFY(r.finished());
     }
 
@@ -145,7 +145,7 @@ private slots:
         QFETCH(QString, given);
         QFETCH(bool, done);
         Runner r = taught(taskOf(task.toStdString()));
-        r.goOn();
+        r.continueLesson();
         r.step();
         QVERIFY(r.lessonPosition().stage == Stage::Task);
         for (const QString& command : given.split('|'))
@@ -158,9 +158,9 @@ private slots:
         give(r, "client eve at 1");
         give(r, "client eve: create /hello \"b\"");
         QVERIFY(r.lessonPosition().stage == Stage::Question);
-        r.goOn();
+        r.continueLesson();
         r.step();
-        QVERIFY(r.lessonPosition().stage == Stage::Explained);  // the run needs no time to show the answer
+        QVERIFY(r.lessonPosition().stage == Stage::Explanation);  // the run needs no time to show the answer
     }
 
     void theHolderOfTheLockIsKnownByItsName() {
@@ -168,7 +168,7 @@ private slots:
                           "task \"T\"\n  kill holder\nexpect leader\nexplain \"E\"\n");
         const std::string holder = r.simulator().lockHolder();
         QVERIFY(!holder.empty());
-        r.goOn();
+        r.continueLesson();
         r.step();
         QVERIFY(r.lessonPosition().task == std::vector<std::string>{"kill client " + holder});
         give(r, "kill client " + holder);
@@ -177,7 +177,7 @@ private slots:
 
     void onlyWhatIsMissingIsDoneForThePupil() {
         Runner r = taught("ensemble zab replicas=5\n" + taskOf("  kill 1\n  kill 2,3\n"));
-        r.goOn();
+        r.continueLesson();
         r.step();
         give(r, "kill 1");
         QVERIFY(r.lessonPosition().task == std::vector<std::string>{"kill 2,3"});
@@ -199,7 +199,7 @@ private slots:
         QFETCH(int, steps);
         Runner r = taught(taskOf("  kill 3\n"));
         if (steps > 0) {
-            r.goOn();
+            r.continueLesson();
             r.step();
         }
         if (steps > 1) give(r, "kill 3");
@@ -213,23 +213,23 @@ private slots:
     void aFaultAfterTheExplanationEndsTheLessonAtTheNextPage() {
         const std::string next = Question + "expect leader\nexplain \"F\"\nrestart 1\n";
         Runner r = taught(Begun + Question + "expect leader\nexplain \"E\"\nkill 1\n" + next);
-        r.goOn();
+        r.continueLesson();
         r.step();
         give(r, "kill 2");
-        QVERIFY(r.lessonPosition() == (LessonPosition{1, Stage::Explained}));
-        r.goOn();
+        QVERIFY(r.lessonPosition() == (LessonPosition{1, Stage::Explanation}));
+        r.continueLesson();
         QVERIFY(r.lessonPosition() == (LessonPosition{2, Stage::Failed}));
     }
 
     void aFaultAfterTheLastExplanationChangesNothing() {
         Runner r = taught(taskOf("  kill 1\n") + "restart 1\n");
-        r.goOn();
+        r.continueLesson();
         r.step();
         r.doTask();
         r.runUntil(VirtualTime::ofMs(60000));
         give(r, "restart 1");
-        r.goOn();
-        QVERIFY(r.lessonPosition() == (LessonPosition{1, Stage::Over}));
+        r.continueLesson();
+        QVERIFY(r.lessonPosition() == (LessonPosition{1, Stage::Finished}));
     }
 
     void limitsTheStepsBeforeAQuestion() {
@@ -239,9 +239,9 @@ private slots:
         QVERIFY(first.lessonPosition().stage == Stage::Failed);
         QCOMPARE(first.failure()->message(), "f:1: " + limit);
         Runner second = taught(page + "wait 36000s\n" + page);
-        second.goOn();
+        second.continueLesson();
         second.runUntil(VirtualTime::ofMs(10000));
-        second.goOn();
+        second.continueLesson();
         QVERIFY(second.lessonPosition().stage == Stage::Failed);
         QCOMPARE(second.failure()->message(), "f:6: " + limit);
     }

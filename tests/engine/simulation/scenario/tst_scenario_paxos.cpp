@@ -50,7 +50,7 @@ private slots:
         VirtualTime last;
         for (const trace::Record& r : runner.takeBatch().records) {
             if (trace::as<trace::ValueLearned>(r)) knowing.insert(r.node);
-            if (trace::as<trace::BallotBegun>(r))
+            if (trace::as<trace::BallotStarted>(r))
                 QVERIFY2(!knowing.contains(r.node), qPrintable(QString::number(r.seq)));
             if (trace::as<trace::MessageSent>(r)) last = r.at;
         }

@@ -105,18 +105,18 @@ private slots:
         Runner whole(read(said));
         whole.run();
         Runner patient(read(said));
-        patient.waitForReaders(true);
+        patient.setPauseOnNarration(true);
         QStringList texts;
         while (!patient.finished()) {
             while (!patient.finished() && patient.step())
                 continue;
-            if (!patient.stands()) continue;
+            if (!patient.isPaused()) continue;
             const VirtualTime stood = patient.simulator().now();
             patient.runUntil(stood + VirtualTime::ofMs(5000));
             QCOMPARE(patient.simulator().now().us, stood.us);
             QVERIFY(!patient.nextAt());
-            texts << QString::fromStdString(patient.unread()->text);
-            patient.read();
+            texts << QString::fromStdString(patient.unreadNarration()->text);
+            patient.markRead();
         }
         QCOMPARE(texts, (QStringList{u"first"_qs, u"second"_qs, u"third"_qs}));
         QCOMPARE(patient.transcript(), whole.transcript());
@@ -178,7 +178,7 @@ private slots:
         Runner ended(read(Writes));
         ended.run();
         (void)ended.takeBatch();
-        auto [simulator, suite] = std::move(ended).letGo();
+        auto [simulator, suite] = std::move(ended).release();
         simulator.runUntil(end);
         auto rest = simulator.takeBatch();
         suite.observe(rest, simulator.tables());
@@ -312,7 +312,7 @@ private slots:
         const Scenario scenario = read("client nobody: auth digest u:secret\n");
         Runner r(scenario);
         r.run();
-        for (const std::string& text : {toText(scenario, r.report()), inJunit({{scenario, r.report()}})})
+        for (const std::string& text : {toText(scenario, r.report()), toJunitXml({{scenario, r.report()}})})
             QVERIFY2(text.find("auth hashed") != text.npos && text.find("secret") == text.npos, text.c_str());
     }
 
@@ -335,7 +335,7 @@ private slots:
         std::string text = "client x at 1\n";
         for (int i = 0; i < 12; ++i)
             text += "repeat 10000 client x: get /\n";
-        Runner r(read(text), Runner::Keeps::Sayings);
+        Runner r(read(text), Runner::TranscriptMode::Narration);
         r.run();
         QVERIFY(r.failure());
         QCOMPARE(r.failure()->text.english, std::string("the run exceeds the limit of 100000 pending requests"));
@@ -346,7 +346,7 @@ private slots:
         for (char name = 'a'; name < 'm'; ++name)
             text += std::string("client ") + name + " at 1\nrepeat 10000 client " + name + ": get /\nkill client " +
                     name + "\n";
-        Runner r(read(text), Runner::Keeps::Sayings);
+        Runner r(read(text), Runner::TranscriptMode::Narration);
         r.run();
         QVERIFY(!r.failure());
     }
@@ -354,7 +354,7 @@ private slots:
     void limitsUncheckedResponses() {
         Runner r(read("expect leader\nclient x at 1\nclient x: create /x " + std::string(1'000'000, 'x') +
                       "\nwait 1s\nrepeat 400 client x: get /x\nwait 20s\n"),
-                 Runner::Keeps::Sayings);
+                 Runner::TranscriptMode::Narration);
         r.run();
         QVERIFY(r.failure());
         QVERIFY(r.failure()->message().ends_with("256 MiB in responses that no step has checked"));

@@ -88,9 +88,9 @@ private slots:
         config.groups = {NodeSet{}, NodeSet{}};
         for (std::uint8_t n = 1; n <= 5; ++n)
             config.groups[n <= 2 ? 0 : 1].insert(NodeId{n});
-        const auto read = scenario::parseEnsembleLine(scenario::ensembleLine(config));
+        const auto read = scenario::parseEnsembleLine(scenario::formatEnsembleLine(config));
         QVERIFY(read.ok());
-        QCOMPARE(scenario::ensembleLine(*read), scenario::ensembleLine(config));
+        QCOMPARE(scenario::formatEnsembleLine(*read), scenario::formatEnsembleLine(config));
         for (const auto& [line, error] :
              {std::pair("", "1:1: expected ensemble, found the end of the line"),
               {"ensemble raft", "1:10: expected zab, paxos or eventual, found \"raft\""},
@@ -113,7 +113,7 @@ private slots:
               "ensemble paxos proposers=3 acceptors=5 learners=0 seed=7 variant=ignore-accepted backoff=none"}) {
             const auto read = scenario::parseEnsembleLine(line);
             QVERIFY2(read.ok(), line);
-            const auto again = scenario::parseEnsembleLine(scenario::ensembleLine(*read));
+            const auto again = scenario::parseEnsembleLine(scenario::formatEnsembleLine(*read));
             QVERIFY(again.ok());
             QVERIFY(again->paxos == read->paxos);
             QCOMPARE(again->seed, read->seed);
@@ -242,7 +242,7 @@ private slots:
     void everyBranchIsAFutureOfItsOwn() {
         const auto s = parse("wait 1s\nbranch a\n  kill 1\nbranch b\n  kill 2\nverify\n", "f");
         QVERIFY(s.ok());
-        const auto all = futures(*s);
+        const auto all = expandBranches(*s);
         QCOMPARE(all.size(), std::size_t{2});
         QCOMPARE(all[0].steps.size(), std::size_t{3});
         QVERIFY(all[0].steps[1].action == Action(Do{"kill 1", 1}));
@@ -255,7 +255,7 @@ private slots:
         QVERIFY(s.ok());
         QVERIFY(s->steps[0].action == Action(Say{{"a", "b"}}));
         QVERIFY(s->steps[1].action == Action(Say{{"c"}}));
-        const auto all = futures(*s);
+        const auto all = expandBranches(*s);
         QVERIFY(all[0].name == (BilingualText{"X: d", "Y：e"}));
         QVERIFY(all[1].name == (BilingualText{"X: f", "Y：f"}));
     }
@@ -473,12 +473,12 @@ private slots:
     }
 
     void utf8() {
-        QVERIFY(!firstBadUtf8("plain, \xc3\xa9, \xe4\xbd\xa0, \xf0\x9f\x98\x80"));
-        QCOMPARE(firstBadUtf8("ab\x80").value(), 2U);
-        QCOMPARE(firstBadUtf8("\xc0\xaf").value(), 0U);          // overlong
-        QCOMPARE(firstBadUtf8("a\xed\xa0\x80").value(), 1U);     // surrogate
-        QCOMPARE(firstBadUtf8("\xf4\x90\x80\x80").value(), 0U);  // beyond U+10FFFF
-        QCOMPARE(firstBadUtf8("a\xe4\xbd").value(), 1U);         // cut short
+        QVERIFY(!findInvalidUtf8("plain, \xc3\xa9, \xe4\xbd\xa0, \xf0\x9f\x98\x80"));
+        QCOMPARE(findInvalidUtf8("ab\x80").value(), 2U);
+        QCOMPARE(findInvalidUtf8("\xc0\xaf").value(), 0U);          // overlong
+        QCOMPARE(findInvalidUtf8("a\xed\xa0\x80").value(), 1U);     // surrogate
+        QCOMPARE(findInvalidUtf8("\xf4\x90\x80\x80").value(), 0U);  // beyond U+10FFFF
+        QCOMPARE(findInvalidUtf8("a\xe4\xbd").value(), 1U);         // cut short
     }
 };
 

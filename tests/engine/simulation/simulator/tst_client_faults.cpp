@@ -151,7 +151,7 @@ private slots:
         b.pass(200);
         const auto heard = b.simulator.takeClientOutput();
         QVERIFY(heard.size() == 1 && heard[0].connection == ConnectionId{3} && heard[0].closed);
-        QVERIFY(!b.simulator.useOf("billing").isHeld);
+        QVERIFY(!b.simulator.nameUsage("billing").isExternal);
     }
 
     void aConnectionThatHasEndedIsForgotten() {
@@ -166,9 +166,9 @@ private slots:
     void aConnectionThatItsClientHasLeftHoldsNoName() {
         Bench b;
         b.run({"freeze 2", "conn 3 open 2", "name conn 3 other"});
-        QVERIFY(b.simulator.useOf("other").isHeld);
+        QVERIFY(b.simulator.nameUsage("other").isExternal);
         b.run({"conn 3 close"});
-        QVERIFY(!b.simulator.useOf("other").isHeld);
+        QVERIFY(!b.simulator.nameUsage("other").isExternal);
     }
 };
 

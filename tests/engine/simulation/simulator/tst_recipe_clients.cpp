@@ -19,7 +19,7 @@ struct Bench : test::RecipeBench {
 
     void listen() {
         for (const auto& each : events<trace::ClientLearned>())
-            learned[simulator.tables().text(each.client)].push_back(simulator.tables().text(each.what));
+            learned[simulator.tables().text(each.client)].push_back(simulator.tables().text(each.cachedValue));
     }
     /// What the client takes for true after that much time; "?": it has learned nothing so far.
     QString known(const std::string& client, int afterMs = 0) {
@@ -139,7 +139,7 @@ private slots:
         b.executeCommand("recipe lock /lock clients=2");
         const auto leaders = [&] {
             QStringList out;
-            for (const auto& each : b.events<trace::LockBelieved>())
+            for (const auto& each : b.events<trace::ClientLockChanged>())
                 if (each.recipe == command::Recipe::Election && each.token != Zxid{})
                     out << QString::fromStdString(b.simulator.tables().text(each.client));
             return out;

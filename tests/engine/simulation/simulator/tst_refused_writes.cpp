@@ -41,10 +41,10 @@ struct Split {
         return out;
     }
     /// The outcome that the trace gives of the client's only request; none: an ordinary answer, or none so far.
-    std::optional<trace::GivenUp> outcome() {
-        std::optional<trace::GivenUp> out;
+    std::optional<trace::AbandonReason> outcome() {
+        std::optional<trace::AbandonReason> out;
         for (const trace::Record& r : simulator.takeBatch().records) {
-            const auto* gaveUp = trace::as<trace::RequestGivenUp>(r);
+            const auto* gaveUp = trace::as<trace::RequestAbandoned>(r);
             if (gaveUp && r.node == node) out = gaveUp->outcome;
         }
         return out;
@@ -74,13 +74,13 @@ private slots:
     void healingCommitsNoRefusedWrite_data() {
         QTest::addColumn<int>("at");
         QTest::addColumn<int>("refusal");
-        const auto row = [](const char* name, At at, trace::GivenUp refusal) {
+        const auto row = [](const char* name, At at, trace::AbandonReason refusal) {
             QTest::newRow(name) << static_cast<int>(at) << static_cast<int>(refusal);
         };
-        row("minority follower", At::FollowerOfTheMinority, trace::GivenUp::NoQuorum);
-        row("minority leader", At::LeaderOfTheMinority, trace::GivenUp::NoQuorum);
-        row("crashed node", At::DeadNode, trace::GivenUp::NoServer);
-        row("frozen node", At::FrozenNode, trace::GivenUp::NoServer);
+        row("minority follower", At::FollowerOfTheMinority, trace::AbandonReason::NoQuorum);
+        row("minority leader", At::LeaderOfTheMinority, trace::AbandonReason::NoQuorum);
+        row("crashed node", At::DeadNode, trace::AbandonReason::NoServer);
+        row("frozen node", At::FrozenNode, trace::AbandonReason::NoServer);
     }
     /// The write comes 0 to 4 s after the cut: while the old leader still proposes, while it gives up, and while the
     /// minority looks for a leader. The client has a session before the cut in every second run.
@@ -106,14 +106,14 @@ private slots:
             s.outcome();
             // Healing comes at any moment, also before the answer.
             pass(s.simulator, seed % 3 == 0 ? static_cast<std::int64_t>(900 + seed) : 6000);
-            std::optional<trace::GivenUp> outcome = s.outcome();
+            std::optional<trace::AbandonReason> outcome = s.outcome();
             s.heal(where);
             if (!outcome) outcome = s.outcome();
             const int holders = s.holders("/refused");
             if (!outcome) {
                 QCOMPARE(holders, 5);
                 ++done;
-            } else if (*outcome == trace::GivenUp::Unknown) {
+            } else if (*outcome == trace::AbandonReason::Unknown) {
                 QVERIFY(holders == 0 || holders == 5);
                 ++unknown;
             } else {

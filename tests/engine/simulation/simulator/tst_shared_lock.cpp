@@ -15,7 +15,7 @@ namespace {
 
 struct Bench : test::RecipeBench {
     /// The client that took the lock last in the events.
-    std::string taker(const std::vector<trace::LockBelieved>& events) const {
+    std::string taker(const std::vector<trace::ClientLockChanged>& events) const {
         const auto last = std::find_if(events.rbegin(), events.rend(), [](const auto& e) { return e.token != Zxid{}; });
         return last == events.rend() ? std::string() : simulator.tables().text(last->client);
     }
@@ -46,7 +46,7 @@ private slots:
         b.executeCommand("recipe lock /lock clients=50 wake=" + wake.toStdString());
         b.pass(5000);
         QCOMPARE(b.queue().size(), 50);
-        QCOMPARE(b.taker(b.events<trace::LockBelieved>()), std::string("ada"));
+        QCOMPARE(b.taker(b.events<trace::ClientLockChanged>()), std::string("ada"));
         for (int release = 0; release < 3; ++release) {
             b.executeCommand("release lock");
             b.pass(2000);
@@ -80,12 +80,12 @@ private slots:
         Bench b;
         b.executeCommand(std::string("recipe lock /lock clients=3 fence=") + (hasFence ? "on" : "off"));
         b.pass(2000);
-        QCOMPARE(b.taker(b.events<trace::LockBelieved>()), std::string("ada"));
+        QCOMPARE(b.taker(b.events<trace::ClientLockChanged>()), std::string("ada"));
         b.executeCommand("freeze holder");
         b.pass(10'000);
-        QCOMPARE(b.taker(b.events<trace::LockBelieved>()), std::string("bob"));
+        QCOMPARE(b.taker(b.events<trace::ClientLockChanged>()), std::string("bob"));
         b.executeCommand("thaw client ada");
-        const auto written = b.events<trace::FileWritten>();
+        const auto written = b.events<trace::ResourceWritten>();
         QCOMPARE(written.size(), std::size_t{1});
         QCOMPARE(b.simulator.tables().text(written[0].client), std::string("ada"));
         QVERIFY(written[0].token < written[0].highest);
@@ -101,12 +101,12 @@ private slots:
         b.pass(2000);
         b.executeCommand("freeze holder");
         b.pass(1500);
-        b.events<trace::FileWritten>();
+        b.events<trace::ResourceWritten>();
         b.executeCommand("thaw client ada");
         b.pass(3000);
-        const auto written = b.events<trace::FileWritten>();
+        const auto written = b.events<trace::ResourceWritten>();
         QCOMPARE(written.size(), std::size_t{4});
-        QVERIFY(std::ranges::none_of(written, &trace::FileWritten::refused));
+        QVERIFY(std::ranges::none_of(written, &trace::ResourceWritten::refused));
     }
 
     /// The session of a client that crashed holds the lock until it expires.
@@ -117,10 +117,10 @@ private slots:
         b.executeCommand("kill holder");
         b.pass(3000);
         QCOMPARE(b.queue().size(), 3);
-        b.events<trace::LockBelieved>();
+        b.events<trace::ClientLockChanged>();
         b.pass(4000);
         QCOMPARE(b.queue().size(), 2);
-        QCOMPARE(b.taker(b.events<trace::LockBelieved>()), std::string("bob"));
+        QCOMPARE(b.taker(b.events<trace::ClientLockChanged>()), std::string("bob"));
         QVERIFY(!b.tryTo("thaw client ada").ok());
         b.executeCommand("recipe lock /lock clients=3");
         b.pass(1000);
@@ -148,12 +148,12 @@ private slots:
             b.executeCommand("reset client ada after " + std::to_string(bytes));
             b.pass(8000);
             QVERIFY2(b.queue().size() == 3, qPrintable(QString("%1: %2").arg(bytes).arg(b.queue().join(u' '))));
-            b.events<trace::LockBelieved>();
+            b.events<trace::ClientLockChanged>();
             std::set<std::string> takers;
             for (int release = 0; release < 3; ++release) {
                 b.executeCommand("release lock");
                 b.pass(1000);
-                takers.insert(b.taker(b.events<trace::LockBelieved>()));
+                takers.insert(b.taker(b.events<trace::ClientLockChanged>()));
             }
             QCOMPARE(takers.size(), std::size_t{3});
         }
@@ -198,7 +198,7 @@ private slots:
                 (void)b.tryTo(faults[(state >> 33U) % std::size(faults)]);
                 b.pass(static_cast<int>((state >> 40U) % 3000));
                 for (const trace::Record& r : b.simulator.takeBatch().records) {
-                    const auto* written = trace::as<trace::FileWritten>(r);
+                    const auto* written = trace::as<trace::ResourceWritten>(r);
                     if (written && written->token > written->highest) ++held;
                     QVERIFY2(!written || written->token >= written->highest,
                              qPrintable(QString("seed %1, record %2").arg(seed).arg(r.seq)));
@@ -209,9 +209,9 @@ private slots:
                 (void)b.tryTo(line);
             b.pass(30'000);
             QCOMPARE(b.queue().size(), 5);
-            b.events<trace::FileWritten>();
+            b.events<trace::ResourceWritten>();
             b.pass(2500);
-            QVERIFY(!b.events<trace::FileWritten>().empty());
+            QVERIFY(!b.events<trace::ResourceWritten>().empty());
         }
     }
 

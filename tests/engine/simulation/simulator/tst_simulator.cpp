@@ -494,7 +494,7 @@ private slots:
         std::vector<std::uint64_t> copies;
         const auto batch = simulator.takeBatch();
         for (const trace::Record& r : batch.records) {
-            if (const auto* repeated = trace::as<trace::MessageRepeated>(r)) copies.push_back(repeated->copy);
+            if (const auto* repeated = trace::as<trace::MessageDuplicated>(r)) copies.push_back(repeated->copy);
         }
         QVERIFY(!copies.empty());
         run(simulator, "release all");

@@ -297,7 +297,7 @@ private slots:
             r.client = "c";
             r.verb = ClientVerb::Multi;
             for (auto parts = rng.between(1, 4); parts > 0; --parts) {
-                ClientPart p;
+                MultiOperation p;
                 p.verb = Verbs[rng.below(4)];
                 p.path = "/p";
                 for (auto n = rng.below(4); n > 0; --n)

@@ -13,8 +13,8 @@ class TestProtocolKeywords : public QObject {
 
     /// Whether some protocol claims the word for itself.
     static bool isClaimed(KeywordKind kind, std::string_view word) {
-        return !knows(Protocol::Zab, kind, word) || !knows(Protocol::Paxos, kind, word) ||
-               !knows(Protocol::Eventual, kind, word);
+        return !supportsKeyword(Protocol::Zab, kind, word) || !supportsKeyword(Protocol::Paxos, kind, word) ||
+               !supportsKeyword(Protocol::Eventual, kind, word);
     }
 
 private slots:
@@ -24,7 +24,7 @@ private slots:
             const std::string_view word = toString(static_cast<MessageKind>(i));
             int owners = 0;
             for (const Protocol protocol : {Protocol::Zab, Protocol::Paxos, Protocol::Eventual})
-                owners += knows(protocol, KeywordKind::Message, word) ? 1 : 0;
+                owners += supportsKeyword(protocol, KeywordKind::Message, word) ? 1 : 0;
             QVERIFY2(owners == 1, word.data());
         }
         for (int i = 0; i <= static_cast<int>(LastTimerKind); ++i) {
@@ -71,9 +71,9 @@ private slots:
     }
 
     void theReasonNamesBothProtocols() {
-        QCOMPARE(findUnsupportedKeyword(Protocol::Paxos, KeywordKind::Timer, "compare")->problem.english,
+        QCOMPARE(findUnsupportedKeyword(Protocol::Paxos, KeywordKind::Timer, "compare")->error.english,
                  std::string("compare applies only to the AP store, but this ensemble runs Paxos"));
-        QCOMPARE(findUnsupportedKeyword(Protocol::Zab, KeywordKind::Timer, "repeat")->problem.english,
+        QCOMPARE(findUnsupportedKeyword(Protocol::Zab, KeywordKind::Timer, "repeat")->error.english,
                  std::string("repeat applies only to Paxos and the AP store, but this ensemble runs ZAB"));
     }
 };

@@ -48,7 +48,7 @@ private slots:
             all.emplace_back(held.back()->zxid, last);
             last = ref;
             if (i % 50 != 0) continue;
-            tables.forget();
+            tables.evict();
             const auto old = static_cast<std::uint32_t>(1 + rng.below(all.size() - 1));
             QVERIFY(tables.zxid({old}) == all[old].first);
             QVERIFY(tables.previous({old}) == all[old].second);
@@ -66,13 +66,13 @@ private slots:
         Interner tables;
         for (std::uint32_t i = 1; i < 2 * Interner::MinRetainedTxns; ++i)
             tables.intern(txnOf(1, i), TxnRef{i - 1});
-        tables.forget();
+        tables.evict();
         QVERIFY(tables.txn({5}));
         QVERIFY(tables.intern(txnOf(1, 5), {}) == TxnRef{5});
-        tables.forget();
+        tables.evict();
         QVERIFY(tables.txn({5}));
-        tables.forget();
-        tables.forget();
+        tables.evict();
+        tables.evict();
         QVERIFY(!tables.txn({5}));
         QVERIFY(tables.zxid({5}) == Zxid::of(Epoch{1}, 5));
     }
@@ -84,11 +84,11 @@ private slots:
         for (std::size_t i = 0; i < Interner::MaxTexts; ++i)
             newest = tables.intern(Text(std::to_string(i)));
         QCOMPARE(QByteArray(tables.text(first).c_str()), QByteArray("first"));  // the records so far may name it
-        tables.forget();
+        tables.evict();
         QCOMPARE(QByteArray(tables.text(first).c_str()), QByteArray("first"));
         const TextRef again = tables.intern(Text("first"));
         QVERIFY(again != first);
-        tables.forget();
+        tables.evict();
         QVERIFY(tables.text(first).empty());
         QCOMPARE(QByteArray(tables.text(again).c_str()), QByteArray("first"));
         QVERIFY(tables.intern(Text(std::to_string(Interner::MaxTexts - 1))) == newest);
@@ -97,7 +97,7 @@ private slots:
 
     void valuesOfPaxosAreNeverForgotten() {
         Interner tables;
-        tables.setRoles(PaxosRules::apart(1, 3, 1));
+        tables.setRoles(PaxosRules::withSeparateRoles(1, 3, 1));
         const TextRef value = tables.intern(Text("tea"));
         for (std::size_t i = 0; i < 2 * Interner::MaxTexts; ++i)
             tables.intern(Text(std::to_string(i)));

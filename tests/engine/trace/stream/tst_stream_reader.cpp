@@ -14,8 +14,8 @@ using namespace qs::trace;
 
 namespace {
 
-Setting makeSetting() {
-    Setting out{Membership::ofSize(3, 1)};
+EnsembleSettings makeSetting() {
+    EnsembleSettings out{Membership::ofSize(3, 1)};
     out.membership.weights[NodeId{2}] = 3;
     out.membership.groups = {out.membership.voters};
     out.limits.tick = VirtualTime::ofMs(200);
@@ -25,7 +25,7 @@ Setting makeSetting() {
     out.variant = ProtocolVariant::EarlyAck;
     return out;
 }
-const Setting Given = makeSetting();
+const EnsembleSettings Given = makeSetting();
 constexpr std::size_t HeaderBytes = 8 + 8 + 8 + (4 + 5) + (4 + 8) + (8 + 4 + 4 + 24) + 4 + 4 + 1 + 1 + 8 + 8 + 3 + 4;
 
 /// Sets each field to a value that differs from the default, and that a reader accepts.
@@ -75,7 +75,8 @@ TxnEntry txn(std::uint32_t previous, tree::TxnBody body) {
 
 Batch everything() {
     Batch batch;
-    batch.texts = {std::string("a\0b", 3), say<Phrase::UnreadableRequest>(say<Phrase::FourLetterWord>("ruok"))};
+    batch.texts = {std::string("a\0b", 3),
+                   makeText<Phrase::MalformedRequest>(makeText<Phrase::FourLetterWord>("ruok"))};
     batch.txns = {txn(0, tree::CreateTxn{"/a", tree::Data("x"), tree::openAcl(), tree::ZnodeKind::Ttl, 4, 500}),
                   txn(1, tree::ErrorTxn{tree::ErrorCode::NoNode}),
                   txn(2, tree::MultiTxn{{tree::DeleteTxn{"/a", true}, tree::CheckTxn{"/", 5}}})};
@@ -100,7 +101,7 @@ Batch everything() {
     batch.records.push_back(batch.records.back());
     ++batch.records.back().seq;
     batch.records.back().event = write;
-    batch.upTo = batch.records.back().at;
+    batch.endTime = batch.records.back().at;
     return batch;
 }
 
@@ -142,7 +143,7 @@ Read readAll(std::string_view stream, std::size_t atOnce = 1000) {
         add(out.batch.records, next->records);
         add(out.batch.texts, next->texts);
         add(out.batch.txns, next->txns);
-        out.batch.upTo = next->upTo;
+        out.batch.endTime = next->endTime;
     }
 }
 
@@ -156,7 +157,8 @@ QString problem(std::string_view stream) {
 std::string resealed(std::string stream, std::size_t sectionBegin, std::size_t sectionEnd, std::size_t at,
                      std::string_view bytes) {
     stream.replace(at, bytes.size(), bytes);
-    const std::uint32_t seal = sealOf(std::string_view(stream).substr(sectionBegin, sectionEnd - sectionBegin));
+    const std::uint32_t seal =
+        sectionChecksum(std::string_view(stream).substr(sectionBegin, sectionEnd - sectionBegin));
     for (std::size_t i = 0; i < 4; ++i)
         stream[sectionEnd + i] = static_cast<char>(seal >> (8 * i));
     return stream;
@@ -185,7 +187,7 @@ private slots:
             const Read read = readAll(stream, atOnce);
             QVERIFY2(!read.error, read.error ? read.error->message().c_str() : "");
             QCOMPARE(written(read.batch), stream);
-            QCOMPARE(read.batch.upTo.us, everything().upTo.us);
+            QCOMPARE(read.batch.endTime.us, everything().endTime.us);
         }
     }
 
@@ -212,7 +214,7 @@ private slots:
     void aStreamGoesOn() {
         Batch second;
         second.texts = {"third"};
-        second.records = {{everything().records.size() + 1, everything().upTo, 1, NodeId{1}, Noted{{3}}}};
+        second.records = {{everything().records.size() + 1, everything().endTime, 1, NodeId{1}, Notice{{3}}}};
         std::string stream;
         StreamWriter writer(stream, Given);
         writer.write(everything());
@@ -223,7 +225,7 @@ private slots:
         StreamReader reader = std::move(opened).value();
         while (!reader.next(7)->records.empty()) {
         }
-        reader.goOn(stream);
+        reader.continueWith(stream);
         const auto next = reader.next(7);
         QVERIFY2(next.ok(), next.ok() ? "" : next.error().message().c_str());
         QCOMPARE(next->texts, (std::vector<Text>{"third"}));
@@ -268,7 +270,7 @@ private slots:
     void theEnsembleComesBack() {
         const auto reader = StreamReader::open(written({}));
         QVERIFY(reader.ok());
-        const Setting& read = reader->setting();
+        const EnsembleSettings& read = reader->settings();
         QCOMPARE(read.membership.voters.bits(), Given.membership.voters.bits());
         QCOMPARE(read.membership.observers.bits(), Given.membership.observers.bits());
         QVERIFY(read.membership.weights == Given.membership.weights);

@@ -59,7 +59,7 @@ private slots:
                 const auto frame = decodeRequest(cut).value();  // the server needs opcode and xid for its answer
                 QCOMPARE(frame.opcode, e.opcode);
                 QCOMPARE(frame.xid, decodeRequest(whole)->xid);
-                QVERIFY(!std::get<MalformedRequest>(frame.request).problem.empty());
+                QVERIFY(!std::get<MalformedRequest>(frame.request).error.empty());
             }
         }
     }

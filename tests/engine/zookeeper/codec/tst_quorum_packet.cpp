@@ -86,7 +86,7 @@ private slots:
                                {{"ip", "127.0.0.1"}, {"digest", "u:h"}}};
         const auto read = readOne(encodePacket(packet));
         QVERIFY(read);
-        QVERIFY(read->origin == packet.origin);
+        QVERIFY(read->authInfo == packet.authInfo);
         QCOMPARE(*read->data, std::string("body"));
     }
 
@@ -101,7 +101,7 @@ private slots:
             for (std::size_t at = 0; at < all.size(); at += piece) {
                 reader.feed(std::string_view(all).substr(at, piece));
                 if (!read) read = reader.nextSnapshot();
-                QVERIFY(!reader.problem());
+                QVERIFY(!reader.error());
             }
             QVERIFY(read);
             QCOMPARE(read->digest(), tree.digest());
@@ -115,18 +115,18 @@ private slots:
         type.feed(bytes("00000005 0000000100000000 00000000 ffffffff 00000063"));
         QVERIFY(type.next());
         QVERIFY(!type.next());
-        QCOMPARE(type.problem()->message(), std::string("byte 20: unknown packet type 99"));
+        QCOMPARE(type.error()->message(), std::string("byte 20: unknown packet type 99"));
         PacketReader length(MaxPacketBytes);
         length.feed(bytes("00000002 0000000100000000 7fffffff"));
         QVERIFY(!length.next());
-        QCOMPARE(length.problem()->message(), std::string("byte 12: invalid data length 2147483647"));
+        QCOMPARE(length.error()->message(), std::string("byte 12: invalid data length 2147483647"));
         PacketReader signature(MaxPacketBytes);
         std::string stream = encodeSnapshotStream(furnished());
         stream.back() = 'x';
         signature.expectSnapshot({});
         signature.feed(stream);
         QVERIFY(!signature.nextSnapshot());
-        QVERIFY(signature.problem()->message().ends_with(": missing snapshot signature"));
+        QVERIFY(signature.error()->message().ends_with(": missing snapshot signature"));
     }
 
     void randomChangesNeverCrash() {
@@ -144,28 +144,28 @@ private slots:
             }
             (void)decodeNotification(changed.substr(0, 60)).ok();
             std::size_t used = 0;
-            (void)readGreeting(changed, used).ok();
+            (void)readElectionHandshake(changed, used).ok();
         }
     }
 
     void greeting() {
         const std::string wire = bytes("ffffffffffff0000 0000000000000003 0000000f 3132372e302e302e313a3233323033");
         std::size_t used = 0;
-        const auto read = readGreeting(wire, used);
+        const auto read = readElectionHandshake(wire, used);
         QVERIFY(read.ok() && *read);
         QCOMPARE((*read)->sid, std::int64_t{3});
         QCOMPARE((*read)->addresses, std::string("127.0.0.1:23203"));
         QCOMPARE(used, wire.size());
-        QCOMPARE(hex(encodeGreeting(**read)), hex(wire));
+        QCOMPARE(hex(encodeElectionHandshake(**read)), hex(wire));
         for (std::size_t n = 0; n < wire.size(); ++n) {
-            const auto part = readGreeting(std::string_view(wire).substr(0, n), used);
+            const auto part = readElectionHandshake(std::string_view(wire).substr(0, n), used);
             QVERIFY(part.ok() && !*part);
             QCOMPARE(used, std::size_t{0});
         }
-        const auto old = readGreeting(bytes("0000000000000007"), used);
+        const auto old = readElectionHandshake(bytes("0000000000000007"), used);
         QVERIFY(old.ok() && *old && (*old)->sid == 7 && (*old)->addresses.empty());
-        QVERIFY(!readGreeting(bytes("fffffffffffe0000"), used).ok());
-        QVERIFY(!readGreeting(bytes("ffffffffffff0000 0000000000000003 00000801"), used).ok());
+        QVERIFY(!readElectionHandshake(bytes("fffffffffffe0000"), used).ok());
+        QVERIFY(!readElectionHandshake(bytes("ffffffffffff0000 0000000000000003 00000801"), used).ok());
     }
 
     void notification() {

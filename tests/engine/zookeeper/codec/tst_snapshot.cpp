@@ -77,9 +77,9 @@ private slots:
         QCOMPARE(read->find("/a")->childCount, 1);
         QVERIFY(*read->find("/a")->acl == *before.tree.find("/a")->acl);
         const std::int64_t later = 1767225600000 + 60000;
-        QVERIFY(read->outlived(later).paths == before.tree.outlived(later).paths);
-        QVERIFY((read->outlived(later).paths == std::vector<std::string>{"/box", "/brief"}));
-        QCOMPARE(QString::fromStdString(read->quotaAbove("/a/mine")), QString("/a"));
+        QVERIFY(read->findExpired(later).paths == before.tree.findExpired(later).paths);
+        QVERIFY((read->findExpired(later).paths == std::vector<std::string>{"/box", "/brief"}));
+        QCOMPARE(QString::fromStdString(read->findQuotaRoot("/a/mine")), QString("/a"));
         QCOMPARE(read->quotaUsage("/a").count, before.tree.quotaUsage("/a").count);
     }
 
@@ -115,7 +115,7 @@ private slots:
         codec::TreeReader reader(Zxid{}, true);
         codec::Reader r(bytes);
         while (!reader.done())
-            QVERIFY2(reader.takeItem(r), reader.problem().c_str());
+            QVERIFY2(reader.readItem(r), reader.error().c_str());
         History read;
         read.tree = reader.tree();
         const auto permitted = [&read](const tree::Identities& who) {
@@ -189,10 +189,10 @@ private slots:
         codec::TreeWriter pieces(before.tree);
         std::size_t collecting = 0;
         for (codec::Writer w; pieces.next(w); w.take()) {
-            QVERIFY(w.bytes().size() < codec::TreeWriter::PieceBytes + Long + 1000);
+            QVERIFY(w.bytes().size() < codec::TreeWriter::ChunkBytes + Long + 1000);
             if (w.bytes().empty()) ++collecting;
         }
-        QVERIFY(collecting >= Znodes * Long / (2 * codec::TreeWriter::PieceBytes));
+        QVERIFY(collecting >= Znodes * Long / (2 * codec::TreeWriter::ChunkBytes));
         const auto after = codec::decodeSnapshot(codec::encodeSnapshot(before.tree), before.tree.lastZxid());
         before.tree.forEach(
             [&](std::string_view path, const tree::Znode& node) { QVERIFY(*after->find(path)->acl == *node.acl); });
@@ -207,7 +207,7 @@ private slots:
         std::string all;
         std::size_t steps = 1;
         for (codec::Writer w; pieces.next(w); ++steps) {
-            QVERIFY(w.bytes().size() < codec::TreeWriter::PieceBytes + 1000);
+            QVERIFY(w.bytes().size() < codec::TreeWriter::ChunkBytes + 1000);
             all += w.take();
         }
         QVERIFY(steps > 2 * Znodes / codec::TreeWriter::MaxZnodesPerStep);  // all znodes are visited twice
@@ -217,7 +217,7 @@ private slots:
         codec::TreeReader reader(before.tree.lastZxid(), true);
         codec::Reader r(whole.bytes());
         while (!reader.done())
-            QVERIFY2(reader.takeItem(r), reader.problem().c_str());
+            QVERIFY2(reader.readItem(r), reader.error().c_str());
         QCOMPARE(reader.tree().digest(), before.tree.digest());
     }
 

@@ -37,7 +37,7 @@ std::string threeRecords(std::vector<std::size_t>& ends) {
 }
 
 Result<codec::LogContent> readInPieces(std::string_view file, bool last, std::size_t maxChunk) {
-    return codec::readLog([all = codec::bytesOf(file),
+    return codec::readLog([all = codec::memorySource(file),
                            maxChunk](std::span<char> into) { return all(into.first(std::min(maxChunk, into.size()))); },
                           last);
 }
@@ -149,7 +149,7 @@ private slots:
     void aFileThatCannotBeReadToItsEndIsAnError() {
         std::vector<std::size_t> ends;
         const std::string file = threeRecords(ends);
-        codec::NextBytes some = codec::bytesOf(std::string_view(file).substr(0, ends[1] + 3));
+        codec::ByteSource some = codec::memorySource(std::string_view(file).substr(0, ends[1] + 3));
         codec::LogReader log(
             [&some](std::span<char> into) -> Result<std::size_t> {
                 auto count = some(into);

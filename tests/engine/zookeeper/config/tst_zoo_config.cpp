@@ -47,7 +47,7 @@ std::string textOf(const ZooConfig& c, const std::string& key) {
         {"autopurge.snapRetainCount", std::to_string(c.snapshotsToKeep)},
         {"clientPort", client},
         {"clientPortAddress", client},
-        {"snapshot.trust.empty", flag(c.readsLogsAlone)},
+        {"snapshot.trust.empty", flag(c.trustEmptySnapshot)},
         {"snapCount", std::to_string(c.snapCount)},
         {"globalOutstandingLimit", std::to_string(c.globalOutstandingLimit)},
         {"preAllocSize", std::to_string(c.preAllocBytes)},

@@ -20,7 +20,7 @@ const Identities Local{{"ip", "127.0.0.1"}};
 const Identities Alice{{"ip", "127.0.0.1"}, {"digest", "alice:hash"}};
 
 std::optional<std::vector<Acl>> resolved(const std::vector<Acl>& acl, const Identities& who) {
-    std::size_t room = RoomForAuth;
+    std::size_t room = MaxAuthExpansionBytes;
     return resolveAcl(acl, who, room);
 }
 
@@ -132,7 +132,7 @@ private slots:
         QVERIFY(!resolved(acl, who));
         acl.resize(500);
         QCOMPARE(resolved(acl, who)->size(), std::size_t{50'000});
-        std::size_t room = acl.size() * sizeOfAuth(who) - 1;
+        std::size_t room = acl.size() * authExpansionSize(who) - 1;
         QVERIFY(!resolveAcl(acl, who, room));
     }
 
@@ -146,10 +146,10 @@ private slots:
         for (int i = 0; i < 100; ++i)
             who.push_back({"digest", std::to_string(i) + ":hash"});
         const AclList one = list({{31, "digest", "a:hash"}, {31, "digest", "b:hash"}});
-        Permissions known;
+        PermissionCache known;
         for (int i = 0; i < 100; ++i)
             QVERIFY(!known.permits(one, Perm::Read, who));
-        QCOMPARE(known.looked(), one->size());
+        QCOMPARE(known.entriesExamined(), one->size());
     }
 
     /// Against permits(), which compares each entry with each identity.
@@ -162,10 +162,10 @@ private slots:
                                  {1, "digest", "bob:hash"}};
         for (int i = 0; i < 100; ++i)
             entries.push_back({1 + i % 2, "digest", std::to_string(i) + ":hash"});
-        Permissions known;
+        PermissionCache known;
         for (const Acl& entry : entries) {
             const AclList one = list({entry});
-            QVERIFY(Permissions::isLong(one, who));
+            QVERIFY(PermissionCache::isWorthCaching(one, who));
             QCOMPARE(known.permits(one, Perm::Read, who), qs::tree::permits(one, Perm::Read, who));
         }
     }
@@ -216,12 +216,12 @@ private slots:
         for (int i = 0; i < 1000; ++i)
             acl.push_back({31, "digest", std::to_string(i) + ":hash"});
         const AclList one = list(acl);
-        Permissions known;
+        PermissionCache known;
         for (int i = 0; i < 100; ++i) {
             QVERIFY(!known.permits(one, Perm::Read, Local));
             QVERIFY(!known.permits(one, Perm::Write, Local));
         }
-        QVERIFY(known.looked() < acl.size() / 5);
+        QVERIFY(known.entriesExamined() < acl.size() / 5);
     }
 
     void invalidLists() {

@@ -16,7 +16,7 @@ constexpr SessionId Me{0x100};
 
 struct Server {
     Tree tree;
-    Rules rules;
+    ValidationOptions rules;
     std::int64_t nowMs = 1000;
     std::uint32_t counter = 0;
 
@@ -84,15 +84,15 @@ private slots:
         s.create("/k", CreateMode::Container);
         QVERIFY(s.tree.find("/k")->kind == ZnodeKind::Container);
         QVERIFY(!statOf(*s.tree.find("/k")).ephemeralOwner);
-        QVERIFY(s.tree.outlived(s.nowMs + 1000000).paths.empty());  // it never had a child
+        QVERIFY(s.tree.findExpired(s.nowMs + 1000000).paths.empty());  // it never had a child
         s.create("/k/x");
-        QVERIFY(s.tree.outlived(s.nowMs).paths.empty());
+        QVERIFY(s.tree.findExpired(s.nowMs).paths.empty());
         QVERIFY(s.run(DeleteContainerRequest{"/k"}).code == ErrorCode::NotEmpty);
         s.run(DeleteRequest{"/k/x", -1});
-        QCOMPARE(s.tree.outlived(s.nowMs).paths, (std::vector<std::string>{"/k"}));
+        QCOMPARE(s.tree.findExpired(s.nowMs).paths, (std::vector<std::string>{"/k"}));
         QVERIFY(s.run(DeleteContainerRequest{"/k"}, {}, SessionId{}).code == ErrorCode::Ok);
         QVERIFY(!s.tree.find("/k"));
-        QVERIFY(s.tree.outlived(s.nowMs).paths.empty());
+        QVERIFY(s.tree.findExpired(s.nowMs).paths.empty());
     }
 
     void ttlCountsFromTheLastSetData() {
@@ -100,15 +100,15 @@ private slots:
         s.create("/t", CreateMode::PersistentTtl, 500);
         QVERIFY(s.tree.find("/t")->kind == ZnodeKind::Ttl);
         QCOMPARE(s.tree.find("/t")->ttlMs(), std::int64_t{500});
-        QVERIFY(s.tree.outlived(1500).paths.empty());
-        QCOMPARE(s.tree.outlived(1501).paths, (std::vector<std::string>{"/t"}));
+        QVERIFY(s.tree.findExpired(1500).paths.empty());
+        QCOMPARE(s.tree.findExpired(1501).paths, (std::vector<std::string>{"/t"}));
         s.nowMs = 1400;
         s.run(SetDataRequest{"/t", Data("x"), -1});
-        QVERIFY(s.tree.outlived(1900).paths.empty());
+        QVERIFY(s.tree.findExpired(1900).paths.empty());
         s.create("/t/child");
-        QVERIFY(s.tree.outlived(100000).paths.empty());
+        QVERIFY(s.tree.findExpired(100000).paths.empty());
         s.run(DeleteRequest{"/t/child", -1});
-        QVERIFY(!s.tree.outlived(100000).paths.empty());
+        QVERIFY(!s.tree.findExpired(100000).paths.empty());
     }
 
     void ttlRange() {
@@ -179,23 +179,23 @@ private slots:
         QVERIFY(s.create("/q/a", CreateMode::Persistent, -1, "data").code == ErrorCode::Ok);
         s.create("/zookeeper/quota_of_mine");
         s.create("/zookeeper/quota_of_mine/zookeeper_limits");  // not below /zookeeper/quota
-        QVERIFY(s.tree.quotaAbove("/elsewhere").empty());
+        QVERIFY(s.tree.findQuotaRoot("/elsewhere").empty());
     }
 
     void aQuotaHasALimitInLevels() {
         Server s;
         std::string path;
-        for (std::size_t level = 0; level <= DeepestQuota; ++level) {
+        for (std::size_t level = 0; level <= MaxQuotaDepth; ++level) {
             s.create(path += "/a");
             s.create(std::string(QuotaRoot) + path);
         }
         const std::string deepest(parentPath(path));
         QVERIFY(s.create(limitsPath(path)).code == ErrorCode::BadArguments);
         QVERIFY(s.create(limitsPath("/a")).code == ErrorCode::Ok);
-        QCOMPARE(s.tree.quotaAbove(path), std::string("/a"));
+        QCOMPARE(s.tree.findQuotaRoot(path), std::string("/a"));
         QVERIFY(s.create(limitsPath(deepest)).code == ErrorCode::Ok);
-        QCOMPARE(s.tree.quotaAbove(path + "/b"), deepest);
-        QCOMPARE(s.tree.quotaAbove(parentPath(deepest)), std::string("/a"));
+        QCOMPARE(s.tree.findQuotaRoot(path + "/b"), deepest);
+        QCOMPARE(s.tree.findQuotaRoot(parentPath(deepest)), std::string("/a"));
     }
 
     /// Against a count of all znodes one by one. Some names sort before the slash.
@@ -217,14 +217,14 @@ private slots:
         }
         const auto txn = std::make_shared<Txn>();
         txn->body = prepare(s.tree, {Me, {}}, quotas);
-        Tree::Application application(s.tree, txn);
+        Tree::IncrementalApply application(s.tree, txn);
         int calls = 1;
-        for (; !application.goOn(1); ++calls) {
+        for (; !application.advance(1); ++calls) {
         }
         QVERIFY(calls > 30);
         std::move(application).finish(s.tree);
         for (std::size_t i = 0; i < MaxNewQuotas; ++i) {
-            QuotaNumbers real{0, 0};
+            QuotaValues real{0, 0};
             s.tree.forEach([&](std::string_view path, const Znode& znode) {
                 if (path != paths[i] && !path.starts_with(paths[i] + "/")) return;
                 ++real.count;
@@ -278,9 +278,9 @@ private slots:
             path += "/d";
             s.create(path);
         }
-        QCOMPARE(s.tree.descendants("/d"), 2999);
-        QCOMPARE(s.tree.descendants("/"), 3003);
-        QCOMPARE(s.tree.descendants("/none"), 0);
+        QCOMPARE(s.tree.descendantCount("/d"), 2999);
+        QCOMPARE(s.tree.descendantCount("/"), 3003);
+        QCOMPARE(s.tree.descendantCount("/none"), 0);
     }
 
     /// Against a count of all znodes one by one, at once and in shares. Some names sort before the slash.
@@ -297,8 +297,8 @@ private slots:
             if (top.empty()) continue;
             std::int32_t below = 0;
             s.tree.forEach([&](std::string_view path, const Znode&) { below += path.starts_with(top + "/"); });
-            QVERIFY2(s.tree.descendants(top) == below, top.c_str());
-            Tree::Counted share;
+            QVERIFY2(s.tree.descendantCount(top) == below, top.c_str());
+            Tree::PartialCount share;
             do {
                 share = s.tree.countDescendants(top, share.next, [&](std::string_view) { return rng.chance(2, 3); });
                 below -= share.znodes;

@@ -67,9 +67,9 @@ private slots:
             for (std::size_t i = 0; i < size; ++i)
                 bytes[i] = static_cast<char>(i * 7 + i / 256);
             const std::uint32_t before = libdeflate_crc32(0, "/path", 5);
-            QCOMPARE(Data(bytes).crc32Behind(before), libdeflate_crc32(before, bytes.data(), size));
+            QCOMPARE(Data(bytes).extendCrc32(before), libdeflate_crc32(before, bytes.data(), size));
         }
-        QCOMPARE(Data().crc32Behind(7), std::uint32_t{7});
+        QCOMPARE(Data().extendCrc32(7), std::uint32_t{7});
     }
 
     /// Each child changes the znode above it, and with it the digest of the tree.
@@ -162,12 +162,12 @@ private slots:
     /// As Apache ZooKeeper 3.8.0 answers a create of each path.
     void rejectsForbiddenPathCharacters() {
         for (const char* good : {"/a\xc3\xa9", "/a\xe3\x81\x82", "/a\xe0\xa0\x80", "/a\xef\xa4\x80", "/a\xef\xbb\xbf"})
-            QVERIFY2(!pathProblem(good), good);
+            QVERIFY2(!validatePath(good), good);
         for (const char* bad : {"/a\x01", "/a\x7f", "/a\xc2\x80", "/a\xee\x80\x80", "/a\xef\xbf\xb0", "/a\x81",
                                 "/a\xff", "/a\xe3\x81", "/a\xe3\x01\x02", "/a\xe3zz", "/a\xc3z",      // malformed
                                 "/a\xc1\x81", "/a\xe0\x81\x81", "/a\xed\xa0\x80",                     // malformed
                                 "/a\xf0\x9f\x98\x80", "/a\xf4\x8f\xbf\xbf", "/a\xf5\x80\x80\x80"}) {  // above U+FFFF
-            QVERIFY2(pathProblem(bad), QByteArray(bad).toHex().constData());
+            QVERIFY2(validatePath(bad), QByteArray(bad).toHex().constData());
         }
     }
 

@@ -23,18 +23,18 @@ private slots:
     void aMultiIsAboutWhatItsPartsChange() {
         MultiTxn multi{{create("/a"), CheckTxn{"/seen", 1}, DeleteTxn{"/b/c", false}}};
         QCOMPARE(pathsOf(multi), (std::vector<std::string_view>{"/a", "/b/c"}));
-        QVERIFY(isAbout(multi, "/a") && isAbout(multi, "/b/*"));
-        QVERIFY(!isAbout(multi, "/seen") && !isAbout(multi, "/b"));
+        QVERIFY(affectsPath(multi, "/a") && affectsPath(multi, "/b/*"));
+        QVERIFY(!affectsPath(multi, "/seen") && !affectsPath(multi, "/b"));
         multi.parts.emplace_back(ErrorTxn{ErrorCode::NoNode});
         QVERIFY(pathsOf(multi).empty());
     }
     void aSessionEndsWithItsEphemerals() {
         const CloseSessionTxn closed{{"/e", "/f"}};
-        QVERIFY(isAbout(closed, "/e") && isAbout(closed, "/f") && !isAbout(closed, "/g"));
+        QVERIFY(affectsPath(closed, "/e") && affectsPath(closed, "/f") && !affectsPath(closed, "/g"));
     }
     void othersAreAboutOneOrNone() {
-        QVERIFY(isAbout(create("/a"), "/a") && isAbout(ReconfigTxn{}, ConfigPath));
-        QVERIFY(isAbout(create("/a"), "/*") && !isAbout(create("/"), "/*"));
+        QVERIFY(affectsPath(create("/a"), "/a") && affectsPath(ReconfigTxn{}, ConfigPath));
+        QVERIFY(affectsPath(create("/a"), "/*") && !affectsPath(create("/"), "/*"));
         QVERIFY(pathsOf(CreateSessionTxn{}).empty() && pathsOf(ErrorTxn{}).empty());
     }
 };

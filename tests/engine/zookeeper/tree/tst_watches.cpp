@@ -19,7 +19,7 @@ constexpr ConnectionId B{2};
 /// connection.
 std::string fired(WatchTable& w, ChangeKind kind, const std::string& path) {
     std::string out;
-    for (const Firing& f : w.fire({kind, path, openAcl(), openAcl()})) {
+    for (const TriggeredEvent& f : w.fire({kind, path, openAcl(), openAcl()})) {
         for (const ConnectionId each : f.connections)
             out += (out.empty() ? "" : ", ") + std::to_string(each.value) + ":" + std::string(toString(f.type)) + " " +
                    f.path;

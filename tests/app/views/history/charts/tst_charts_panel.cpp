@@ -31,7 +31,7 @@ constexpr VirtualTime s(int seconds) {
 /// A run of 100 virtual seconds with a commit and an answered write in almost every second. Link 1->2 is cut from 40 s
 /// to 50 s, and node 3 is dead from 45 s on.
 struct Fixture {
-    TraceIndex index{trace::Setting{Membership::ofSize(3, 0)}};
+    TraceIndex index{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
     ViewState state;
     test::Batches b;
     std::uint32_t counter = 0;

@@ -76,7 +76,7 @@ private slots:
     void chosenValueLabelStartsWithChosen() {
         sim::SimulatorConfig paxos;
         paxos.protocol = Protocol::Paxos;
-        paxos.paxos.rules = PaxosRules::apart(2, 3, 1);
+        paxos.paxos.rules = PaxosRules::withSeparateRoles(2, 3, 1);
         Bench b(paxos);
         b.execute("propose P1 tea");
         const auto chosen = std::ranges::find(b.stops(), Kind::Decided, &BandStop::kind);
@@ -102,7 +102,7 @@ private slots:
     void twoChosenValuesHaveAMarkEach() {
         sim::SimulatorConfig paxos;
         paxos.protocol = Protocol::Paxos;
-        paxos.variant = paxos.paxos.rules.variant = ProtocolVariant::Notes;
+        paxos.variant = paxos.paxos.rules.variant = ProtocolVariant::IgnoreAccepted;
         Bench b(paxos);
         const auto isWanted = [&](const FlightView& flight, const std::string& move) {
             const trace::Tables& tables = b.index.tables();

@@ -27,7 +27,7 @@ trace::Batch dialogue(test::Batches& b) {
     trace::Batch out = b.take();
     for (std::size_t i = 4; i < 7; ++i)
         out.records[i].cause = i;
-    out.upTo = VirtualTime::ofMs(500);
+    out.endTime = VirtualTime::ofMs(500);
     return out;
 }
 
@@ -37,7 +37,7 @@ class TestTimelineView : public QObject {
     Q_OBJECT
 private slots:
     void init() {
-        m_index = std::make_unique<TraceIndex>(trace::Setting{Membership::ofSize(3, 0)});
+        m_index = std::make_unique<TraceIndex>(trace::EnsembleSettings{Membership::ofSize(3, 0)});
         m_state = std::make_unique<ViewState>();
         m_panel = std::make_unique<TimelinePanel>(*m_index, *m_state);
         m_panel->resize(900, 300);
@@ -118,7 +118,7 @@ private slots:
         QVERIFY(!follow->isChecked());
         QCOMPARE(view().axis().left(), 0.0);
         trace::Batch later;
-        later.upTo = VirtualTime::ofMs(4000);
+        later.endTime = VirtualTime::ofMs(4000);
         m_index->append(later);
         QCOMPARE(view().axis().left(), 0.0);
         QTest::keyClick(&view(), Qt::Key_End);
@@ -152,7 +152,7 @@ private slots:
         m_panel->hide();
         trace::Batch later;
         later.records.push_back({9, VirtualTime::ofMs(600), 0, NodeId{3}, trace::NodeStarted{2}});
-        later.upTo = VirtualTime::ofMs(700);
+        later.endTime = VirtualTime::ofMs(700);
         m_index->append(later);
         m_panel->show();
         QVERIFY(view().timeline().stretches(NodeId{3}).back().alive);
@@ -167,7 +167,7 @@ private slots:
         trace::Batch later;
         for (std::uint64_t seq = 9; seq < 3 * TimelineIndex::ChunkSize; ++seq)
             later.records.push_back({seq, VirtualTime::ofMs(600), 0, NodeId{3}, trace::TimerFired{}});
-        later.upTo = VirtualTime::ofMs(700);
+        later.endTime = VirtualTime::ofMs(700);
         m_index->append(later);
         m_state->selectRecord(2 * TimelineIndex::ChunkSize);
         QVERIFY(!m_panel->grab().isNull());
@@ -190,7 +190,7 @@ private slots:
                 batch.records.push_back(
                     {seq + 1, at, 0, NodeId{2}, trace::MessageReceived{seq - 29, NodeId{1}, MessageKind::Ack, {}}});
             if (i > 30 && !trace::as<trace::MessageSent>(m_index->records().at(seq - 29))) batch.records.pop_back();
-            batch.upTo = at;
+            batch.endTime = at;
             m_index->append(batch);
         }
         view().fit();

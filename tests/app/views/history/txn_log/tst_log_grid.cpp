@@ -17,7 +17,7 @@ using trace::TxnRef;
 namespace {
 
 struct Fixture {
-    TraceIndex index{trace::Setting{Membership::ofSize(3, 0)}};
+    TraceIndex index{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
     ViewState state;
     LogGrid grid{index, state};
     test::Batches batches;

@@ -35,7 +35,7 @@ namespace {
 struct Ensemble : RunFixture {
     void submit(const command::Command& command) override {
         const auto result = simulator.execute(command, trace::CommandSource::User);
-        const QString text = QString::fromStdString(command::recordText(command));
+        const QString text = QString::fromStdString(command::formatRedacted(command));
         live.reportResult(text, result.ok(),
                           QString::fromStdString(result ? result->english : result.error().text.english));
     }

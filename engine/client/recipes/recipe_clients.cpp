@@ -1,0 +1,285 @@
+#include "engine/client/recipes/recipe_clients.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "engine/base/overload.h"
+#include "engine/base/phrases.h"
+
+namespace qs::recipe {
+
+using command::Recipe;
+
+namespace {
+
+/// Number of clients that look services up. All others offer one.
+constexpr int Consumers = 2;
+std::uint32_t defaultClientCount(Recipe recipe) {
+    return recipe == Recipe::Registry ? 5 : 4;
+}
+
+constexpr std::array Names{"ada", "bob", "cem", "dan", "eve", "fay", "gus", "ida", "jan", "kim", "leo", "mia"};
+
+std::string freeName(const std::function<bool(const std::string&)>& isTaken) {
+    for (int round = 1;; ++round) {
+        for (const char* each : Names) {
+            std::string name = round == 1 ? each : each + std::to_string(round);
+            if (!isTaken(name)) return name;
+        }
+    }
+}
+
+}  // namespace
+
+Text rejectionReason(trace::ClientProcessState state, const std::string& client) {
+    if (state == trace::ClientProcessState::Running) return {};
+    return state == trace::ClientProcessState::Dead ? makeText<Phrase::ClientHasCrashed>(client)
+                                                    : makeText<Phrase::ClientIsFrozen>(client);
+}
+
+// --- Groups ----------------------------------------------------------------------------------------------------------
+
+Text RecipeClients::rejectionReason(const command::RunRecipe& request) const {
+    const auto known = m_groups.find(request.recipe);
+    if (known == m_groups.end() || known->second.clients.empty()) return {};
+    const Group& group = known->second;
+    if (group.path != request.path) return makeText<Phrase::RecipePathConflict>(group.path);
+    const bool unchanged = request.clients.value_or(group.clients.size()) == group.clients.size() &&
+                           request.wakesAll.value_or(group.wakesAll) == group.wakesAll &&
+                           request.usesFencing.value_or(group.file.hasFence) == group.file.hasFence &&
+                           request.value.value_or(group.value) == group.value &&
+                           request.namesPerClient.value_or(group.each) == group.each;
+    return unchanged ? makeText<Phrase::AlreadyInEffect>() : Text();
+}
+
+Text RecipeClients::run(const command::RunRecipe& request, const std::function<bool(const std::string&)>& isTaken,
+                        Effects& out) {
+    const auto known = m_groups.find(request.recipe);
+    const bool isRunning = known != m_groups.end() && !known->second.clients.empty();
+    const std::size_t before = isRunning ? known->second.clients.size() : defaultClientCount(request.recipe);
+    if (known == m_groups.end() || known->second.path != request.path)
+        m_groups.insert_or_assign(request.recipe, Group{request.path});
+    Group& group = m_groups.at(request.recipe);
+    group.wakesAll = request.wakesAll.value_or(group.wakesAll);
+    group.file.hasFence = request.usesFencing.value_or(group.file.hasFence);
+    group.value = request.value.value_or(group.value);
+    group.each = request.namesPerClient.value_or(group.each);
+    for (const std::string& client : group.clients)
+        applySettings(client, out);
+    const std::size_t count = request.clients.value_or(static_cast<std::uint32_t>(before));
+    while (group.clients.size() < count)
+        start(request.recipe, freeName([&](const std::string& name) { return has(name) || isTaken(name); }), out);
+    while (group.clients.size() > count)
+        stopNewest(request.recipe, out);
+    recordGroup(request.recipe, out);
+    return makeText<Phrase::RecipeRunning>(std::string(toString(request.recipe)), request.path, group.clients.size());
+}
+
+template <class P>
+std::ptrdiff_t RecipeClients::countOf(const Group& group) const {
+    return std::ranges::count_if(
+        group.clients, [&](const std::string& each) { return std::holds_alternative<P>(m_clients.at(each).role); });
+}
+
+/// The part that a further client takes. A registry needs two consumers first, and a configuration centre a publisher.
+RecipeClients::Role RecipeClients::nextRole(Recipe recipe, const std::string& client) const {
+    const Group& group = m_groups.at(recipe);
+    const std::string unique = client + m_suffix;
+    switch (recipe) {
+        case Recipe::Lock:
+            return Lock(unique, group.path, Lock::Work::Writes, group.wakesAll);
+        case Recipe::Election:
+            return Lock(unique, group.path, Lock::Work::Leads, group.wakesAll);
+        case Recipe::Registry:
+            if (countOf<Reader>(group) >= Consumers) return Provider(client, group.path);
+            return Reader(client, group.path, Reader::Target::Children);
+        case Recipe::Config:
+            if (countOf<Publisher>(group) == 0) return Publisher(client, group.path);
+            return Reader(client, group.path, Reader::Target::Data);
+        case Recipe::Names:
+            break;
+    }
+    return Namer(unique, group.path);
+}
+
+void RecipeClients::start(Recipe recipe, const std::string& client, Effects& out) {
+    m_clients.emplace(client, Client{nextRole(recipe, client), recipe});
+    m_groups.at(recipe).clients.push_back(client);
+    out.emplace_back(Start{client});
+    applySettings(client, out);
+}
+
+/// Lets the client leave that started last.
+void RecipeClients::stopNewest(Recipe recipe, Effects& out) {
+    std::vector<std::string>& clients = m_groups.at(recipe).clients;
+    const std::string name = clients.back();
+    clients.pop_back();
+    Client& client = m_clients.at(name);
+    if (client.isFrozen) {
+        out.emplace_back(Kill{name});
+        return;
+    }
+    Actions actions;
+    client.member().leave(actions);
+    applyActions(name, actions, out);
+}
+
+void RecipeClients::remove(const std::string& client, Effects& out) {
+    const auto entry = m_clients.find(client);
+    if (entry == m_clients.end()) return;
+    const Recipe recipe = entry->second.recipe;
+    m_clients.erase(entry);
+    if (std::erase(m_groups.at(recipe).clients, client) > 0) recordGroup(recipe, out);
+}
+
+void RecipeClients::applySettings(const std::string& client, Effects& out) {
+    const auto entry = m_clients.find(client);
+    if (entry == m_clients.end() || entry->second.isFrozen) return;  // a frozen client learns them when it goes on
+    const Group& group = m_groups.at(entry->second.recipe);
+    Actions actions;
+    std::visit(overload{
+                   [&](Lock& lock) { lock.setWakesAll(group.wakesAll, actions); },
+                   [&](Publisher& publisher) { publisher.publish(group.value, actions); },
+                   [&](Namer& namer) { namer.setTargetCount(group.each, actions); },
+                   [](const Provider&) {},
+                   [](const Reader&) {},
+               },
+               entry->second.role);
+    applyActions(client, actions, out);
+}
+
+void RecipeClients::recordGroup(Recipe recipe, Effects& out) const {
+    const Group& group = m_groups.at(recipe);
+    const auto count = static_cast<std::uint32_t>(group.clients.size());
+    out.emplace_back(RecordEvent{
+        trace::Event{trace::RecipeChanged{recipe, {}, count, group.wakesAll, group.file.hasFence, group.each}},
+        group.path});
+}
+
+// --- Clients ---------------------------------------------------------------------------------------------------------
+
+Text RecipeClients::rejectionReason(const command::ClientAction& act, const std::string& client,
+                                    const std::optional<Process>& process) const {
+    using enum command::ClientAction::Kind;
+    if (client.empty()) return makeText<Phrase::NoLockHolder>();
+    if (!process) return makeText<Phrase::NoSuchClient>(client);
+    if (process->hasClosed) return makeText<Phrase::ClientHasClosed>(client);
+    const bool isFrozen = process->state == trace::ClientProcessState::Frozen;
+    if (!isFrozen || act.kind == Freeze || act.kind == Release)
+        if (Text reason = recipe::rejectionReason(process->state, client); !reason.empty()) return reason;
+    if (!isFrozen && act.kind == Thaw) return makeText<Phrase::ClientIsNotFrozen>(client);
+    const Lock* lock = lockOf(client);
+    if (act.kind == Release && (!lock || lock->token() == Zxid{})) return makeText<Phrase::ClientHoldsNothing>(client);
+    return {};
+}
+
+Text RecipeClients::responseTo(const command::ClientAction& act, const std::string& client) const {
+    switch (act.kind) {
+        case command::ClientAction::Kind::Release:
+            return m_clients.at(client).recipe == Recipe::Election ? makeText<Phrase::LeaderResigned>(client)
+                                                                   : makeText<Phrase::LockReleased>(client);
+        case command::ClientAction::Kind::Kill:
+            return makeText<Phrase::ClientKilled>(client);
+        case command::ClientAction::Kind::Freeze:
+            return makeText<Phrase::ClientFroze>(client);
+        case command::ClientAction::Kind::Thaw:
+            break;
+    }
+    return makeText<Phrase::ClientThawed>(client);
+}
+
+void RecipeClients::step(const std::string& client, const client::Effect& effect, Effects& out) {
+    const auto entry = m_clients.find(client);
+    if (entry == m_clients.end()) return;
+    const auto* session = std::get_if<client::SessionEstablished>(&effect);
+    if (session && !session->resumed)
+        out.emplace_back(
+            RecordEvent{trace::Event{trace::SessionNamed{{}, session->session, entry->second.recipe}}, client});
+    Actions actions;
+    entry->second.member().step(effect, actions);
+    applyActions(client, actions, out);
+}
+
+void RecipeClients::freeze(const std::string& client) {
+    if (const auto entry = m_clients.find(client); entry != m_clients.end()) entry->second.isFrozen = true;
+}
+
+void RecipeClients::thaw(const std::string& client, bool isConnected, Effects& out) {
+    const auto entry = m_clients.find(client);
+    if (entry == m_clients.end()) return;
+    entry->second.isFrozen = false;
+    if (std::exchange(entry->second.workPending, false)) work(client, lockOf(client)->token(), isConnected, out);
+}
+
+void RecipeClients::applyActions(const std::string& client, const Actions& actions, Effects& out) {
+    const Recipe recipe = m_clients.at(client).recipe;
+    for (const Action& action : actions) {
+        std::visit(
+            overload{
+                [&](const SendRequest& e) {
+                    out.emplace_back(Submit{client, e.request});
+                },
+                [&](const WriteFile& e) { writeFile(client, e.token, out); },
+                [&](const recipe::ScheduleWork& e) {
+                    out.emplace_back(ScheduleWork{client, e.token});
+                },
+                [&](const TokenChanged& e) {
+                    out.emplace_back(RecordEvent{trace::Event{trace::ClientLockChanged{{}, recipe, e.token}}, client});
+                },
+                [&](const ValueObserved& e) {
+                    out.emplace_back(RecordEvent{trace::Event{trace::ClientLearned{{}, recipe, {}}}, client, e.value});
+                },
+            },
+            action);
+    }
+}
+
+// --- Locks and elections ---------------------------------------------------------------------------------------------
+
+const Lock* RecipeClients::lockOf(const std::string& client) const {
+    const auto entry = m_clients.find(client);
+    return entry == m_clients.end() ? nullptr : std::get_if<Lock>(&entry->second.role);
+}
+
+std::string RecipeClients::lockHolder() const {
+    std::string out;
+    Zxid newest;
+    for (const auto& [name, client] : m_clients) {
+        const Lock* lock = std::get_if<Lock>(&client.role);
+        if (!lock || client.recipe != Recipe::Lock || lock->token() <= newest) continue;
+        newest = lock->token();
+        out = name;
+    }
+    return out;
+}
+
+void RecipeClients::release(const std::string& client, Effects& out) {
+    Actions actions;
+    lockOf(client)->release(actions);
+    applyActions(client, actions, out);
+}
+
+/// Does nothing if the client holds the lock by another token by now.
+void RecipeClients::work(const std::string& client, Zxid token, bool isConnected, Effects& out) {
+    Lock* lock = lockOf(client);
+    if (!lock || lock->token() != token) return;
+    Client& entry = m_clients.at(client);
+    entry.workPending = entry.isFrozen;
+    if (entry.workPending) return;
+    Actions actions;
+    lock->work(isConnected, actions);
+    applyActions(client, actions, out);
+}
+
+void RecipeClients::writeFile(const std::string& client, Zxid token, Effects& out) {
+    FencedFile& file = m_groups.at(Recipe::Lock).file;
+    const Zxid highest = file.highest;
+    const bool refused = !file.write(token);
+    out.emplace_back(RecordEvent{trace::Event{trace::ResourceWritten{{}, token, highest, refused}}, client});
+    Actions actions;
+    lockOf(client)->onWritten(refused, actions);
+    applyActions(client, actions, out);
+}
+
+}  // namespace qs::recipe

@@ -1,0 +1,99 @@
+#include "engine/client/session/command_adapter.h"
+
+#include <algorithm>
+
+#include "engine/base/format.h"
+#include "engine/base/phrases.h"
+#include "engine/client/session/client.h"
+#include "engine/zookeeper/tree/acl_text.h"
+
+namespace qs::client {
+
+namespace {
+
+/// The reply to the client as text: "ok /a zxid 1:5".
+std::string resultOf(const NamedResponse& response) {
+    std::string out = tree::toString(response.error);
+    if (!response.path.empty()) out += " " + response.path;
+    if (!response.data.empty()) out += fmt::format(" \"{}\"", response.data);
+    const std::size_t named = std::min(response.children.size(), MaxListedChildren);
+    for (std::size_t i = 0; i < named; ++i)
+        out += (i == 0 ? " [" : ", ") + response.children[i];
+    if (named < response.children.size()) out += fmt::format(", and {} more", response.children.size() - named);
+    if (named > 0) out += "]";
+    return fmt::format("{} zxid {}", out, response.zxid);
+}
+
+}  // namespace
+
+Request requestOf(const command::ClientRequest& source) {
+    Request out;
+    out.verb = source.verb;
+    out.path = source.path;
+    out.data = source.data;
+    out.hashed = source.hashed;
+    out.version = source.version;
+    out.ephemeral = source.ephemeral;
+    out.sequential = source.sequential;
+    out.watch = source.watch;
+    out.container = source.container;
+    out.ttlMs = source.ttlMs;
+    out.recursive = source.recursive;
+    if (!source.acl.empty()) out.acl = tree::parseAcl(source.acl).value_or(std::vector<tree::Acl>());
+    for (const command::MultiOperation& p : source.parts) {
+        out.parts.push_back({.verb = p.verb,
+                             .path = p.path,
+                             .data = p.data,
+                             .version = p.version,
+                             .ephemeral = p.ephemeral,
+                             .sequential = p.sequential});
+    }
+    return out;
+}
+
+ClientConfig configOf(const command::ClientStart& start, std::vector<NodeId> servers, std::int32_t timeoutMs) {
+    ClientConfig out;
+    out.servers = std::move(servers);
+    out.chroot = start.chroot;
+    out.readOnly = start.readOnly;
+    out.misbehaving = start.misbehaving;
+    out.timeoutMs = timeoutMs;
+    if (start.sendTimeout.us == 0) return out;
+    out.sendTimeout = start.sendTimeout;
+    // Dials twice while a request waits, or more often if it waits for long.
+    out.backoff = std::min(VirtualTime{start.sendTimeout.us / 2}, VirtualTime::ofMs(500));
+    return out;
+}
+
+NamedResponse withClientName(const std::string& client, const Response& response) {
+    return {client,         response.request,  response.error, response.connectionLoss, response.path,
+            response.data,  response.children, response.zxid,  response.stat.version,   response.withdrawn,
+            response.server};
+}
+
+trace::AbandonReason outcomeOf(const NamedResponse& response, const Membership& membership, NodeSet running,
+                               const std::set<std::pair<NodeId, NodeId>>& cuts) {
+    if (!response.withdrawn) return trace::AbandonReason::Unknown;
+    if (!running.contains(response.server)) return trace::AbandonReason::NoServer;
+    NodeSet reached;
+    for (const NodeId n : running.nodes()) {
+        if (!cuts.contains({response.server, n}) && !cuts.contains({n, response.server})) reached.insert(n);
+    }
+    return membership.isQuorum(reached) ? trace::AbandonReason::NoLeader : trace::AbandonReason::NoQuorum;
+}
+
+std::size_t payloadBytes(const NamedResponse& response) {
+    std::size_t bytes = response.data.size();
+    for (const std::string& child : response.children)
+        bytes += sizeof(std::string) + child.size();
+    return bytes;
+}
+
+Text formatResponse(const NamedResponse& response) {
+    const Text result = response.withdrawn        ? makeText<Phrase::NeverSent>()
+                        : response.connectionLoss ? makeText<Phrase::OutcomeUnknown>()
+                                                  : Text(resultOf(response));
+    return makeText<Phrase::ClientResponse>(response.client, response.request, result);
+}
+
+}  // namespace qs::client

@@ -1,0 +1,66 @@
+#include <map>
+
+#include "engine/base/phrases.h"
+#include "engine/invariants/committed_order.h"
+#include "engine/invariants/log_checker.h"
+#include "engine/invariants/properties.h"
+
+namespace qs::check {
+
+namespace {
+
+/// One case of removing a committed transaction is legal: the leader chooses TRUNC or SNAP for a learner while the
+/// transaction is uncommitted, and commits the transaction before the learner has removed it from its disk. A quorum
+/// must then hold the transaction without the learner's copy; the leader sends the learner a new one.
+class CommitDurability : public LogChecker {
+public:
+    explicit CommitDurability(const Membership& membership)
+        : LogChecker("Z-15", "Commit durability",
+                     "A TRUNC or SNAP never removes a transaction that was already committed when the leader chose it.",
+                     CommittedOrder::kinds() | trace::EventTypeSet::of<trace::SyncChosen, trace::NodeKilled>()),
+          m_membership(membership) {}
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        for (const trace::TxnRef ref : m_order.advance(r, tables))
+            m_committed.push_back(ref);
+        if (const auto* sync = trace::as<trace::SyncChosen>(r)) m_committedAtSync[sync->learner] = m_committed.size();
+        if (trace::as<trace::NodeKilled>(r)) m_committedAtSync.erase(r.node);
+        m_disks->observe(r, tables);
+        const auto* e = trace::as<trace::Persisted>(r);
+        if (!e || (e->what != trace::DurableKind::Truncation && e->what != trace::DurableKind::Snapshot)) return;
+        const TxnList& before = m_disks->before().txns;
+        evaluated(!before.empty());
+        for (std::size_t i = 0; i < before.size(); ++i) {
+            const trace::TxnRef ref = before[i];
+            const std::size_t committed = m_committed.find(ref);
+            if (committed == m_committed.size() || m_disks->holds(r.node, ref, tables)) continue;
+            const auto atSync = m_committedAtSync.find(r.node);
+            const bool syncChosenEarlier = atSync != m_committedAtSync.end() && atSync->second <= committed;
+            if (syncChosenEarlier && isQuorumDurable(ref, tables)) continue;
+            violated(r, makeText<Phrase::RemovesCommitted>(r.node, tables.zxid(ref), txnName(ref, tables)));
+            return;
+        }
+    }
+
+private:
+    bool isQuorumDurable(trace::TxnRef ref, const trace::Tables& tables) const {
+        NodeSet holders;
+        for (const NodeId n : m_membership.voters.nodes())
+            if (m_disks->holds(n, ref, tables)) holders.insert(n);
+        return m_membership.isQuorum(holders);
+    }
+
+    Membership m_membership;
+    CommittedOrder m_order;
+    TxnList m_committed;  ///< the committed transactions, in their order
+    std::map<NodeId, std::size_t>
+        m_committedAtSync;  ///< size of m_committed at the last SyncChosen record for the node
+};
+
+}  // namespace
+
+std::unique_ptr<Checker> commitDurability(const Membership& membership) {
+    return makeChecker<CommitDurability>(membership);
+}
+
+}  // namespace qs::check

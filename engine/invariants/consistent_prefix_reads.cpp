@@ -1,0 +1,118 @@
+#include <map>
+
+#include "engine/base/phrases.h"
+#include "engine/invariants/opcodes.h"
+#include "engine/invariants/properties.h"
+#include "engine/invariants/read_only_servers.h"
+#include "engine/invariants/tree_checker.h"
+#include "engine/zookeeper/tree/content_hash.h"
+
+namespace qs::check {
+
+namespace {
+
+/// A read may show an old state: the one at the zxid in its reply. This zxid must not be below that of an earlier reply
+/// on the same connection. S-02 compares the connections of a session, and S-18 judges refusals with NoAuth.
+class ConsistentPrefixReads : public TreeChecker {
+public:
+    explicit ConsistentPrefixReads(SharedTree tree)
+        : TreeChecker(
+              "S-03", "Consistent prefix reads",
+              "A read returns the state after all transactions up to the zxid in its response. A sync covers every "
+              "transaction that the leader had committed when the sync was issued.",
+              std::move(tree),
+              ReadOnlyServers::kinds() | trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn,
+                                                                 trace::ClientDisconnected, trace::Committed>()) {}
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        m_tree->advance(r, tables);
+        m_readOnly.update(r);
+        if (const auto* call = trace::as<trace::ClientCall>(r)) {
+            if (reads(call->opcode)) m_connections[call->connection].read[call->xid] = tables.text(call->path);
+            if (call->opcode == opcode::Sync) m_connections[call->connection].syncs[call->xid] = m_committed;
+        } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
+            if (!m_readOnly.contains(r.node)) verify(r, *response);
+        } else if (const auto* committed = trace::as<trace::Committed>(r)) {
+            m_committed = std::max(m_committed, committed->zxid);
+        } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
+            m_connections.erase(gone->connection);
+        }
+    }
+
+private:
+    struct Connection {
+        std::map<std::int32_t, std::string> read;  ///< paths of the reads without an answer, by xid
+        std::map<std::int32_t, Zxid> syncs;  ///< by xid of a sync without an answer, m_committed when it was called
+        Zxid last;
+    };
+
+    static bool reads(std::int32_t code) {
+        return code == opcode::Exists || code == opcode::GetData || code == opcode::GetChildren ||
+               code == opcode::GetChildren2;
+    }
+
+    void verify(const trace::Record& r, const trace::ClientReturn& response) {
+        const bool noZxid = response.zxid == Zxid{} || response.zxid == Zxid{UINT64_MAX};
+        if (noZxid) return;
+        Connection& c = m_connections[response.connection];
+        const auto read = c.read.find(response.xid);
+        if (read != c.read.end() && reads(response.opcode)) {
+            const std::string path = std::move(read->second);
+            c.read.erase(read);
+            // A server may refuse an invalid path before it reads any znode.
+            const bool refused = tree::validatePath(path) && response.error != tree::ErrorCode::Ok;
+            const bool readsZnode = response.error != tree::ErrorCode::NoAuth && !refused;
+            if (readsZnode && !isSystem(path)) checkRead(r, response, path, c.last);
+        }
+        if (const auto sync = c.syncs.extract(response.xid); sync && response.error == tree::ErrorCode::Ok)
+            checkSync(r, response.zxid, sync.mapped());
+        c.last = std::max(c.last, response.zxid);
+    }
+
+    /// A server that follows a deposed leader cannot know what a later one has committed.
+    void checkSync(const trace::Record& r, Zxid reached, Zxid committed) {
+        const bool sameLeader = reached.epoch() == committed.epoch();
+        evaluated(sameLeader);
+        if (!sameLeader || reached >= committed) return;
+        violated(r, makeText<Phrase::SyncTooEarly>(reached, committed));
+    }
+
+    void checkRead(const trace::Record& r, const trace::ClientReturn& response, const std::string& path, Zxid last) {
+        const CommittedTree::Node* node = m_tree->find(path, response.zxid);
+        evaluated(node != nullptr);
+        const std::string what = trace::opcodeName(response.opcode);
+        if (response.zxid < last) {
+            violated(r, makeText<Phrase::ReadNotMonotonic>(what, path, response.zxid, last));
+        } else if (!wasCommittedAt(r, response.zxid)) {
+            violated(r, makeText<Phrase::ReadNotCommitted>(what, path, response.zxid));
+        } else if (!node) {
+            if (response.error != tree::ErrorCode::NoNode)
+                violated(r, makeText<Phrase::ReadOfNonexistentZnode>(what, path, response.error, response.zxid));
+        } else if (response.error != tree::ErrorCode::Ok) {
+            violated(r, makeText<Phrase::ReadMissesZnode>(what, path, response.error, response.zxid));
+        } else if (response.content != contentOf(response.opcode, *node)) {
+            violated(r, makeText<Phrase::ReadWrong>(what, path, response.zxid));
+        }
+    }
+
+    static std::uint64_t contentOf(std::int32_t code, const CommittedTree::Node& node) {
+        tree::ContentHash h;
+        if (code == opcode::GetData) h.data(node.znode.data);
+        if (code == opcode::GetChildren || code == opcode::GetChildren2)
+            h.names(node.childNames, static_cast<std::size_t>(node.znode.childCount));
+        if (code != opcode::GetChildren) h.stat(tree::statOf(node.znode));
+        return h.value();
+    }
+
+    std::map<ConnectionId, Connection> m_connections;
+    Zxid m_committed;  ///< highest zxid committed by any leader
+    ReadOnlyServers m_readOnly;
+};
+
+}  // namespace
+
+std::unique_ptr<Checker> consistentPrefixReads(SharedTree tree) {
+    return makeChecker<ConsistentPrefixReads>(std::move(tree));
+}
+
+}  // namespace qs::check

@@ -1,0 +1,47 @@
+#include <map>
+
+#include "engine/base/phrases.h"
+#include "engine/invariants/preexisting_txns.h"
+#include "engine/invariants/properties.h"
+#include "engine/invariants/txn_list.h"
+
+namespace qs::check {
+
+namespace {
+
+/// Takes a TxnLogged record as proof that the log has the transaction. The transaction need not be durable, because a
+/// commit may come before the node's own fsync.
+class LogBeforeApply : public Checker {
+public:
+    explicit LogBeforeApply(const Membership& membership)
+        : Checker("Z-14", "Log before apply",
+                  "A voter applies a transaction only after appending it to its own log or receiving it in a snapshot.",
+                  trace::EventTypeSet::of<trace::TxnLogged, trace::Applied>() | PreexistingTxns::kinds()),
+          m_membership(membership) {}
+
+    void observe(const trace::Record& r, const trace::Tables&) override {
+        if (const auto* logged = trace::as<trace::TxnLogged>(r)) {
+            m_accepted[r.node].insert(logged->txn);
+        } else if (const trace::TxnRef before = m_initialDisk.observe(r)) {
+            m_accepted[r.node].insert(before);
+        } else if (const auto* applied = trace::as<trace::Applied>(r)) {
+            if (!m_membership.voters.contains(r.node)) return;
+            evaluated(true);
+            if (m_accepted[r.node].contains(applied->txn)) return;
+            violated(r, makeText<Phrase::AppliedUnloggedTxn>(r.node, applied->zxid));
+        }
+    }
+
+private:
+    PreexistingTxns m_initialDisk;
+    Membership m_membership;
+    std::map<NodeId, TxnSet> m_accepted;  ///< transactions that each node has logged
+};
+
+}  // namespace
+
+std::unique_ptr<Checker> logBeforeApply(const Membership& membership) {
+    return makeChecker<LogBeforeApply>(membership);
+}
+
+}  // namespace qs::check

@@ -1,0 +1,85 @@
+#include <deque>
+#include <map>
+#include <optional>
+
+#include "engine/base/phrases.h"
+#include "engine/invariants/log_checker.h"
+#include "engine/invariants/properties.h"
+#include "engine/zookeeper/tree/tree.h"
+
+namespace qs::check {
+
+namespace {
+
+/// Compares the tree in memory with a replay of the node's log. The replay covers the durable log and then the
+/// transactions that still wait for their fsync, because a commit may come before the node's own fsync. The check
+/// builds no tree: each transaction names the one before it and carries the digest of the tree after it, so a replay
+/// gives the digest of its last transaction.
+class MemoryMatchesLog : public LogChecker {
+public:
+    MemoryMatchesLog()
+        : LogChecker("Z-18", "Memory matches log",
+                     "When a node starts serving, its in-memory tree equals the result of replaying its log.",
+                     trace::EventTypeSet::of<trace::Persisted, trace::TxnLogged, trace::NodeKilled,
+                                             trace::ServingStarted, trace::DiskLost>()) {}
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        m_disks->observe(r, tables);
+        if (const auto* persisted = trace::as<trace::Persisted>(r)) {
+            auto& waiting = m_waiting[r.node];
+            const bool txn = persisted->what == trace::DurableKind::Txn;
+            if (txn && !waiting.empty() && waiting.front() == persisted->txn) waiting.pop_front();
+        } else if (const auto* logged = trace::as<trace::TxnLogged>(r)) {
+            m_waiting[r.node].push_back(logged->txn);
+        } else if (trace::as<trace::NodeKilled>(r)) {
+            m_waiting.erase(r.node);
+        } else if (const auto* serving = trace::as<trace::ServingStarted>(r)) {
+            onServing(r, *serving, tables);
+        }
+    }
+
+private:
+    void onServing(const trace::Record& r, const trace::ServingStarted& e, const trace::Tables& tables) {
+        evaluated(static_cast<bool>(e.txn));
+        if (!e.txn) return;
+        if (!replayReaches(r.node, e.txn, tables)) {
+            violated(r, makeText<Phrase::ServesBeyondLog>(r.node, e.zxid));
+        } else if (const auto digest = digestAt(e.txn, tables); digest && *digest != e.digest) {
+            violated(r, makeText<Phrase::TreeDiffersFromLog>(r.node, e.zxid));
+        }
+    }
+
+    /// Digest of the tree after `at`. Error transactions change nothing and carry no digest, so they are skipped.
+    /// nullopt: the tables have forgotten the transaction that has it.
+    static std::optional<std::uint64_t> digestAt(trace::TxnRef at, const trace::Tables& tables) {
+        for (; at; at = tables.previous(at)) {
+            const tree::TxnPtr& txn = tables.txn(at);
+            if (!txn) return std::nullopt;
+            if (!std::holds_alternative<tree::ErrorTxn>(txn->body)) return txn->treeDigest;
+        }
+        return tree::Tree().digest();
+    }
+
+    bool replayReaches(NodeId node, trace::TxnRef end, const trace::Tables& tables) {
+        if (m_disks->holds(node, end, tables)) return true;
+        const DurableLogs::Log& log = m_disks->of(node);
+        if (log.validLength != log.txns.size()) return false;
+        trace::TxnRef at = log.txns.empty() ? trace::TxnRef{} : log.txns.back();
+        for (const trace::TxnRef next : m_waiting[node]) {
+            if (tables.previous(next) != at) return false;
+            at = next;
+            if (at == end) return true;
+        }
+        return false;
+    }
+
+    std::map<NodeId, std::deque<trace::TxnRef>> m_waiting;  ///< transactions that are logged but not yet durable
+};
+
+}  // namespace
+
+std::unique_ptr<Checker> memoryMatchesLog() {
+    return makeChecker<MemoryMatchesLog>();
+}
+
+}  // namespace qs::check

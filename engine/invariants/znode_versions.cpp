@@ -1,0 +1,50 @@
+#include "engine/base/phrases.h"
+#include "engine/invariants/properties.h"
+#include "engine/invariants/replica_digests.h"
+#include "engine/invariants/tree_checker.h"
+
+namespace qs::check {
+
+namespace {
+
+/// Judges the replicas' znodes by the digest of the tree, which covers the versions and zxids of all znodes except
+/// those below /zookeeper. These are exempt from the property, because servers write configuration and quota usage
+/// there without a transaction.
+class ZnodeVersions : public TreeChecker {
+public:
+    explicit ZnodeVersions(SharedTree tree)
+        : TreeChecker("S-06", "Znode versions",
+                      "Each change increments the corresponding version, cversion or aversion by one. On every "
+                      "replica, mzxid and pzxid are the zxids of the last data change and the last child change.",
+                      std::move(tree), ReplicaDigests::kinds()) {}
+
+    void observe(const trace::Record& r, const trace::Tables& tables) override {
+        m_tree->advance(r, tables);
+        forEachNewCommit(r, [&](const CommittedTree::Step& step) {
+            const tree::Txn& txn = *tables.txn(step.txn);
+            if (std::holds_alternative<tree::ErrorTxn>(txn.body)) return;
+            evaluated(true);
+            if (!step.versionsValid) {
+                violated(r, makeText<Phrase::CounterWrong>(step.zxid, txnName(txn.body)));
+            }
+        });
+        const CommittedTree::Step* step = nullptr;
+        const auto found = m_digests.update(r, tables, *m_tree, step);
+        if (found == ReplicaDigests::Comparison::Skipped) return;
+        evaluated(true);
+        if (found == ReplicaDigests::Comparison::Diverged) {
+            violated(r, makeText<Phrase::ZnodesDiffer>(step->zxid, txnName(tables.txn(step->txn)->body), r.node));
+        }
+    }
+
+private:
+    ReplicaDigests m_digests;
+};
+
+}  // namespace
+
+std::unique_ptr<Checker> znodeVersions(SharedTree tree) {
+    return makeChecker<ZnodeVersions>(std::move(tree));
+}
+
+}  // namespace qs::check

@@ -1,0 +1,105 @@
+#include "engine/protocols/paxos/candidates.h"
+
+#include <optional>
+#include <vector>
+
+namespace qs::paxos {
+
+namespace {
+
+/// A proposal that an acceptor reports in a promise, or may come to report. Ballot{}: it reports none.
+struct Report {
+    Ballot ballot;
+    Candidates values;
+};
+
+class CandidateSearch {
+public:
+    CandidateSearch(const PaxosRules& rules, const std::map<NodeId, AcceptorHistory>& acceptors,
+                    const std::map<Ballot, Value>& proposed)
+        : m_rules(rules), m_acceptors(acceptors), m_proposed(proposed) {}
+
+    Candidates run() {
+        std::set<Ballot> begun;
+        for (const auto& [ballot, value] : m_proposed)
+            begun.insert(ballot);
+        for (const auto& [node, history] : m_acceptors)
+            begun.insert(history.promises.begin(), history.promises.end());
+        for (const Ballot ballot : begun)
+            m_values.emplace(ballot, valuesOf(ballot));
+        Candidates out = valuesOf(std::nullopt);
+        // With a sound protocol, a further ballot can choose whatever the present ones can.
+        for (const auto& [ballot, values] : m_values) {
+            if (out.any) break;
+            if (!canWin(ballot)) continue;
+            out.any = values.any;
+            out.values.insert(values.values.begin(), values.values.end());
+        }
+        if (out.any) out.values.clear();
+        return out;
+    }
+
+private:
+    /// Whether a quorum has accepted in the ballot, or still can.
+    bool canWin(Ballot ballot) const {
+        NodeSet voters;
+        for (const auto& [node, history] : m_acceptors)
+            if (history.promised <= ballot || history.accepted.contains(ballot)) voters.insert(node);
+        return m_rules.isQuorum(voters);
+    }
+    /// The values that may be proposed in a ballot; nullopt: in a ballot above all others.
+    Candidates valuesOf(std::optional<Ballot> ballot) const {
+        if (ballot && m_proposed.contains(*ballot)) return {false, {m_proposed.at(*ballot)}};
+        std::map<NodeId, std::vector<Report>> reports;  // the first of each acceptor is that with the lowest ballot
+        for (const auto& [node, history] : m_acceptors) {
+            auto all = reportsOf(history, ballot);
+            if (!all.empty()) reports.emplace(node, std::move(all));
+        }
+        Candidates out;
+        for (const auto& [node, all] : reports) {
+            for (const Report& report : all) {
+                if (!isHighestOfAQuorum(report.ballot, reports)) continue;
+                if (!report.ballot || report.values.any) return {true, {}};
+                out.values.insert(report.values.values.begin(), report.values.values.end());
+            }
+        }
+        return out;
+    }
+
+    /// Reports that the acceptor can give in a promise for the ballot; empty: it has promised a higher one.
+    std::vector<Report> reportsOf(const AcceptorHistory& history, std::optional<Ballot> ballot) const {
+        const bool hasPromised = ballot && history.promises.contains(*ballot);
+        if (ballot && !hasPromised && *ballot <= history.promised) return {};
+        if (m_rules.variant == ProtocolVariant::IgnoreAccepted) return {{}};
+        const auto end = ballot ? history.accepted.lower_bound(*ballot) : history.accepted.end();
+        std::vector<Report> out(1);
+        if (end != history.accepted.begin()) out[0] = {std::prev(end)->first, {false, {std::prev(end)->second}}};
+        if (hasPromised) return out;
+        // Before it promises, it can still accept in the ballots that it has not ruled out.
+        for (auto it = m_values.lower_bound(history.promised); it != m_values.end(); ++it)
+            if (it->first > out[0].ballot && (!ballot || it->first < *ballot)) out.push_back({it->first, it->second});
+        return out;
+    }
+
+    /// Whether a quorum can report proposals of this ballot and below.
+    bool isHighestOfAQuorum(Ballot ballot, const std::map<NodeId, std::vector<Report>>& reports) const {
+        NodeSet below;
+        for (const auto& [node, all] : reports)
+            if (all.front().ballot <= ballot) below.insert(node);
+        return m_rules.isQuorum(below);
+    }
+
+    const PaxosRules& m_rules;
+    const std::map<NodeId, AcceptorHistory>& m_acceptors;
+    const std::map<Ballot, Value>& m_proposed;
+    std::map<Ballot, Candidates> m_values;  ///< values that may be proposed, for each ballot that has begun
+};
+
+}  // namespace
+
+Candidates candidateValues(const PaxosRules& rules, const std::map<NodeId, AcceptorHistory>& acceptors,
+                           const std::map<Ballot, Value>& proposed) {
+    return CandidateSearch(rules, acceptors, proposed).run();
+}
+
+}  // namespace qs::paxos

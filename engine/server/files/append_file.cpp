@@ -1,0 +1,135 @@
+#include "engine/server/files/append_file.h"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+#include <limits>
+#include <new>
+
+namespace qs::host {
+
+namespace {
+
+constexpr std::size_t Page = 4096;              ///< largest sector size of a disk, in bytes
+constexpr std::size_t BufferBytes = 256 << 10;  ///< size of the buffer for writes that bypass the page cache
+
+std::uint64_t roundedUp(std::uint64_t bytes, std::size_t to) {
+    return (bytes + to - 1) / to * to;
+}
+
+/// Writes all bytes from the offset `at` on. Returns false with errno set after an error.
+bool writeAll(int fd, std::string_view bytes, std::uint64_t at) {
+    while (!bytes.empty()) {
+        const ssize_t n = ::pwrite(fd, bytes.data(), bytes.size(), static_cast<off_t>(at));
+        if (n < 0 && errno != EINTR) return false;
+        if (n <= 0) continue;
+        bytes.remove_prefix(static_cast<std::size_t>(n));
+        at += static_cast<std::uint64_t>(n);
+    }
+    return true;
+}
+
+/// The unit in bytes of writes that bypass the page cache: their offsets and lengths must be multiples of it. 0: the
+/// file system reports no support for this file, or an alignment that does not divide Page.
+std::size_t sectorOf(const struct statx& info) {
+    const auto divides = [](std::uint32_t align) { return align > 0 && Page % align == 0; };
+    const bool can = (info.stx_mask & STATX_DIOALIGN) != 0 && divides(info.stx_dio_offset_align);
+    return can && divides(info.stx_dio_mem_align) ? info.stx_dio_offset_align : 0;
+}
+
+}  // namespace
+
+Descriptor::~Descriptor() {
+    if (m_fd >= 0) ::close(m_fd);
+}
+
+bool AppendFile::open(const std::string& name, const std::filesystem::path& path, int flags, IoMode mode) {
+    close();
+    if ((flags & O_TRUNC) != 0) flags |= O_NOFOLLOW;  // Never truncate the target of a symbolic link.
+    m_file = Descriptor(::open(path.c_str(), flags | O_RDWR | O_CLOEXEC, 0644));
+    struct statx info {};
+    if (!m_file.ok() || ::statx(m_file.get(), "", AT_EMPTY_PATH, STATX_SIZE | STATX_DIOALIGN, &info) != 0) return false;
+    m_size = m_allocatedEnd = info.stx_size;
+    m_sector = mode == IoMode::Direct ? sectorOf(info) : 0;
+    if (m_sector != 0 && !readLastSector()) return false;
+    m_name = name;
+    return true;
+}
+
+/// Switches to writes that bypass the page cache. Reads the partial last sector, because the next write repeats it.
+bool AppendFile::readLastSector() {
+    if (::fcntl(m_file.get(), F_SETFL, O_DIRECT) != 0) return false;
+    m_buffer.reset(static_cast<char*>(std::aligned_alloc(Page, BufferBytes)));
+    if (!m_buffer) throw std::bad_alloc();
+    const std::size_t held = m_size % m_sector;
+    const ssize_t count =
+        held == 0 ? 0 : ::pread(m_file.get(), m_buffer.get(), m_sector, static_cast<off_t>(m_size - held));
+    if (count >= 0 && static_cast<std::size_t>(count) != held) errno = EIO;
+    return count == static_cast<ssize_t>(held);
+}
+
+bool AppendFile::append(std::string_view bytes, std::uint64_t preallocBytes) {
+    if (preallocBytes > 0 && m_size + bytes.size() > m_allocatedEnd) preallocate(bytes.size(), preallocBytes);
+    while (m_sector != 0 && !bytes.empty()) {
+        const std::string_view piece = bytes.substr(0, BufferBytes - Page);
+        if (!appendSectors(piece)) return false;
+        bytes.remove_prefix(piece.size());
+    }
+    if (!writeAll(m_file.get(), bytes, m_size)) return false;
+    m_size += bytes.size();
+    return true;
+}
+
+/// Appends bytes in whole sectors. The partial last sector is written again, with its old content in front.
+bool AppendFile::appendSectors(std::string_view bytes) {
+    const std::size_t held = m_size % m_sector;
+    const std::size_t filled = held + bytes.size();
+    const std::size_t padded = roundedUp(filled, m_sector);
+    bytes.copy(m_buffer.get() + held, bytes.size());
+    std::memset(m_buffer.get() + filled, 0, padded - filled);
+    if (!writeAll(m_file.get(), {m_buffer.get(), padded}, m_size - held)) return false;
+    const std::size_t last = filled / m_sector * m_sector;
+    std::memmove(m_buffer.get(), m_buffer.get() + last, filled - last);
+    m_size += bytes.size();
+    m_allocatedEnd = std::max(m_allocatedEnd, roundedUp(m_size, m_sector));
+    return true;
+}
+
+bool AppendFile::sync() {
+    return ::fdatasync(m_file.get()) == 0;
+}
+
+void AppendFile::close() {
+    if (m_allocatedEnd > m_size) releasePreallocation();
+    m_file = Descriptor();
+    m_buffer.reset();
+    m_name.clear();
+    m_size = m_allocatedEnd = m_sector = 0;
+}
+
+/// Reserves disk space for `bytes` and up to `preallocBytes` more, but only a small part of the free space. If that is
+/// impossible, each write allocates what it needs.
+void AppendFile::preallocate(std::uint64_t bytes, std::uint64_t preallocBytes) {
+    constexpr std::uint64_t FreeSpaceDivisor = 16;
+    struct statvfs disk {};
+    if (::fstatvfs(m_file.get(), &disk) != 0) return;
+    const std::uint64_t length =
+        bytes + std::min<std::uint64_t>(preallocBytes, disk.f_bavail * disk.f_frsize / FreeSpaceDivisor);
+    m_allocatedEnd = m_size + length;
+    if (::fallocate(m_file.get(), FALLOC_FL_KEEP_SIZE, static_cast<off_t>(m_size), static_cast<off_t>(length)) == 0)
+        return;
+    releasePreallocation();
+    m_allocatedEnd = std::numeric_limits<std::uint64_t>::max();  // no second attempt for this file
+}
+
+/// Frees the reserved disk space. If that fails, the next start of the server does it.
+void AppendFile::releasePreallocation() {
+    if (::ftruncate(m_file.get(), static_cast<off_t>(m_size)) == 0) m_allocatedEnd = m_size;
+}
+
+}  // namespace qs::host

@@ -1,0 +1,435 @@
+#include "engine/server/net/client_connection_manager.h"
+
+#include <sys/resource.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/base/format.h"
+#include "engine/server/control/link_name.h"
+#include "engine/server/files/log.h"
+#include "engine/server/net/time_slicer.h"
+#include "engine/zookeeper/codec/jute.h"
+
+namespace qs::host {
+
+namespace {
+
+constexpr std::chrono::seconds IdleCheckInterval{1};
+constexpr rlim_t ReservedDescriptors = 64;  ///< open files that are kept for the server itself
+/// Limit for the bytes of answers that wait for a client. Above it, the client's requests wait until it has taken all
+/// of them.
+constexpr std::size_t MaxUnsentBytes = std::size_t{4} << 20U;
+/// The same limit while the answers to all clients together exceed SoftBacklogLimit.
+constexpr std::size_t MaxUnsentBytesUnderLoad = std::size_t{64} << 10U;
+constexpr std::size_t SoftBacklogLimit = std::size_t{32} << 20U;
+/// Limit for the bytes of events that wait for a client besides its answers. Above it, the connection is closed; the
+/// session lives on.
+constexpr std::size_t MaxEventBytes = std::size_t{8} << 20U;
+/// Limit for the bytes that wait for all clients together. Above it, connections are closed for which more than Modest
+/// waits. The others stay, so that any number of clients may read the largest znode at once.
+constexpr std::size_t HardBacklogLimit = std::size_t{128} << 20U;
+constexpr std::size_t ToleratedBacklog = std::size_t{2} << 20U;
+/// Limit for the number of connections that are open only to send their last bytes.
+constexpr std::size_t MaxClosingConnections = 256;
+/// Limit for the bytes of unanswered requests. Above it the server is crowded, whatever globalOutstandingLimit says.
+constexpr std::size_t MaxOutstandingBytes = std::size_t{16} << 20U;
+/// Limit for the bytes of requests that wait in memory, and for those that come before a session is granted. Above it,
+/// nothing more is read from the client.
+constexpr std::size_t MaxBufferedInput = std::size_t{64} << 10U;
+/// Limits for the time that a client's turn counts in the order of turns. The system may pause the process during one.
+constexpr std::chrono::nanoseconds MinSliceCost = std::chrono::microseconds(8);
+constexpr std::chrono::nanoseconds MaxSliceCost = std::chrono::microseconds(512);
+
+FairQueue::Work workOf(std::chrono::nanoseconds cost) {
+    return static_cast<FairQueue::Work>(std::clamp(cost, MinSliceCost, MaxSliceCost).count());
+}
+
+}  // namespace
+
+ClientConnectionManager::ClientConnectionManager(asio::io_context& loop, const config::ZooConfig& config,
+                                                 OnInput onInput, const node::Replica& replica)
+    : m_loop(loop),
+      m_config(config),
+      m_onInput(std::move(onInput)),
+      m_replica(replica),
+      m_idleTimer(loop),
+      m_lastIdleCheck(std::chrono::steady_clock::now()),
+      m_resuming(loop) {
+    closeIdleConnections();
+}
+
+std::string ClientConnectionManager::listen(const config::HostPort& at) {
+    const auto where = resolve(m_loop, at, false);
+    if (!where) return where.error().message();
+    return Listener::open(
+        m_loop, *where, [this](const StreamPtr& stream) { onAccepted(stream); }, m_listener);
+}
+
+/// Whether a client has got one of the last files that this process may open. Logs, snapshots and other servers need
+/// them, and the system always hands out the lowest free number.
+bool ClientConnectionManager::usesReservedDescriptor(Stream& client) {
+    rlimit limit{};
+    if (::getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur == RLIM_INFINITY) return false;
+    return static_cast<rlim_t>(client.descriptor()) >=
+           limit.rlim_cur - std::min(ReservedDescriptors, limit.rlim_cur / 2);
+}
+
+void ClientConnectionManager::refuse(Stream& stream, const std::string& reason) {
+    ++m_counts.refused;
+    if (!std::exchange(m_loggedRefusal, true)) logLine(Level::Warn, reason);
+    stream.close();
+}
+
+void ClientConnectionManager::onAccepted(const StreamPtr& stream) {
+    if (usesReservedDescriptor(*stream))
+        return refuse(*stream, "too many connections for the open file limit; raise it with ulimit -n");
+    int& countByAddress = m_countByAddress[stream->address()];
+    if (m_config.maxClientConnections > 0 && countByAddress >= m_config.maxClientConnections) {
+        return refuse(*stream, fmt::format("too many connections from {} (maxClientCnxns is {})", stream->address(),
+                                           m_config.maxClientConnections));
+    }
+    ++countByAddress;
+    ConnectionId id;
+    do
+        id = control::makeClientId(stream->port(), ++m_last);
+    while (m_links.contains(id));
+    m_links.emplace(id, Link{stream, std::chrono::steady_clock::now()});
+    m_onInput(node::ClientOpened{id, true, stream->address(), stream->port()});
+    stream->setDrainedCallback([this, id] { onDrained(id); });
+    stream->start([this, id](std::string_view bytes) { onClientData(id, bytes); },
+                  [this, id](const std::string&) { onEnd(id); });
+}
+
+/// Handles the end of a connection. The requests that still wait came before it, so they are carried out first.
+void ClientConnectionManager::onEnd(ConnectionId connection) {
+    Link& link = m_links.at(connection);
+    markEnded(link);
+    if (link.needsSlice || !link.waiting.empty()) return resumeLater(connection);
+    removeConnection(connection);
+    m_onInput(node::ClientClosed{connection});
+}
+
+void ClientConnectionManager::markEnded(Link& link) {
+    ++m_counts.dropped;
+    link.ended = true;
+    link.slow = false;
+    setBacklog(link, 0);
+}
+
+void ClientConnectionManager::setBacklog(Link& link, std::size_t bytes) {
+    m_backlog = m_backlog - link.backlog + bytes;
+    link.backlog = bytes;
+}
+
+/// Whether more requests are unanswered than globalOutstandingLimit (0: no limit) or MaxOutstandingBytes allows.
+bool ClientConnectionManager::isOverloaded() const {
+    if (m_replica.outstandingBytes() > MaxOutstandingBytes) return true;
+    return m_config.globalOutstandingLimit > 0 && m_replica.outstanding() > m_config.globalOutstandingLimit;
+}
+
+void ClientConnectionManager::drop(SessionId session) {
+    const ConnectionId connection = m_replica.connectionOf(session);
+    const auto it = m_links.find(connection);
+    if (it == m_links.end()) return;
+    it->second.stream->close();
+    removeConnection(connection);
+    m_onInput(node::ClientClosed{connection});
+}
+
+void ClientConnectionManager::setFault(const control::SetClientFault& command) {
+    Fault& fault = m_faults[command.session];
+    fault.command = command;
+    const ConnectionId connection = m_replica.connectionOf(command.session);
+    if (const auto it = m_links.find(connection); it != m_links.end()) attachFault(it->second, fault);
+    std::erase_if(fault.streams, [](const auto& each) { return each.expired(); });
+    for (const auto& each : fault.streams)
+        if (const StreamPtr stream = each.lock()) apply(command, *stream);
+    for (auto& [id, link] : m_links) {
+        const auto isIts = [&stream = link.stream](const auto& each) { return each.lock() == stream; };
+        if (std::ranges::none_of(fault.streams, isIts)) continue;
+        link.isCut = command.cut;
+        resumeLater(id);
+    }
+    if (!command.cut && command.delay.us == 0) m_faults.erase(command.session);
+}
+
+void ClientConnectionManager::apply(const control::SetClientFault& command, Stream& stream) {
+    stream.delay(std::chrono::microseconds(command.delay.us));
+    stream.delayWriting(std::chrono::microseconds(command.delay.us));
+    stream.cut(command.cut);
+}
+
+void ClientConnectionManager::attachFault(Link& link, Fault& fault) {
+    const auto isIts = [&](const auto& each) { return each.lock() == link.stream; };
+    if (std::ranges::any_of(fault.streams, isIts)) return;
+    fault.streams.push_back(link.stream);
+    apply(fault.command, *link.stream);
+    link.isCut = fault.command.cut;
+}
+
+/// Finds out by the connect request whether a client with a fault comes back, before the replica hears of it.
+/// Returns true if these bytes have shown that the client is delayed.
+bool ClientConnectionManager::identifyFaultedSession(Link& link, std::string_view bytes) {
+    constexpr std::size_t Begin = 20;  // behind the length, the version, the zxid and the timeout
+    constexpr std::size_t End = Begin + sizeof(std::uint64_t);
+    if (link.handshake.size() >= End) return false;
+    link.handshake += bytes.substr(0, End - link.handshake.size());
+    if (link.handshake.size() < End) return false;
+    const SessionId session{codec::Reader(std::string_view(link.handshake).substr(Begin)).i64()};
+    const auto fault = m_faults.find(session);
+    if (fault == m_faults.end()) return false;
+    attachFault(link, fault->second);
+    return fault->second.command.delay.us > 0;
+}
+
+void ClientConnectionManager::onClientData(ConnectionId connection, std::string_view bytes) {
+    Link& link = m_links.at(connection);
+    // A connect request that came on time would keep the session of a delayed client alive.
+    if (!m_faults.empty() && !link.handshakeDone && identifyFaultedSession(link, bytes))
+        return link.stream->putBack(bytes);
+    if (link.handshakeDone) {
+        link.lastActivity = std::chrono::steady_clock::now();
+    } else if ((link.preHandshakeBytes += bytes.size()) > MaxBufferedInput) {
+        link.stream->hold(true);
+    }
+    if (link.held() || !link.waiting.empty() || m_worked > TimeBudget) {
+        link.waiting += bytes;
+        if (link.waiting.size() > MaxBufferedInput) link.stream->hold(true);
+        resumeLater(connection);
+        return m_onInput(node::ClientReceived{connection, {}});
+    }
+    passToReplica(connection, node::ClientReceived{connection, std::string(bytes)});
+}
+
+/// Passes requests of a client on. If they crowd the leader, the next ones wait.
+void ClientConnectionManager::passToReplica(ConnectionId connection, const node::Input& input) {
+    const Time begin = std::chrono::steady_clock::now();
+    m_onInput(input);
+    const auto taken = std::chrono::steady_clock::now() - begin;
+    m_worked += taken;
+    const auto it = m_links.find(connection);
+    if (it == m_links.end()) return;
+    Link& link = it->second;
+    constexpr int MaxSamples = 16;
+    link.sampleCount = std::min(link.sampleCount + 1, MaxSamples);
+    link.averageCost += (std::min<std::chrono::nanoseconds>(taken, MaxSliceCost) - link.averageCost) / link.sampleCount;
+    if (!isOverloaded() || !m_replica.awaitsLeader(connection)) return;
+    link.throttled = true;
+    m_throttled.insert(connection);
+}
+
+std::chrono::nanoseconds ClientConnectionManager::expectedCost(ConnectionId connection, const Link& link) const {
+    const std::size_t bytes = m_replica.unreadBytes(connection) + link.waiting.size();
+    const std::chrono::nanoseconds decoding(bytes);  // a byte takes at least 1 ns
+    return std::max(link.averageCost, decoding);
+}
+
+void ClientConnectionManager::scheduleSlices(const std::vector<ConnectionId>& clients) {
+    for (const ConnectionId connection : clients) {
+        const auto it = m_links.find(connection);
+        if (it == m_links.end()) continue;
+        it->second.needsSlice = true;
+        it->second.awaitsDeferredWork = m_replica.awaitsDeferredWork(connection);
+        resumeLater(connection);
+    }
+}
+
+/// Goes on with a connection soon, if it is due: the caller may be going through the connections, and this may end
+/// some.
+void ClientConnectionManager::resumeLater(ConnectionId connection) {
+    const auto it = m_links.find(connection);
+    if (it == m_links.end() || !it->second.isDue() || std::exchange(it->second.queued, true)) return;
+    m_resumed.push(connection, workOf(expectedCost(connection, it->second)));
+    resumeSoon();
+}
+
+void ClientConnectionManager::resumeSoon() {
+    if (std::exchange(m_resumesSoon, true)) return;
+    m_resuming.expires_after({});
+    m_resuming.async_wait([this](const asio::error_code& error) {
+        if (error) return;
+        m_resumesSoon = false;
+        resume();
+    });
+}
+
+void ClientConnectionManager::resume() {
+    for (std::size_t left = m_resumed.size(); left > 0 && m_worked <= TimeBudget; --left) {
+        const ConnectionId connection = m_resumed.pop();
+        const auto it = m_links.find(connection);
+        if (it == m_links.end()) continue;
+        it->second.queued = false;
+        const auto before = m_worked;
+        if (it->second.isDue()) serveConnection(connection, it->second);
+        m_resumed.charge(workOf(m_worked - before));
+        resumeLater(connection);
+    }
+    if (!m_resumed.empty()) resumeSoon();
+}
+
+/// Goes on with the requests of a connection that is due, or forgets it if it has ended and has no more.
+void ClientConnectionManager::serveConnection(ConnectionId connection, Link& link) {
+    if (std::exchange(link.needsSlice, false)) {
+        passToReplica(connection, node::ClientSlice{connection});
+    } else if (!link.waiting.empty()) {
+        link.stream->hold(false);
+        onClientData(connection, std::exchange(link.waiting, {}));
+    } else {
+        removeConnection(connection);
+        m_onInput(node::ClientClosed{connection});
+    }
+}
+
+void ClientConnectionManager::removeConnection(ConnectionId connection) {
+    const auto it = m_links.find(connection);
+    if (it == m_links.end()) return;
+    const auto count = m_countByAddress.find(it->second.stream->address());
+    if (count != m_countByAddress.end() && --count->second == 0) m_countByAddress.erase(count);
+    setBacklog(it->second, 0);
+    m_links.erase(it);
+    m_throttled.erase(connection);
+}
+
+void ClientConnectionManager::send(node::ClientSend&& what) {
+    const auto it = m_links.find(what.connection);
+    if (it == m_links.end() || it->second.ended) return;
+    Link& link = it->second;
+    if (!std::exchange(link.handshakeDone, true)) {
+        link.lastActivity = std::chrono::steady_clock::now();
+        link.stream->hold(false);
+    }
+    if (!link.stream->hasBufferedData()) m_unflushed.push_back(link.stream);
+    if (link.slow && what.isEvent) link.events += what.bytes.size();
+    link.stream->writeOwned(std::move(what.bytes));
+    setBacklog(link, link.stream->unsent());
+    if (link.events > MaxEventBytes) return dropSlowClient(what.connection, "watch events");
+    const bool isBehind = link.backlog > (m_backlog > SoftBacklogLimit ? MaxUnsentBytesUnderLoad : MaxUnsentBytes);
+    if (isBehind && !std::exchange(link.slow, true)) link.slowSince = std::chrono::steady_clock::now();
+    if (m_backlog > HardBacklogLimit && link.backlog > ToleratedBacklog) enforceBacklogLimit();
+}
+
+/// Breaks the connection of a client that does not read. The replica learns of it later.
+void ClientConnectionManager::dropSlowClient(ConnectionId connection, const std::string& unread) {
+    Link& link = m_links.at(connection);
+    logLine(Level::Warn, fmt::format("closing the connection to client {}: it is not reading its {}",
+                                     link.stream->address(), unread));
+    link.stream->close();
+    markEnded(link);
+    resumeLater(connection);
+}
+
+/// Closes connections until HardBacklogLimit holds. The one that has been slow for the longest time goes first, because
+/// a client that reads is never slow for long.
+void ClientConnectionManager::enforceBacklogLimit() {
+    std::vector<std::pair<Time, ConnectionId>> slowClients;
+    for (auto& [id, link] : m_links) {
+        if (link.ended) continue;
+        setBacklog(link, link.stream->unsent());
+        if (link.slow && link.backlog > ToleratedBacklog) slowClients.emplace_back(link.slowSince, id);
+    }
+    std::ranges::sort(slowClients);
+    for (const auto& [since, id] : slowClients)
+        if (m_backlog > HardBacklogLimit) dropSlowClient(id, "responses");
+}
+
+void ClientConnectionManager::onDrained(ConnectionId connection) {
+    const auto it = m_links.find(connection);
+    if (it == m_links.end()) return;
+    setBacklog(it->second, 0);
+    it->second.events = 0;
+    if (std::exchange(it->second.slow, false)) resumeLater(connection);
+}
+
+void ClientConnectionManager::close(ConnectionId connection) {
+    const auto it = m_links.find(connection);
+    if (it == m_links.end()) return;
+    it->second.stream->finish();
+    m_closing.push_back(it->second.stream);
+    m_closingBacklog += it->second.backlog;
+    removeConnection(connection);
+    if (m_closingBacklog > SoftBacklogLimit) enforceClosingBytesLimit();
+}
+
+/// Counts anew what the connections that are about to close have still to send. If it is too much, the rest is dropped.
+void ClientConnectionManager::enforceClosingBytesLimit() {
+    std::erase_if(m_closing, [](const auto& each) { return each.expired(); });
+    m_closingBacklog = 0;
+    for (const auto& each : m_closing)
+        if (const StreamPtr stream = each.lock()) m_closingBacklog += stream->unsent();
+    if (m_closingBacklog <= SoftBacklogLimit) return;
+    for (const auto& each : m_closing)
+        if (const StreamPtr stream = each.lock()) stream->close();
+    m_closing.clear();
+    m_closingBacklog = 0;
+}
+
+/// Closes the oldest leaving connections beyond MaxClosingConnections, which maxClientCnxns no longer counts. Requires:
+/// they are flushed, so that the system still sends the bytes that it has taken.
+void ClientConnectionManager::enforceClosingCountLimit() {
+    std::erase_if(m_closing, [](const auto& each) { return each.expired() || each.lock()->descriptor() < 0; });
+    for (; m_closing.size() > MaxClosingConnections; m_closing.pop_front())
+        if (const StreamPtr stream = m_closing.front().lock()) stream->close();
+}
+
+void ClientConnectionManager::flush() {
+    flushAll(m_unflushed);
+    if (m_closing.size() > MaxClosingConnections) enforceClosingCountLimit();
+    m_worked = {};
+    if (m_throttled.empty()) return;
+    const bool hasCapacity = !isOverloaded();
+    // A client whose next request is a read goes on in any case: it may be the crowd itself.
+    std::erase_if(m_throttled, [&](ConnectionId connection) {
+        if (!hasCapacity && m_replica.awaitsLeader(connection)) return false;
+        m_links.at(connection).throttled = false;
+        resumeLater(connection);
+        return true;
+    });
+}
+
+/// Whether nothing more is read from the client although it lives: it takes its answers, or waits behind a crowd or for
+/// its turn.
+bool ClientConnectionManager::isReadPaused(const Link& link) {
+    return link.waiting.size() > MaxBufferedInput &&
+           (link.throttled || link.awaitsDeferredWork || link.isDue() || link.stream->unsent() != link.unsent);
+}
+
+/// Closes connections whose client has been silent for longer than its session allows, or has begun no session in time.
+/// Runs once per Round. After a pause of this process nobody counts as silent, because nobody was listened to.
+void ClientConnectionManager::closeIdleConnections() {
+    const auto now = std::chrono::steady_clock::now();
+    const bool paused = now - std::exchange(m_lastIdleCheck, now) > 2 * IdleCheckInterval;
+    std::vector<ConnectionId> silent;
+    std::vector<ConnectionId> readPaused;
+    for (auto& [id, link] : m_links) {
+        if (isReadPaused(link)) readPaused.push_back(id);
+        if (paused || isReadPaused(link)) link.lastActivity = now;
+        link.unsent = link.stream->unsent();
+        setBacklog(link, link.ended ? 0 : link.unsent);
+        const VirtualTime idleTimeout =
+            link.handshakeDone ? m_replica.idleTimeout(id) + m_config.tick : node::SessionlessTimeout;
+        if (now - link.lastActivity > std::chrono::microseconds(idleTimeout.us)) silent.push_back(id);
+    }
+    for (const ConnectionId id : readPaused)
+        m_onInput(node::ClientReceived{id, {}});
+    for (const ConnectionId id : silent) {
+        const auto it = m_links.find(id);
+        if (it == m_links.end()) continue;
+        if (!it->second.handshakeDone) ++m_counts.sessionless;
+        if (it->second.isCut) {
+            it->second.stream->finish();  // a client that is cut off does not learn of the end before it is healed
+        } else {
+            it->second.stream->close();
+        }
+        removeConnection(id);
+        m_onInput(node::ClientClosed{id});
+    }
+    enforceClosingBytesLimit();
+    m_loggedRefusal = false;
+    m_idleTimer.expires_after(IdleCheckInterval);
+    m_idleTimer.async_wait([this](const asio::error_code& error) {
+        if (!error) closeIdleConnections();
+    });
+}
+
+}  // namespace qs::host

@@ -1,0 +1,279 @@
+#include "engine/server/net/election_connection_manager.h"
+
+#include <utility>
+
+#include "engine/base/format.h"
+#include "engine/base/mutant.h"
+#include "engine/server/files/log.h"
+#include "engine/zookeeper/codec/jute.h"
+
+namespace qs::host {
+
+namespace {
+
+constexpr std::size_t MaxUnidentified = 64;
+constexpr int MaxProbes = 5;
+constexpr std::chrono::milliseconds ProbeInterval{10};
+/// Age below which a connection is kept when the peer asks for a new one. If two servers dial each other at once, the
+/// request of the smaller sid arrives when the connection already exists. Replacing the connection would make that
+/// server ask again.
+constexpr std::chrono::milliseconds MinConnectionAge{100};
+
+}  // namespace
+
+ElectionConnectionManager::ElectionConnectionManager(Transport& transport, const config::ZooConfig& config,
+                                                     const wire::SenderInfo& sender, const Members& members,
+                                                     const LinkFaults& faults, Callbacks callbacks)
+    : m_transport(transport),
+      m_config(config),
+      m_sender(sender),
+      m_members(members),
+      m_faults(faults),
+      m_self(sender.self),
+      m_callbacks(std::move(callbacks)) {
+    updateAddresses();
+}
+
+/// Peers that have left the ensemble stay in m_peers, because they may still ask for votes.
+void ElectionConnectionManager::updateAddresses() {
+    for (const auto& [id, line] : m_members.all())
+        if (id != m_self) m_peers[id].at = line.election;
+}
+
+void ElectionConnectionManager::updateEnsemble(const zab::EnsemblePtr& active) {
+    updateAddresses();
+    for (auto& [id, peer] : m_peers) {
+        if (peer.waiting) peer.waiting->vote.ensemble = active;
+        if (peer.last) peer.last->ensemble = active;
+    }
+}
+
+std::string ElectionConnectionManager::listen() {
+    auto address = m_transport.listen(m_members.own().election, m_config.listenOnAllAddresses,
+                                      [this](const ConnectionPtr& stream) { onAccepted(stream); });
+    if (!address) return address.error().message();
+    m_ownAddress = std::move(address).value();
+    return {};
+}
+
+void ElectionConnectionManager::send(NodeId to, const zab::Notification& vote) {
+    const auto it = m_peers.find(to);
+    if (it == m_peers.end()) return;
+    Peer& peer = it->second;
+    if (!peer.stream) {
+        queueVote(to, vote);
+        return dial(to);
+    }
+    if (peer.stream->unsent() > 0) return queueVote(to, vote);
+    m_callbacks.sent(to, vote, false);
+    write(to, vote);
+}
+
+/// Keeps a vote until it can leave, in place of an older one.
+void ElectionConnectionManager::queueVote(NodeId to, const zab::Notification& vote) {
+    std::optional<QueuedVote>& waiting = m_peers.at(to).waiting;
+    if (waiting) reportDropped(*waiting, trace::DropReason::Superseded);
+    waiting = QueuedVote{vote, m_callbacks.sent(to, vote, true)};
+}
+
+void ElectionConnectionManager::reportDropped(QueuedVote& waiting, trace::DropReason reason) const {
+    if (waiting.traceId != 0) m_callbacks.dropped(std::exchange(waiting.traceId, 0), reason);
+}
+
+void ElectionConnectionManager::writeWaiting(NodeId to) {
+    const auto waiting = std::exchange(m_peers.at(to).waiting, std::nullopt);
+    if (!waiting) return;
+    if (waiting->traceId != 0) {
+        m_callbacks.released(waiting->traceId);
+    } else {
+        m_callbacks.sent(to, waiting->vote, false);
+    }
+    write(to, waiting->vote);
+}
+
+void ElectionConnectionManager::write(NodeId to, const zab::Notification& vote) {
+    Peer& peer = m_peers.at(to);
+    peer.stream->write(wire::encodeVote(vote, m_sender));
+    peer.stream->flush();
+    peer.last = vote;
+}
+
+/// The name of a connection: the larger sid, whose server has dialled, and the port at that server's end.
+control::LinkName ElectionConnectionManager::nameOf(NodeId peer, const Connection& stream) const {
+    return peer > m_self ? control::LinkName::of(peer, stream.port())
+                         : control::LinkName::of(m_self, stream.localPort());
+}
+
+void ElectionConnectionManager::dial(NodeId to) {
+    Peer& peer = m_peers.at(to);
+    if (peer.dialer || m_faults.blocksDialing(to)) return;
+    peer.dialer = m_transport.dial(peer.at, [this, to](const ConnectionPtr& stream) { onDialed(to, stream); });
+}
+
+/// Also dials the peer if the link is no longer cut, so that a waiting vote can leave.
+void ElectionConnectionManager::applyFaults(NodeId peer) {
+    const auto it = m_peers.find(peer);
+    if (it == m_peers.end()) return;
+    Peer& p = it->second;
+    if (p.stream) {
+        p.stream->hold(m_faults.isInboundCut(peer));
+        p.stream->delay(m_faults.delayFrom(peer));
+    }
+    if (m_faults.blocksDialing(peer)) {
+        p.dialer.reset();
+    } else if (!p.stream && (p.waiting || p.last)) {
+        dial(peer);
+    }
+}
+
+void ElectionConnectionManager::onDialed(NodeId to, const ConnectionPtr& stream) {
+    Peer& peer = m_peers.at(to);
+    peer.dialer.reset();
+    if (!stream && !peer.stream) {
+        if (peer.waiting) reportDropped(*peer.waiting, trace::DropReason::ReceiverDown);
+        m_callbacks.unreachable(to);
+    }
+    if (!stream) return;
+    if (m_self < to && peer.stream) return stream->close();  // the peer has dialled already
+    stream->write(codec::encodeElectionHandshake({m_self.value, m_ownAddress}));
+    if (m_self < to) stream->finish();  // the peer dials back, because the larger sid must dial
+    if (m_self < to || !QS_MUTANT(GreetingWaits)) stream->flush();
+    if (m_self < to) {
+        probeLater(to);
+    } else {
+        adoptConnection(to, stream, {});
+    }
+}
+
+void ElectionConnectionManager::onAccepted(const ConnectionPtr& stream) {
+    if (m_unidentified.size() >= MaxUnidentified) {
+        m_unidentified.front()->close();
+        m_unidentified.pop_front();
+    }
+    m_unidentified.push_back(stream);
+    auto in = std::make_shared<std::string>();
+    stream->start(
+        [this, stream, in](std::string_view bytes) {
+            *in += bytes;
+            std::size_t used = 0;
+            const auto handshake = codec::readElectionHandshake(*in, used);
+            if (!handshake) {
+                logLine(Level::Warn,
+                        fmt::format("election port, {}: {}", stream->address(), handshake.error().message()));
+                m_unidentified.remove(stream);
+                stream->close();
+            } else if (*handshake) {
+                m_unidentified.remove(stream);
+                onHandshake(stream, **handshake, std::string_view(*in).substr(used));
+            }
+        },
+        [this, stream](const std::string&) { m_unidentified.remove(stream); });
+}
+
+/// Whether `peer` may connect. With reconfiguration enabled, a server outside the ensemble may connect, too, because it
+/// may be about to join. The function then stores the address from that server's greeting.
+bool ElectionConnectionManager::acceptsPeer(NodeId peer, const codec::ElectionHandshake& handshake) {
+    if (!peer || peer == m_self) return false;
+    if (m_members.find(peer)) return true;
+    if (!m_config.reconfigEnabled) return false;
+    const auto at =
+        config::parseHostPort(std::string_view(handshake.addresses).substr(0, handshake.addresses.find('|')));
+    if (!at) return false;
+    m_peers[peer].at = *at;
+    return true;
+}
+
+void ElectionConnectionManager::onHandshake(const ConnectionPtr& stream, const codec::ElectionHandshake& handshake,
+                                            std::string_view rest) {
+    const bool inRange = handshake.sid >= 0 && handshake.sid <= NodeId::Max;
+    const NodeId peer = inRange ? NodeId{static_cast<std::uint8_t>(handshake.sid)} : NodeId{};
+    if (!acceptsPeer(peer, handshake)) {
+        logLine(Level::Warn,
+                fmt::format("election port, {}: server {} {}", stream->address(), handshake.sid,
+                            peer == m_self ? "has the same ID as this server" : "is not in the configuration"));
+        return stream->close();
+    }
+    if (peer > m_self) return adoptConnection(peer, stream, rest);
+    stream->close();
+    Peer& p = m_peers.at(peer);
+    if (p.stream && m_transport.now() - p.since < MinConnectionAge) return;
+    drop(peer);
+    if (!p.waiting && p.last) p.waiting = QueuedVote{*p.last};
+    dial(peer);
+}
+
+void ElectionConnectionManager::drop(NodeId peer) {
+    Peer& p = m_peers.at(peer);
+    if (p.stream) p.stream->close();
+    p.stream = nullptr;
+    p.hasReceived = false;
+    p.in.clear();
+}
+
+/// Dials the peer again after a connection has ended. A running peer then gets the last vote again, which may have been
+/// lost; the dial to a dead peer is refused, so that the peer is reported as unreachable. After connections on which
+/// the peer has sent no vote, it is dialled at most MaxProbes times in a row.
+void ElectionConnectionManager::onEnd(NodeId peer, const ConnectionPtr& stream) {
+    if (m_peers.at(peer).stream != stream) return;
+    const bool hasReceived = m_peers.at(peer).hasReceived;
+    drop(peer);
+    if (!hasReceived) return probeLater(peer);
+    m_peers.at(peer).probes = MaxProbes;
+    dial(peer);
+}
+
+/// Dials the peer after a pause, unless Peer::probes is 0. A dying process loses its connections before its port, so a
+/// dial may succeed in between although the process is gone.
+void ElectionConnectionManager::probeLater(NodeId peer) {
+    Peer& p = m_peers.at(peer);
+    if (p.probes == 0) return;
+    --p.probes;
+    p.pause = m_transport.after(ProbeInterval, [this, peer] {
+        if (!m_peers.at(peer).stream) dial(peer);
+    });
+}
+
+void ElectionConnectionManager::adoptConnection(NodeId peer, const ConnectionPtr& stream, std::string_view already) {
+    drop(peer);
+    Peer& p = m_peers.at(peer);
+    p.stream = stream;
+    p.since = m_transport.now();
+    const std::string rest(already);  // a copy: start() replaces the function that may own the bytes
+    stream->start([this, peer, stream](std::string_view bytes) { onBytes(peer, stream, bytes); },
+                  [this, peer, stream](const std::string&) { onEnd(peer, stream); });
+    stream->hold(m_faults.isInboundCut(peer));
+    stream->delay(m_faults.delayFrom(peer));
+    stream->setDrainedCallback([this, peer] { writeWaiting(peer); });
+    m_callbacks.connected(peer, nameOf(peer, *stream));
+    if (!p.waiting && p.last) p.waiting = QueuedVote{*p.last};
+    writeWaiting(peer);
+    if (!rest.empty()) onBytes(peer, stream, rest);
+}
+
+void ElectionConnectionManager::onBytes(NodeId from, const ConnectionPtr& stream, std::string_view bytes) {
+    Peer& p = m_peers.at(from);
+    if (p.stream != stream) return;
+    p.in += bytes;
+    std::size_t at = 0;
+    while (p.in.size() - at >= 4) {
+        const std::string_view left = std::string_view(p.in).substr(at);
+        const std::int32_t length = codec::Reader(left).i32();
+        if (length < 1 || static_cast<std::size_t>(length) > codec::MaxNotificationBytes) {
+            logLine(Level::Warn, fmt::format("election port, server {}: invalid frame length", from));
+            return drop(from);
+        }
+        if (left.size() < 4 + static_cast<std::size_t>(length)) break;
+        const auto n = codec::decodeNotification(left.substr(4, static_cast<std::size_t>(length)));
+        at += 4 + static_cast<std::size_t>(length);
+        if (n) {
+            p.hasReceived = true;
+            m_callbacks.received(from, *n);
+            if (p.stream != stream) return;
+        } else {
+            logLine(Level::Warn, fmt::format("election port, server {}: {}", from, n.error().message()));
+        }
+    }
+    p.in.erase(0, at);
+}
+
+}  // namespace qs::host

@@ -1,0 +1,320 @@
+#include "engine/server/net/quorum_connection_manager.h"
+
+#include <asio/post.hpp>
+#include <utility>
+
+#include "engine/base/format.h"
+#include "engine/server/files/log.h"
+
+namespace qs::host {
+
+namespace {
+
+constexpr std::chrono::milliseconds LeaderListenGrace{80};  ///< time that an elected leader gets to begin listening
+constexpr std::size_t MaxLinks = 256;
+/// Limit for the bytes by which a learner falls behind once it is up to date. Beyond it, it synchronizes anew.
+constexpr std::size_t MaxLagBytes = std::size_t{256} << 20U;
+
+void warnAbout(const Stream& stream, std::string_view text) {
+    logLine(Level::Warn, fmt::format("quorum connection with {}: {}", stream.address(), text));
+}
+
+}  // namespace
+
+QuorumConnectionManager::QuorumConnectionManager(asio::io_context& loop, const config::ZooConfig& config,
+                                                 const wire::SenderInfo& sender, const Members& members,
+                                                 const LinkFaults& faults, TimeSlicer& timeSlicer, OnInput onInput)
+    : m_loop(loop),
+      m_config(config),
+      m_sender(sender),
+      m_members(members),
+      m_faults(faults),
+      m_timeSlicer(timeSlicer),
+      m_onInput(std::move(onInput)),
+      m_admitTimer(loop) {}
+
+std::string QuorumConnectionManager::resolveOwnAddress() {
+    const auto at = resolve(m_loop, m_members.own().quorum, m_config.listenOnAllAddresses);
+    if (!at) return at.error().message();
+    m_own = *at;
+    m_listener.reset();  // a leader opens it again, at the new address
+    return {};
+}
+
+std::string QuorumConnectionManager::setListening(bool on) {
+    if (on == (m_listener != nullptr)) return {};
+    if (!on) {
+        m_listener.reset();
+        return {};
+    }
+    return Listener::open(
+        m_loop, m_own, [this](const StreamPtr& stream) { onAccepted(stream); }, m_listener);
+}
+
+void QuorumConnectionManager::dial(NodeId peer) {
+    const config::ServerLine* const line = m_members.find(peer);
+    if (!line) return;
+    if (m_faults.blocksDialing(peer)) {
+        m_parked.insert(peer);
+        return;
+    }
+    const config::HostPort& at = line->quorum;
+    m_dialers[peer] = std::make_unique<Dialer>(
+        m_loop, at.host, at.port, DialTimeout, [this, peer](const StreamPtr& stream) { onDialed(peer, stream); },
+        LeaderListenGrace);
+}
+
+void QuorumConnectionManager::cancelDial(NodeId peer) {
+    m_dialers.erase(peer);
+    m_parked.erase(peer);
+}
+
+void QuorumConnectionManager::applyFaults(NodeId peer) {
+    for (const auto& [connection, link] : m_links)
+        if (link.peer == peer) applyFaults(link);
+    if (!m_paused.empty()) m_timeSlicer.schedule();
+    if (!m_faults.blocksDialing(peer)) {
+        if (m_parked.erase(peer) > 0) dial(peer);
+    } else if (m_dialers.erase(peer) > 0) {
+        m_parked.insert(peer);
+    }
+}
+
+void QuorumConnectionManager::applyFaults(const Link& link) const {
+    link.stream->hold(link.isPaused || m_faults.isInboundCut(link.peer));
+    link.stream->delay(m_faults.delayFrom(link.peer));
+}
+
+void QuorumConnectionManager::reset(NodeId peer) {
+    std::vector<std::uint32_t> connections;
+    for (const auto& [connection, link] : m_links)
+        if (link.peer == peer) connections.push_back(connection);
+    for (const std::uint32_t connection : connections)
+        onEnd(connection);
+}
+
+void QuorumConnectionManager::onDialed(NodeId peer, const StreamPtr& stream) {
+    m_dialers.erase(peer);
+    if (!stream) return m_onInput(zab::ConnectionDown{peer, 0});
+    const std::uint32_t connection = ++m_last;
+    m_links.emplace(connection, Link{peer, stream, true,
+                                     wire::QuorumPacketDecoder(true, maxPacketBytes(), m_config.extendedTypes)});
+    begin(connection);
+    applyFaults(m_links.at(connection));
+    m_onInput(zab::ConnectionUp{peer, connection});
+}
+
+void QuorumConnectionManager::onAccepted(const StreamPtr& stream) {
+    dropUnidentified();
+    if (m_links.size() >= MaxLinks) return stream->close();
+    const std::uint32_t connection = ++m_last;
+    m_links.emplace(connection, Link{{}, stream, false, wire::QuorumPacketDecoder(false, maxPacketBytes())});
+    begin(connection);
+}
+
+/// Closes accepted connections whose learner has not sent its id within initLimit. If there is no room for another
+/// connection, also closes the oldest one without an id.
+void QuorumConnectionManager::dropUnidentified() {
+    const auto maxWait = std::chrono::microseconds(m_config.tick.us * m_config.initLimit);
+    const auto now = std::chrono::steady_clock::now();
+    std::vector<std::uint32_t> silent;
+    for (const auto& [connection, link] : m_links) {
+        const bool mustEvict = m_links.size() >= MaxLinks && silent.empty();
+        if (!link.peer && (mustEvict || now - link.since > maxWait)) silent.push_back(connection);
+    }
+    for (const std::uint32_t connection : silent)
+        close(connection);
+}
+
+void QuorumConnectionManager::begin(std::uint32_t connection) {
+    m_links.at(connection)
+        .stream->start([this, connection](std::string_view bytes) { onBytes(connection, bytes); },
+                       [this, connection](const std::string&) { onEnd(connection); });
+}
+
+void QuorumConnectionManager::onBytes(std::uint32_t connection, std::string_view bytes) {
+    const auto found = m_links.find(connection);
+    if (found == m_links.end()) return;
+    found->second.lastReceived = std::chrono::steady_clock::now();
+    found->second.packets.feed(bytes);
+    processPackets(connection);
+}
+
+void QuorumConnectionManager::processPackets(std::uint32_t connection) {
+    for (;;) {
+        const auto it = m_links.find(connection);  // the last input may have closed the connection
+        if (it == m_links.end() || it->second.firstPacket) return;
+        Link& link = it->second;
+        if (link.peer && !m_timeSlicer.acceptsInput()) {
+            if (!std::exchange(link.isPaused, true)) m_paused.push_back(connection);
+            return applyFaults(link);
+        }
+        auto packet = link.packets.next();
+        if (!link.packets.errorMessage().empty()) {
+            warnAbout(*link.stream, link.packets.errorMessage());
+            return onEnd(connection);
+        }
+        if (!packet) return;
+        if (link.peer) {
+            m_onInput(zab::Received{link.peer, connection, std::move(*packet)});
+            continue;
+        }
+        const NodeId learner = link.packets.learner();
+        // With reconfiguration enabled, a server outside the ensemble may follow without a vote.
+        if (!learner || !(m_config.reconfigEnabled || m_members.find(learner))) {
+            warnAbout(*link.stream, "the peer is not a member of this ensemble");
+            return close(connection);
+        }
+        if (hasLiveConnection(learner)) {
+            warnAbout(*link.stream, fmt::format("on hold because server {} is already connected", learner));
+            link.firstPacket = std::move(*packet);
+            link.stream->hold(true);
+            return admitWaitingLearners();
+        }
+        admit(connection, std::move(*packet));
+    }
+}
+
+bool QuorumConnectionManager::resume() {
+    for (std::size_t left = m_paused.size(); left > 0 && m_timeSlicer.acceptsInput(); --left) {
+        const std::uint32_t connection = m_paused.front();
+        m_paused.pop_front();
+        const auto it = m_links.find(connection);
+        if (it == m_links.end()) continue;
+        if (m_faults.isInboundCut(it->second.peer)) {
+            m_paused.push_back(connection);
+            continue;
+        }
+        it->second.isPaused = false;
+        it->second.lastReceived = std::chrono::steady_clock::now();
+        applyFaults(it->second);
+        processPackets(connection);
+    }
+    return !m_paused.empty() && !m_timeSlicer.acceptsInput();
+}
+
+/// Whether the learner has a connection on which it was heard within the last tick. A learner that connects again has
+/// closed the old one, or has died. Without this rule anybody could end a follower's connection by using its id.
+bool QuorumConnectionManager::hasLiveConnection(NodeId learner) const {
+    const auto since = std::chrono::steady_clock::now() - std::chrono::microseconds(m_config.tick.us);
+    return std::ranges::any_of(m_links, [&](const auto& each) {
+        const Link& link = each.second;
+        return link.peer == learner && !link.fromLeader && link.lastReceived > since;
+    });
+}
+
+/// Admits the learners that wait and no longer have a live rival, and looks again later if others still wait.
+void QuorumConnectionManager::admitWaitingLearners() {
+    std::vector<std::uint32_t> waiting;
+    for (const auto& [connection, link] : m_links)
+        if (link.firstPacket) waiting.push_back(connection);
+    bool wait = false;
+    for (const std::uint32_t connection : waiting) {
+        const auto it = m_links.find(connection);
+        if (it == m_links.end()) continue;
+        if (hasLiveConnection(it->second.packets.learner())) {
+            wait = true;
+            continue;
+        }
+        admit(connection, *std::exchange(it->second.firstPacket, std::nullopt));
+        processPackets(connection);
+    }
+    if (!wait) return;
+    m_admitTimer.expires_after(std::chrono::microseconds(m_config.tick.us / 4));
+    m_admitTimer.async_wait([this](const asio::error_code& error) {
+        if (!error) admitWaitingLearners();
+    });
+}
+
+void QuorumConnectionManager::admit(std::uint32_t connection, zab::QuorumPacket firstPacket) {
+    Link& link = m_links.at(connection);
+    link.peer = link.packets.learner();
+    applyFaults(link);
+    m_onInput(zab::ConnectionUp{link.peer, connection});
+    if (const auto it = m_links.find(connection); it != m_links.end())
+        m_onInput(zab::Received{it->second.peer, connection, std::move(firstPacket)});
+}
+
+void QuorumConnectionManager::onEnd(std::uint32_t connection) {
+    const auto it = m_links.find(connection);
+    if (it == m_links.end()) return;
+    const NodeId peer = it->second.peer;
+    close(connection);
+    if (!peer) return;
+    m_onInput(zab::ConnectionDown{peer, connection});
+    admitWaitingLearners();
+}
+
+void QuorumConnectionManager::close(std::uint32_t connection) {
+    const auto it = m_links.find(connection);
+    if (it == m_links.end()) return;
+    it->second.stream->finish();
+    m_links.erase(it);
+}
+
+void QuorumConnectionManager::send(std::uint32_t connection, const zab::QuorumPacket& packet) {
+    const auto it = m_links.find(connection);
+    if (it == m_links.end()) return;
+    Link& link = it->second;
+    if (std::holds_alternative<zab::UpToDate>(packet)) link.maxUnsent = link.stream->unsent() + MaxLagBytes;
+    if (link.snapshot) {
+        if (link.afterSnapshot.empty() || link.afterSnapshot.back().size() > Stream::ChunkBytes)
+            link.afterSnapshot.emplace_back();
+        link.afterSnapshot.back() += wire::encodeQuorumPacket(packet, !link.fromLeader, m_sender);
+        return;
+    }
+    if (!link.stream->hasBufferedData()) m_unflushed.push_back(link.stream);
+    if (const auto* proposal = std::get_if<zab::Proposal>(&packet)) {
+        if (m_proposed != proposal->txn) {
+            m_proposed = proposal->txn;
+            m_proposal = wire::encodeQuorumPacket(packet, true, m_sender);
+        }
+        return link.stream->write(m_proposal);
+    }
+    const auto* snap = std::get_if<zab::Snap>(&packet);
+    if (!snap) return link.stream->write(wire::encodeQuorumPacket(packet, !link.fromLeader, m_sender));
+    link.stream->write(wire::encodeSnapHeader(*snap));
+    link.snapshot = std::make_unique<codec::SnapshotStream>(snap->snapshot->tree);
+    link.stream->setDrainedCallback(
+        [this, connection] { asio::post(m_loop, [this, connection] { sendNextSnapshotChunk(connection); }); });
+}
+
+/// Sends the next piece of a snapshot, and after the last one the packets behind it. Runs whenever the system has taken
+/// the piece before, so that a snapshot takes little memory and nobody waits for all of it.
+void QuorumConnectionManager::sendNextSnapshotChunk(std::uint32_t connection) {
+    const auto it = m_links.find(connection);
+    if (it == m_links.end() || !it->second.snapshot) return;
+    Link& link = it->second;
+    if (const auto piece = link.snapshot->next()) {
+        link.stream->write(*piece);
+        return link.stream->flush();
+    }
+    link.snapshot.reset();
+    link.stream->setDrainedCallback(nullptr);
+    for (std::string& packets : std::exchange(link.afterSnapshot, {})) {
+        link.stream->writeOwned(std::move(packets));
+        link.stream->flush();
+    }
+}
+
+std::optional<control::LinkName> QuorumConnectionManager::nameOf(std::uint32_t connection) const {
+    const auto it = m_links.find(connection);
+    if (it == m_links.end() || !it->second.peer) return std::nullopt;
+    const Link& link = it->second;
+    return link.fromLeader ? control::LinkName::of(m_sender.self, link.stream->localPort())
+                           : control::LinkName::of(link.peer, link.stream->port());
+}
+
+void QuorumConnectionManager::flush() {
+    flushAll(m_unflushed);
+    m_proposed.reset();
+    const auto lags = [](const auto& each) { return each.second.stream->unsent() > each.second.maxUnsent; };
+    const auto slow = std::ranges::find_if(m_links, lags);
+    if (slow == m_links.end()) return;
+    logLine(Level::Warn,
+            fmt::format("closing the connection to server {}: it has fallen too far behind", slow->second.peer));
+    slow->second.stream->close();
+    onEnd(slow->first);
+}
+
+}  // namespace qs::host

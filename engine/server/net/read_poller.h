@@ -1,0 +1,48 @@
+// Tells which connections of an event loop have something to read. It has an epoll set of its own, with which each
+// connection is registered once; Asio would register it again before every wait.
+#pragma once
+
+#include <asio/any_io_executor.hpp>
+#include <asio/execution_context.hpp>
+#include <asio/posix/stream_descriptor.hpp>
+#include <functional>
+#include <memory>
+#include <vector>
+
+namespace qs::host {
+
+class ReadPoller : public asio::execution_context::service {
+public:
+    class Reader {
+    public:
+        virtual ~Reader() = default;
+        /// Called once in every round in which there are bytes or the end of the stream to read. A round is one call of
+        /// epoll_wait() and of the readers that it names.
+        virtual void onReadable() = 0;
+    };
+
+    static asio::execution_context::id id;
+    static ReadPoller& of(const asio::any_io_executor& loop);
+    explicit ReadPoller(asio::execution_context& loop);
+
+    /// Begins to watch `descriptor`, and keeps `reader` alive until remove(). Returns false if the system refuses.
+    bool add(int descriptor, std::shared_ptr<Reader> reader);
+    /// Ends the watch. Must be called before the descriptor is closed.
+    void remove(int descriptor);
+    /// Calls `f` once all readers of the current round have been called. If no round is in progress, returns false and
+    /// never calls `f`.
+    bool afterRound(const std::function<void()>& f);
+
+private:
+    void shutdown() override;
+    void wait();
+    void serve();
+
+    asio::posix::stream_descriptor m_set;
+    std::vector<std::shared_ptr<Reader>> m_readers;  ///< indexed by descriptor
+    std::vector<std::function<void()>> m_after;
+    std::vector<std::function<void()>> m_due;
+    bool m_serving = false;
+};
+
+}  // namespace qs::host

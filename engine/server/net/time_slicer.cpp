@@ -1,0 +1,64 @@
+#include "engine/server/net/time_slicer.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace qs::host {
+
+TimeSlicer::TimeSlicer(asio::io_context& loop, Clock::duration maxHold, Callbacks callbacks)
+    : m_timer(loop), m_maxHold(maxHold), m_callbacks(std::move(callbacks)) {}
+
+void TimeSlicer::hold(bool on) {
+    if (!on) {
+        m_holdBegin.reset();
+    } else if (!m_holdBegin) {
+        m_holdBegin = m_callbacks.now();
+    }
+    m_isHeld = on && m_callbacks.now() - *m_holdBegin < m_maxHold;
+}
+
+void TimeSlicer::setUrgent(bool on) {
+    if (on != m_roundBegin.has_value()) m_roundBegin = on ? std::optional(m_callbacks.now()) : std::nullopt;
+}
+
+void TimeSlicer::spend(Clock::duration time) {
+    m_spent += time;
+    if (!hasTime()) schedule();
+}
+
+void TimeSlicer::endRound() {
+    if (hasTime()) m_spent = {};
+}
+
+/// A timer fires only after the loop has asked the system for input, which a posted function need not wait for.
+void TimeSlicer::schedule() {
+    if (std::exchange(m_isScheduled, true)) return;
+    m_timer.expires_after({});
+    m_timer.async_wait([this](const asio::error_code& error) {
+        if (!error) runSlice();
+    });
+}
+
+void TimeSlicer::runSlice() {
+    m_callbacks.serveClients();
+    m_callbacks.flush();
+    m_isScheduled = false;
+    const Clock::time_point begin = m_callbacks.now();
+    const Clock::time_point end = begin + (begin - m_roundBegin.value_or(begin));
+    runTasks();
+    while (m_roundBegin) {
+        m_callbacks.flush();  // sending is most of the work for events, so it counts for this turn
+        if (m_callbacks.now() >= end) break;
+        runTasks();
+    }
+    if (m_roundBegin) m_roundBegin = m_callbacks.now();
+}
+
+void TimeSlicer::runTasks() {
+    m_spent = {};
+    for (const Work& each : m_callbacks.tasks)
+        if (each()) schedule();
+    std::rotate(m_callbacks.tasks.begin(), m_callbacks.tasks.begin() + 1, m_callbacks.tasks.end());
+}
+
+}  // namespace qs::host

@@ -1,0 +1,52 @@
+#include "engine/server/storage/gap_checker.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/base/format.h"
+#include "engine/base/mutant.h"
+
+namespace qs::storage {
+
+std::optional<Error> GapChecker::check(Zxid last, const Position& next) {
+    std::optional<Error> torn = std::exchange(m_torn, std::nullopt);
+    const bool sameEpoch = next.zxid.epoch() == last.epoch();
+    if (!sameEpoch && QS_MUTANT(MissingLogPasses)) return std::nullopt;
+    const bool consecutive = sameEpoch && next.zxid.counter() == last.counter() + 1;
+    if (consecutive || next.predecessor == last || QS_MUTANT(RotIsEndOfFile)) return std::nullopt;
+    const std::string follows = fmt::format("{} follows {}", next.zxid, last);
+    if (next.predecessor && torn) return torn;
+    if (next.predecessor)
+        return Error{next.text,
+                     fmt::format("a transaction log is missing: {} instead of {}", follows, *next.predecessor)};
+    if (torn) {
+        m_gaps.push_back({next.zxid, true, *torn});
+    } else if (sameEpoch) {
+        m_gaps.push_back({next.zxid, true, {next.text, "gap in the transaction log: " + follows}});
+    } else if (next.first) {
+        const bool isBeginning = last == Zxid{} && next.zxid == Zxid::of(Epoch{1}, 1);
+        m_gaps.push_back({next.zxid,
+                          last < m_completeUpTo && !isBeginning,
+                          {next.text, "a transaction log is missing: " + follows}});
+    }
+    return std::nullopt;
+}
+
+void GapChecker::compareDigest(const tree::Txn& txn, std::uint64_t digest) {
+    if (txn.treeDigest == 0) return;
+    const auto firstLater = std::ranges::find_if(m_gaps, [&txn](const Gap& gap) { return gap.next > txn.zxid; });
+    const bool agree = txn.treeDigest == digest;
+    if (agree && !QS_MUTANT(UsedUpZxidIsHole)) {
+        m_gaps.erase(m_gaps.begin(), firstLater);
+    } else if (m_agreed) {
+        std::for_each(m_gaps.begin(), firstLater, [](Gap& gap) { gap.isFatal = true; });
+    }
+    m_agreed = agree;
+}
+
+std::optional<Error> GapChecker::firstError() const {
+    const auto first = std::ranges::find_if(m_gaps, &Gap::isFatal);
+    return first == m_gaps.end() ? std::nullopt : std::optional(first->error);
+}
+
+}  // namespace qs::storage

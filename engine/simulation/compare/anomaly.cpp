@@ -1,0 +1,135 @@
+#include "engine/simulation/compare/anomaly.h"
+
+#include <algorithm>
+#include <map>
+
+#include "engine/simulation/compare/linearizable.h"
+#include "engine/simulation/compare/metrics.h"
+#include "engine/simulation/compare/workload.h"
+
+namespace qs::compare {
+
+namespace {
+
+VirtualTime endOf(const Operation& op) {
+    return op.outcome == Outcome::Ok ? op.completedAt : VirtualTime::never();
+}
+
+/// The operations of one register that had begun at that moment, without the answers that came later.
+History upTo(VirtualTime time, const History& history) {
+    History out;
+    for (const Operation& op : history) {
+        if (op.invokedAt > time) break;
+        out.push_back(op);
+        if (op.completedAt > time) out.back().outcome = Outcome::Pending;
+    }
+    return out;
+}
+
+/// The first moment at which the history contradicts itself. Requires: it does so in the end.
+VirtualTime firstAnomalyTime(const History& history) {
+    std::vector<VirtualTime> responses;
+    for (const Operation& op : history)
+        if (op.outcome == Outcome::Ok) responses.push_back(op.completedAt);
+    std::ranges::sort(responses);
+    return *std::ranges::partition_point(responses,
+                                         [&](VirtualTime time) { return !findContradiction(upTo(time, history)); });
+}
+
+/// The operations of `value` that prove that it was there before `last` began and after `first` had ended: one of them
+/// if possible, else two.
+History witnesses(const History& history, const std::string& value, VirtualTime first, VirtualTime last) {
+    const Operation* earliest = nullptr;
+    const Operation* latest = nullptr;
+    for (const Operation& op : history) {
+        if (op.value != value || (!op.isWrite && op.outcome != Outcome::Ok)) continue;
+        if (op.invokedAt > first && endOf(op) < last) return {op};
+        if (!earliest || endOf(op) < endOf(*earliest)) earliest = &op;
+        if (!latest || op.invokedAt > latest->invokedAt) latest = &op;
+    }
+    if (!earliest) return {};
+    return earliest == latest ? History{*earliest} : History{*earliest, *latest};
+}
+
+History findRegisterAnomaly(const History& history) {
+    const History known = upTo(firstAnomalyTime(history), history);
+    const auto [one, other] = *findContradiction(known);
+    // The limits between which operations of the other value contradict those of this one.
+    VirtualTime firstEnd = one == InitialValue ? VirtualTime{-1} : VirtualTime::never();
+    VirtualTime lastBegin{-1};
+    const Operation* first = nullptr;
+    const Operation* last = nullptr;
+    for (const Operation& op : known) {
+        if (op.value != one || (!op.isWrite && op.outcome != Outcome::Ok)) continue;
+        if (endOf(op) < firstEnd) {
+            firstEnd = endOf(op);
+            first = &op;
+        }
+        if (op.invokedAt > lastBegin) {
+            lastBegin = op.invokedAt;
+            last = &op;
+        }
+    }
+    History out;
+    const auto insert = [&out](const Operation& op) {
+        out.insert(std::ranges::upper_bound(out, op.invokedAt, {}, &Operation::invokedAt), op);
+    };
+    if (first) insert(*first);
+    if (last && last != first) insert(*last);
+    if (one != other) std::ranges::for_each(witnesses(known, other, firstEnd, lastBegin), insert);
+    return out;
+}
+
+/// The first old read, behind the first answer that tells of its value and the write that took its place. Empty: no
+/// read is old.
+History firstStaleRead(const History& history) {
+    const std::vector<VirtualTime> ages = readStaleness(history);
+    const auto age = std::ranges::find_if(ages, [](VirtualTime each) { return each > VirtualTime{}; });
+    if (age == ages.end()) return {};
+    const Operation& read = history[static_cast<std::size_t>(age - ages.begin())];
+    const VirtualTime replacedAt = read.invokedAt - *age;
+    const Operation* shown = nullptr;
+    const Operation* missed = nullptr;
+    for (const Operation& op : history) {
+        if (op.key != read.key || op.outcome != Outcome::Ok) continue;
+        const bool hasValue = op.value == read.value || std::ranges::count(op.siblings, read.value) > 0;
+        if (hasValue && (!shown || op.completedAt < shown->completedAt)) shown = &op;
+        if (op.isWrite && op.completedAt == replacedAt) missed = &op;  // the last one to begin
+    }
+    if (read.value.empty() || read.value == InitialValue) return {*missed, read};  // older than all operations
+    return {*shown, *missed, read};
+}
+
+}  // namespace
+
+History findLinearizabilityAnomaly(const History& history) {
+    if (History old = firstStaleRead(history); !old.empty()) return old;
+    std::map<std::uint32_t, History> registers;
+    for (const Operation& op : history)
+        registers[op.key].push_back(op);
+    History out;
+    for (const auto& [key, operations] : registers) {
+        if (!findContradiction(operations)) continue;
+        History found = findRegisterAnomaly(operations);
+        if (out.empty() || found.back().invokedAt < out.back().invokedAt) out = std::move(found);
+    }
+    return out;
+}
+
+History findMonotonicityAnomaly(const History& history, const Lineage& lineage) {
+    struct Seen {
+        KnownVersion version;
+        const Operation* by = nullptr;
+    };
+    std::map<std::tuple<NodeId, bool, std::uint32_t>, Seen> newest;  // by client and register
+    for (const Operation& op : history) {
+        if (op.outcome != Outcome::Ok) continue;
+        Seen& seen = newest[{op.node, op.isWrite, op.key}];
+        if (seen.version.observeAndCheckRegression(lineage.find(pathOf(op.key), op.value), op.value))
+            return {*seen.by, op};
+        seen.by = &op;
+    }
+    return {};
+}
+
+}  // namespace qs::compare

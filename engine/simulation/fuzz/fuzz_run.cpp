@@ -1,0 +1,75 @@
+#include "engine/simulation/fuzz/fuzz_run.h"
+
+namespace qs::campaign {
+
+FuzzRun::FuzzRun(const SeedOptions& options, std::uint64_t salt, DrawConfig drawConfig)
+    : m_rng(options.seed * 0x9e3779b97f4a7c15ULL + salt),
+      m_config(drawConfig(options, m_rng)),
+      m_simulator(m_config),
+      m_suite(m_simulator.setting()),
+      m_onlyCheck(options.onlyCheck) {
+    m_result.seed = options.seed;
+    m_result.replicas = options.replicas;
+    m_result.protocol = options.protocol;
+    if (options.hash) m_hash.emplace(m_simulator.setting());
+}
+
+SeedResult FuzzRun::finish() {
+    m_result.totals.simulated = m_simulator.now();
+    m_result.totals.checks = m_suite.statuses();
+    m_result.scenario = scenarioText();
+    if (m_hash) m_result.traceHash = m_hash->value();
+    return std::move(m_result);
+}
+
+void FuzzRun::reportViolation(const std::string& what, const std::string& text) {
+    if (hasFailed()) return;
+    m_result.violated = what;
+    m_result.text = text;
+}
+
+bool FuzzRun::execute(const std::string& text) {
+    const auto command = command::parse(text);
+    QS_CHECK(command.ok());
+    const VirtualTime at = m_simulator.now();
+    if (!m_simulator.execute(*command, trace::CommandSource::Campaign)) return false;
+    m_commands.emplace_back(at, text);
+    return true;
+}
+
+void FuzzRun::advance(VirtualTime span) {
+    m_simulator.runUntil(m_simulator.now() + span);
+    collect();
+}
+
+void FuzzRun::collect() {
+    trace::Batch batch = m_simulator.takeBatch();
+    if (m_hash) m_hash->add(batch);
+    m_suite.observe(batch, m_simulator.tables());
+    m_result.totals.records += batch.records.size();
+    for (const trace::Record& r : batch.records)
+        onRecord(r);
+    for (const trace::Violation& f : batch.violations)
+        if (m_onlyCheck.empty() || f.checkerId == m_onlyCheck) reportViolation(f.checkerId, f.text.english);
+    for (const client::NamedResponse& response : m_simulator.takeClientResponses())
+        onResponse(response);
+    m_simulator.takeClientOutput();  // output to outside clients, which nobody reads
+}
+
+std::string FuzzRun::scenarioText() const {
+    scenario::Scenario s;
+    s.name.text = "fuzz seed " + std::to_string(m_result.seed) + (hasFailed() ? ": " + m_result.violated : "");
+    s.config = m_config;
+    s.steps.add(scenario::By{trace::CommandSource::Campaign});
+    VirtualTime last;
+    for (const auto& [at, text] : m_commands) {
+        if (at != last || s.steps.size() == 1) s.steps.add(scenario::Delay{true, at});
+        s.steps.add(scenario::Do{text, 1});
+        last = at;
+    }
+    addFinalSteps(s.steps);
+    s.steps.add(scenario::Verify{});
+    return scenario::format(s);
+}
+
+}  // namespace qs::campaign

@@ -1,0 +1,119 @@
+#include "engine/simulation/model_check/model_checker.h"
+
+#include <algorithm>
+#include <ctime>
+
+#include "engine/simulation/model_check/paxos_model.h"
+#include "engine/simulation/scenario/line_reader.h"
+#include "engine/simulation/scenario/runner.h"
+
+namespace qs::explorer {
+
+namespace {
+
+/// Ids of the checks that fail when the Lab runs the schedule; "assertion" if an assertion of the engine fails.
+std::string violatedChecks(const scenario::Scenario& schedule) {
+    std::string out;
+    try {
+        for (const trace::CheckerStatus& check : scenario::run(schedule).checks)
+            if (check.violations > 0) out += (out.empty() ? "" : " ") + std::string(check.id);
+    } catch (const CheckFailed&) {
+        return "assertion";
+    }
+    return out;
+}
+
+/// Runs the search and counts its processor time.
+template <class M>
+SearchResult<typename M::Event> runSearch(M& model, const ModelCheckOptions& options, ModelCheckResult& out) {
+    const std::clock_t begin = std::clock();
+    SearchResult<typename M::Event> found = Search<M>(model, {options.depth, options.states}).run();
+    out.cpuSeconds = static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;
+    out.events = found.path.size();
+    out.search = found;
+    return found;
+}
+
+Result<ModelCheckResult> modelCheckZab(const scenario::Scenario& scenario, const ModelCheckOptions& options) {
+    const Result<ModelCheckPlan> plan = planModelCheck(scenario);
+    if (!plan) return plan.error();
+    ModelCheckResult out;
+    ZabModel model(modelConfig(), plan->voters);
+    const ZabModel::State start = model.initial();
+    model.setInitialState(replayEvents(model, plan->events), plan->bounds);
+    const std::vector<ModelEvent> path = runSearch(model, options, out).path;
+    if (!out.search.violation) return out;
+    std::vector<ModelEvent> events = plan->events;
+    events.insert(events.end(), path.begin(), path.end());
+    model.setInitialState(start, {});
+    out.counterexample = buildReplayScenario(
+        model, events, out.search.violation->check + ", found by model checking " + scenario.name.text);
+    out.simulatorViolations = violatedChecks(*out.counterexample);
+    return out;
+}
+
+/// Number of values that the proposers choose from: the parameter `values`. Errors: the explorer has no room for the
+/// ensemble, or takes no such scenario.
+Result<std::size_t> paxosValues(const scenario::Scenario& scenario) {
+    const auto param = std::ranges::find(scenario.parameters, "values", &scenario::Parameter::name);
+    const std::string text = param == scenario.parameters.end() ? "1" : param->value;
+    const std::size_t values = scenario::parseNumber(text, 1, PaxosModel::Values.size()).value_or(0);
+    if (values == 0) return Error{scenario.file, "param values: expected a number from 1 to 4, found " + text};
+    const PaxosRules& rules = scenario.config.paxos.rules;
+    if (!rules.proposers.intersect(rules.acceptors).empty())
+        return Error{scenario.file, "the model checker requires proposers and acceptors to be on separate nodes"};
+    if (!PaxosModel::fits(rules, values))
+        return Error{scenario.file, "too many acceptors, proposers or values for the model checker"};
+    if (!std::ranges::all_of(
+            scenario.steps, [](const scenario::Step& s) { return std::holds_alternative<scenario::Verify>(s.action); }))
+        return Error{scenario.file,
+                     "Paxos is model-checked from its initial state, so `verify` is the only step allowed"};
+    return values;
+}
+
+/// A scenario that makes the Lab do the commands one by one: every message waits for its command, and no timer runs
+/// out.
+scenario::Scenario paxosSchedule(const scenario::Scenario& explored, const std::vector<std::string>& commands,
+                                 const std::string& name) {
+    constexpr VirtualTime MinimalDelay{1};
+    constexpr VirtualTime SettleTime{20};  // time for a message and for what it makes a disk write
+    constexpr VirtualTime VeryLongTimeout = VirtualTime::ofMs(1000000);
+    scenario::Scenario out;
+    out.name.text = name;
+    out.config = explored.config;
+    out.config.latency = out.config.fsync = MinimalDelay;
+    out.config.paxos.retry = VeryLongTimeout;
+    out.config.paxos.backoff = Backoff::Fixed;
+    out.steps.add(scenario::Do{"hold all->all", 1});
+    for (const std::string& command : commands) {
+        out.steps.add(scenario::Do{command, 1});
+        out.steps.add(scenario::Delay{false, SettleTime});
+    }
+    out.steps.add(scenario::Verify{});
+    return out;
+}
+
+Result<ModelCheckResult> modelCheckPaxos(const scenario::Scenario& scenario, const ModelCheckOptions& options) {
+    const auto values = paxosValues(scenario);
+    if (!values) return values.error();
+    PaxosModel model(scenario.config.paxos.rules, *values);
+    ModelCheckResult out;
+    const std::vector<PaxosModel::Event> path = runSearch(model, options, out).path;
+    if (!out.search.violation) return out;
+    out.commands = model.commands(path);
+    out.counterexample = paxosSchedule(scenario, out.commands,
+                                       out.search.violation->check + ", found by model checking " + scenario.name.text);
+    out.simulatorViolations = violatedChecks(*out.counterexample);
+    return out;
+}
+
+}  // namespace
+
+Result<ModelCheckResult> modelCheck(const scenario::Scenario& scenario, const ModelCheckOptions& options) {
+    if (scenario.config.protocol == Protocol::Eventual)
+        return Error{scenario.file, "the model checker supports ZAB and Paxos, but not the AP store"};
+    return scenario.config.protocol == Protocol::Paxos ? modelCheckPaxos(scenario, options)
+                                                       : modelCheckZab(scenario, options);
+}
+
+}  // namespace qs::explorer

@@ -1,0 +1,234 @@
+#include "engine/simulation/model_check/model_disk.h"
+
+#include <algorithm>
+
+#include "engine/base/overload.h"
+
+namespace qs::explorer {
+
+namespace {
+
+void appendOp(const storage::FileOp& op, StateEncoding& out) {
+    out.add(op.index());
+    std::visit(overload{
+                   [&](const storage::Create& o) { out.addText(o.name); },
+                   [&](const storage::Append& o) {
+                       out.addText(o.name);
+                       out.addText(o.bytes);
+                   },
+                   [&](const storage::Truncate& o) {
+                       out.addText(o.name);
+                       out.add(o.size);
+                   },
+                   [&](const storage::Fsync& o) { out.addText(o.name); },
+                   [&](const storage::Rename& o) {
+                       out.addText(o.from);
+                       out.addText(o.to);
+                   },
+                   [&](const storage::Remove& o) { out.addText(o.name); },
+                   [](const storage::SyncDirectory&) {},
+               },
+               op);
+}
+
+void appendPersist(const zab::Persist& persist, std::uint64_t durable, StateEncoding& out) {
+    out.add(persist.id - durable);
+    out.add(persist.op.index());
+    std::visit(overload{
+                   [&](const zab::AppendTxn& op) { zab::appendState(op.txn, out); },
+                   [&](const zab::TruncateLog& op) { out.add(op.zxid); },
+                   [&](const zab::SaveSnapshot& op) { zab::appendState(op.snapshot->last, out); },
+                   [&](const zab::SaveAcceptedEpoch& op) { out.add(op.epoch); },
+                   [&](const zab::SaveCurrentEpoch& op) { out.add(op.epoch); },
+                   [](const zab::SaveEnsembleId&) {},  // explored replicas have no id
+               },
+               persist.op);
+}
+
+}  // namespace
+
+// --- Durable content -----------------------------------------------------------------------------------------------
+
+bool DurableLog::contains(TxnHash txn) const {
+    const auto end = txns.begin() + static_cast<std::ptrdiff_t>(validPrefix);
+    return std::find(txns.begin(), end, txn) != end;
+}
+
+TxnHash DurableLog::find(Zxid zxid, const Histories& histories) const {
+    for (std::size_t i = 0; i < validPrefix; ++i)
+        if (histories.zxid(txns[i]) == zxid) return txns[i];
+    return 0;
+}
+
+void ModelDisk::reportViolation(const char* check, std::string text) {
+    if (!m_violation) m_violation = InvariantViolation{check, std::move(text)};
+}
+
+void ModelDisk::checkEpochs(Epoch accepted, Epoch current) {
+    const DurableLog& now = m_durable;
+    if (now.acceptedEpoch < accepted || now.currentEpoch < current)
+        reportViolation("Z-13", "a persisted epoch decreased");
+    if (now.currentEpoch > now.acceptedEpoch)
+        reportViolation("Z-13", "the persisted currentEpoch is greater than acceptedEpoch");
+    const Epoch logged = now.txns.empty() ? Epoch{} : m_histories->zxid(now.txns.back()).epoch();
+    if (logged > now.acceptedEpoch)
+        reportViolation("Z-13", "a disk contains a transaction from an epoch later than its acceptedEpoch");
+}
+
+void ModelDisk::appendDurableTxn(TxnHash txn) {
+    const Epoch current = m_durable.currentEpoch;
+    const bool joined = current > Epoch{} && current == m_durable.acceptedEpoch;
+    if (joined && m_histories->zxid(txn).epoch() < current)
+        reportViolation("Z-12", "a transaction from an earlier epoch was persisted after currentEpoch");
+    auto& txns = m_durable.txns;
+    const bool follows = m_histories->previous(txn) == (txns.empty() ? 0 : txns.back());
+    if (follows && m_durable.validPrefix == txns.size()) ++m_durable.validPrefix;
+    txns.push_back(txn);
+    checkEpochs(m_durable.acceptedEpoch, current);
+}
+
+void ModelDisk::setDurableHistory(std::vector<TxnHash> txns) {
+    for (const TxnHash txn : m_durable.txns)
+        if (std::find(txns.begin(), txns.end(), txn) == txns.end()) m_removed.push_back(txn);
+    m_durable.validPrefix = std::min(m_durable.validPrefix, txns.size());
+    m_durable.txns = std::move(txns);
+    checkEpochs(m_durable.acceptedEpoch, m_durable.currentEpoch);
+}
+
+void ModelDisk::setDurableEpochs(Epoch accepted, Epoch current) {
+    std::swap(m_durable.acceptedEpoch, accepted);
+    std::swap(m_durable.currentEpoch, current);
+    checkEpochs(accepted, current);
+}
+
+void ModelDisk::markDurable(const zab::DurableOp& op) {
+    std::visit(overload{
+                   [&](const zab::AppendTxn& o) { appendDurableTxn(Histories::hashOf(o.txn)); },
+                   [&](const zab::TruncateLog& o) {
+                       auto txns = m_durable.txns;
+                       while (!txns.empty() && m_histories->zxid(txns.back()) > o.zxid)
+                           txns.pop_back();
+                       setDurableHistory(std::move(txns));
+                   },
+                   [&](const zab::SaveSnapshot& o) {
+                       setDurableHistory(m_histories->upTo(Histories::hashOf(o.snapshot->last)));
+                       m_durable.validPrefix = m_durable.txns.size();
+                   },
+                   [&](const zab::SaveAcceptedEpoch& o) { setDurableEpochs(o.epoch, m_durable.currentEpoch); },
+                   [&](const zab::SaveCurrentEpoch& o) { setDurableEpochs(m_durable.acceptedEpoch, o.epoch); },
+                   [](const zab::SaveEnsembleId&) {},
+               },
+               op);
+}
+
+/// Updates the durable content to what a start has read, in the order in which sim::Disk reports the differences.
+void ModelDisk::applyRecoveredState(const zab::DurableState& found) {
+    setDurableEpochs(found.acceptedEpoch, m_durable.currentEpoch);
+    std::vector<TxnHash> read = m_histories->upTo(Histories::hashOf(found.history.base().last));
+    const std::size_t base = read.size();
+    for (std::size_t i = 0; i < found.history.log().size(); ++i)
+        read.push_back(Histories::hashOf(found.history.log()[i]));
+    auto& known = m_durable.txns;
+    std::size_t common = 0;
+    while (common < known.size() && common < read.size() && known[common] == read[common])
+        ++common;
+    if (common < known.size()) setDurableHistory({known.begin(), known.begin() + static_cast<std::ptrdiff_t>(common)});
+    if (common < base) {
+        setDurableHistory({read.begin(), read.begin() + static_cast<std::ptrdiff_t>(base)});
+        m_durable.validPrefix = base;
+        common = base;
+    }
+    for (; common < read.size(); ++common)
+        appendDurableTxn(read[common]);
+    setDurableEpochs(m_durable.acceptedEpoch, found.currentEpoch);
+}
+
+// --- Start and end of a process ------------------------------------------------------------------------------------
+
+std::optional<zab::DurableState> ModelDisk::start() {
+    auto read = storage::recover(m_files.read());
+    if (!read) {
+        reportViolation("start", "a disk cannot be read: " + read.error().message());
+        return std::nullopt;
+    }
+    storage::Recovered found = std::move(read).value();
+    for (const storage::Step& step : found.repairs)
+        m_files.execute(step.op);
+    m_store.emplace(std::move(found.store));
+    applyRecoveredState(found.state);
+    return std::move(found.state);
+}
+
+void ModelDisk::crash() {
+    m_store.reset();
+    m_waiting.clear();
+    m_inFlight.clear();
+    m_steps.clear();
+    m_syncing = false;
+}
+
+// --- Work ----------------------------------------------------------------------------------------------------------
+
+void ModelDisk::enqueue(const zab::Persist& persist) {
+    m_waiting.push_back(persist);
+}
+
+void ModelDisk::runUntilSync() {
+    while (!m_syncing && m_store && (!m_steps.empty() || !m_waiting.empty())) {
+        if (m_steps.empty()) {
+            for (storage::Step& step : m_store->write(m_waiting))
+                m_steps.push_back(std::move(step));
+            m_inFlight.insert(m_inFlight.end(), m_waiting.begin(), m_waiting.end());
+            m_waiting.clear();
+        }
+        m_syncing = !m_steps.empty() && isSync(m_steps.front().op);
+        if (m_syncing || m_steps.empty()) continue;
+        m_files.execute(m_steps.front().op);
+        m_steps.pop_front();
+    }
+}
+
+std::uint64_t ModelDisk::finishSync() {
+    QS_CHECK(m_syncing);
+    m_syncing = false;
+    const storage::Step step = std::move(m_steps.front());
+    m_steps.pop_front();
+    m_files.execute(step.op);
+    std::uint64_t durable = 0;
+    for (; !m_inFlight.empty() && m_inFlight.front().id <= step.durable; m_inFlight.pop_front()) {
+        markDurable(m_inFlight.front().op);
+        durable = step.durable;
+    }
+    return durable;
+}
+
+void ModelDisk::appendState(std::uint64_t durable, StateEncoding& out) const {
+    const storage::Files files = m_files.read();
+    out.add(files.size());
+    for (const auto& [name, bytes] : files) {
+        out.addText(name);
+        out.addText(bytes);
+    }
+    out.add(m_store.has_value());
+    if (m_store) m_store->appendState(out);
+    out.add(m_waiting.size());
+    for (const zab::Persist& persist : m_waiting)
+        appendPersist(persist, durable, out);
+    out.add(m_inFlight.size());
+    for (const zab::Persist& persist : m_inFlight)
+        appendPersist(persist, durable, out);
+    out.add(m_steps.size());
+    for (const storage::Step& step : m_steps) {
+        appendOp(step.op, out);
+        out.add(step.durable > durable ? step.durable - durable : 0);
+    }
+    out.add(m_syncing);
+    for (const TxnHash txn : m_durable.txns)
+        out.add(txn);
+    for (const std::size_t n : {m_durable.txns.size(), m_durable.validPrefix})
+        out.add(n);
+    out.add(m_durable.acceptedEpoch);
+    out.add(m_durable.currentEpoch);
+}
+
+}  // namespace qs::explorer

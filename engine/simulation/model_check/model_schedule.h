@@ -1,0 +1,44 @@
+// Converts between scenarios and the model checker. A scenario defines the initial state and the bounds of the search.
+// A counterexample becomes a scenario that the simulator replays event by event.
+//
+// The model checker uses these parts of a scenario:
+//   ensemble zab replicas=1..5            other settings apply only to the simulator; observers are not supported
+//   param crashes=N | resets=N | transactions=N | timeouts=N | resends=N
+//                                         limits on events after the last step; the default is 0
+//   deliver KIND A->B, fire TIMER N, disk N sync, kill N, restart N, reset A<->B, client NAME at N
+//                                         exactly that event, which must be possible at this point
+//   expect leader [as NAME]               runs messages, fsyncs, finalizeWait and redial, in that order of priority,
+//                                         until a leader is serving
+//   expect converged                      the same, until no such event is possible
+// It ignores the steps that only the simulator needs: hold, disk N hold, wait, at, by, say and verify.
+
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "engine/base/result.h"
+#include "engine/simulation/model_check/zab_model.h"
+#include "engine/simulation/scenario/scenario.h"
+
+namespace qs::explorer {
+
+struct ModelCheckPlan {
+    int voters = 3;
+    ModelBounds bounds;
+    std::vector<ModelEvent> events;  ///< events between the start of all processes and the explored part
+};
+
+/// Finds the events for the steps of a scenario by carrying out the steps on a model. Errors: the place is "file:line",
+/// or the file if no step is at fault.
+Result<ModelCheckPlan> planModelCheck(const scenario::Scenario& scenario);
+/// The configuration of every explored replica. Its times have no effect.
+zab::Config modelConfig();
+/// The state after all processes have started and then these events have happened.
+ZabModel::State replayEvents(ZabModel& model, const std::vector<ModelEvent>& events);
+
+/// A scenario that makes the Lab do the same events in the same order. Holds, tiny latencies and a very long tick
+/// keep the Lab from doing anything else. The last step is `verify`.
+scenario::Scenario buildReplayScenario(ZabModel& model, const std::vector<ModelEvent>& events, const std::string& name);
+
+}  // namespace qs::explorer

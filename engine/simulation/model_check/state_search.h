@@ -1,0 +1,182 @@
+// Breadth-first search over all states that a model can reach; the first violation it finds has a shortest path. The
+// search keeps a fingerprint, a parent and an event for each distinct state, and whole states only for the frontier.
+// Source: Murphi, TLC (explicit-state search with hashed states).
+#pragma once
+
+#include <concepts>
+#include <cstdint>
+#include <optional>
+#include <stop_token>
+#include <string>
+#include <vector>
+
+#include "engine/base/check.h"
+#include "engine/base/state_encoding.h"
+
+namespace qs::explorer {
+
+/// A property that a state breaks.
+struct InvariantViolation {
+    std::string check;  ///< id of the check, such as Z-01; "assertion" or "start" for a failure of a replica
+    std::string text;
+};
+
+/// A system to search. enabled() adds the events possible in a state, in an order that depends on the state alone.
+/// apply() returns the state after one of them.
+template <class M>
+concept Model = requires(M& model, const typename M::State& state, typename M::Event event,
+                         std::vector<typename M::Event>& events) {
+    { model.initial() } -> std::same_as<typename M::State>;
+    model.enabled(state, events);
+    { model.apply(state, event) } -> std::same_as<typename M::State>;
+    { model.fingerprint(state) } -> std::same_as<Fingerprint>;
+    { model.violated(state) } -> std::same_as<std::optional<InvariantViolation>>;
+};
+
+/// A model that knows how far a violation is at least.
+template <class M>
+concept Guided = Model<M> && requires(M& model, const typename M::State& state) {
+    /// Least number of events from the state to a violation. One event lowers it by no more than 1.
+    { model.minStepsToViolation(state) } -> std::same_as<std::uint32_t>;
+};
+
+struct SearchLimits {
+    /// Maximum number of events from the initial state. The search leaves out states of a guided model from which any
+    /// violation is farther.
+    std::uint32_t depth = UINT32_MAX;
+    std::uint32_t states = UINT32_MAX - 1;  ///< the search gives up beyond this number of distinct states
+    std::stop_token stop = {};              ///< the search gives up when this asks for it
+};
+
+struct SearchCounts {
+    std::uint64_t states = 0;       ///< distinct states, with the initial one
+    std::uint64_t transitions = 0;  ///< events applied, also those that led to a known state
+    std::uint32_t depth = 0;        ///< events from the initial state to the farthest state
+    bool complete = false;          ///< all reachable states were visited
+    std::optional<InvariantViolation> violation;
+};
+
+template <class Event>
+struct SearchResult : SearchCounts {
+    std::vector<Event> path;  ///< events from the initial state to the violation
+};
+
+/// A set of fingerprints, numbered in order of insertion: a hash table with open addressing, at most half full.
+class FingerprintSet {
+public:
+    /// Returns true if the fingerprint is new.
+    bool insert(const Fingerprint& fingerprint) {
+        if ((m_all.size() + 1) * 2 > m_slots.size()) grow();
+        std::uint32_t& slot = find(fingerprint);
+        if (slot != Empty) return false;
+        slot = static_cast<std::uint32_t>(m_all.size());
+        m_all.push_back(fingerprint);
+        return true;
+    }
+    std::size_t size() const { return m_all.size(); }
+    const std::vector<Fingerprint>& all() const { return m_all; }
+
+private:
+    static constexpr std::uint32_t Empty = UINT32_MAX;
+    static constexpr std::size_t MinSize = 1U << 12U;
+
+    std::uint32_t& find(const Fingerprint& fingerprint) {
+        std::size_t at = fingerprint.high & (m_slots.size() - 1);
+        while (m_slots[at] != Empty && m_all[m_slots[at]] != fingerprint)
+            at = (at + 1) & (m_slots.size() - 1);
+        return m_slots[at];
+    }
+    void grow() {
+        m_slots.assign(m_slots.empty() ? MinSize : m_slots.size() * 2, Empty);
+        for (std::uint32_t i = 0; i < m_all.size(); ++i)
+            find(m_all[i]) = i;
+    }
+
+    std::vector<std::uint32_t> m_slots;
+    std::vector<Fingerprint> m_all;
+};
+
+template <Model M>
+class Search {
+public:
+    using State = typename M::State;
+    using Event = typename M::Event;
+
+    Search(M& model, const SearchLimits& limits) : m_model(model), m_limits(limits) {}
+
+    SearchResult<Event> run() {
+        std::vector<State> frontier;
+        std::vector<State> next;
+        std::uint32_t number = 0;  // number of the frontier's first state; states are numbered as they are found
+        visit(m_model.initial(), 0, Event{}, frontier);
+        std::vector<Event> events;
+        for (std::uint32_t depth = 0; !frontier.empty() && !m_result.violation; ++depth) {
+            m_result.depth = depth;
+            if (depth == m_limits.depth) break;
+            next.clear();
+            for (std::uint32_t i = 0; i < frontier.size() && !m_result.violation && !shouldStop(); ++i) {
+                events.clear();
+                m_model.enabled(frontier[i], events);
+                for (const Event event : events) {
+                    ++m_result.transitions;
+                    State after = m_model.apply(frontier[i], event);
+                    if (shouldPrune(after, depth + 1)) continue;
+                    visit(std::move(after), number + i, event, next);
+                    if (m_result.violation) {
+                        m_result.depth = depth + 1;
+                        break;
+                    }
+                }
+            }
+            number += static_cast<std::uint32_t>(frontier.size());
+            frontier.swap(next);
+        }
+        m_result.states = m_seen.size();
+        m_result.complete = frontier.empty() && !m_result.violation && !shouldStop() && !m_hasPruned;
+        return std::move(m_result);
+    }
+
+    /// Fingerprints of all distinct states, in the order in which the search found them.
+    const std::vector<Fingerprint>& fingerprints() const { return m_seen.all(); }
+
+private:
+    struct Step {
+        std::uint32_t parent = 0;
+        Event event{};
+    };
+
+    bool shouldStop() const { return m_seen.size() > m_limits.states || m_limits.stop.stop_requested(); }
+
+    bool shouldPrune(const State& state, std::uint32_t depth) {
+        if constexpr (Guided<M>) {
+            if (m_limits.depth - depth >= m_model.minStepsToViolation(state)) return false;
+            m_hasPruned = true;
+            return true;
+        }
+        return false;
+    }
+
+    void visit(State&& state, std::uint32_t parent, Event event, std::vector<State>& found) {
+        if (!m_seen.insert(m_model.fingerprint(state))) return;
+        m_steps.push_back({parent, event});
+        m_result.violation = m_model.violated(state);
+        if (m_result.violation) m_result.path = pathTo(static_cast<std::uint32_t>(m_steps.size() - 1));
+        found.push_back(std::move(state));
+    }
+
+    std::vector<Event> pathTo(std::uint32_t state) const {
+        std::vector<Event> out;
+        for (; state != 0; state = m_steps[state].parent)
+            out.push_back(m_steps[state].event);
+        return {out.rbegin(), out.rend()};
+    }
+
+    M& m_model;
+    SearchLimits m_limits;
+    FingerprintSet m_seen;
+    std::vector<Step> m_steps;  ///< step by which each state was first reached
+    SearchResult<Event> m_result;
+    bool m_hasPruned = false;  ///< shouldPrune() was true
+};
+
+}  // namespace qs::explorer

@@ -1,0 +1,148 @@
+// A model of a ZAB ensemble for Search. It runs the production state machines in zab/ on top of storage/, without
+// clocks, node/ or sim/. Quorum connections are FIFO channels that break as a whole. The election channel keeps only
+// the newest vote. Each fsync is an event, so a crash can occur between any two. Any armed timer can fire.
+//
+// The model is coarser than the simulator:
+// - Connection attempts complete immediately. A replica cannot observe how long they take.
+// - A leader's tick never times out a learner, because there is no time. A broken connection has the same effect.
+// - A crash preserves the page cache. There are no power failures.
+//
+// A state is an array of indices into intern tables (see InternTable). With Caching::Off, which is for tests, the model
+// recomputes every step and fingerprint and reaches the same states.
+
+#pragma once
+
+#include <array>
+#include <string>
+#include <unordered_map>
+#include <vector>
+
+#include "engine/simulation/model_check/ghost_state.h"
+#include "engine/simulation/model_check/intern_table.h"
+#include "engine/simulation/model_check/model_event.h"
+
+namespace qs::explorer {
+
+enum class Caching : std::uint8_t { On, Off };
+
+class ZabModel {
+public:
+    static constexpr std::size_t MaxVoters = 5;
+
+    struct State {
+        std::array<std::uint32_t, MaxVoters> nodes{};  ///< indices in m_nodes
+        /// Votes under way, as indices in m_messages; 0: none. linkOf() gives the position for sender and receiver.
+        std::array<std::uint32_t, MaxVoters * MaxVoters> votes{};
+        /// Messages under way on quorum connections, as indices in m_queues. Positions are as in `votes`.
+        std::array<std::uint32_t, MaxVoters * MaxVoters> queues{};
+        std::uint32_t ghost = 0;      ///< index in m_ghosts
+        std::uint32_t violation = 0;  ///< index in m_violations; 0: all properties hold
+        ModelBounds used;
+    };
+    using Event = ModelEvent;
+
+    /// Starts all processes on empty disks. Requires: 1 to MaxVoters voters.
+    ZabModel(const zab::Config& config, int voters, Caching caching = Caching::On);
+    ZabModel(const ZabModel&) = delete;
+    ZabModel& operator=(const ZabModel&) = delete;
+
+    /// Sets the state where the search begins, and the limits on events from there on.
+    void setInitialState(const State& state, const ModelBounds& bounds);
+    /// Adds all events that can happen in the state, whatever the limits.
+    void possible(const State& state, std::vector<Event>& out) const;
+
+    State initial() { return m_initial; }
+    /// Adds those events of possible() that the limits allow.
+    void enabled(const State& state, std::vector<Event>& out) const;
+    /// Returns the state after the event. Requires: possible() lists the event for this state.
+    State apply(const State& state, Event event);
+    Fingerprint fingerprint(const State& state) const;
+    std::optional<InvariantViolation> violated(const State& state) const;
+
+    const Membership& membership() const { return m_membership; }
+    const ModelNode& node(const State& state, NodeId id) const { return m_nodes[state.nodes[indexOf(id)]].value.node; }
+    /// Kind of the first message under way from `from` to `to` on their quorum connection; MessageKind::End stands for
+    /// the end of the connection. Requires: there is one.
+    trace::MessageKind firstKind(const State& state, NodeId from, NodeId to) const;
+    /// The state of all nodes, in the form of Simulator::status().
+    std::string status(const State& state) const;
+
+private:
+    /// Index in m_messages that marks the end of a connection.
+    static constexpr std::uint32_t EndOfConnection = 1;
+
+    /// A node with the facts that possible() and apply() need, computed once.
+    struct SharedNode {
+        ModelNode node;
+        std::uint64_t openEnds = 0;
+        std::uint32_t timers = 0;
+        bool alive = false;
+        bool syncing = false;
+        bool canPropose = false;
+        bool acceptsLearners = false;
+    };
+    /// An output of a node. A message is an index in m_messages.
+    struct Output {
+        enum class Kind : std::uint8_t { Vote, Packet, Closed, ClosedSilently, Dialed, Ghost };
+        Kind kind = Kind::Ghost;
+        NodeId peer;
+        std::uint32_t index = 0;  ///< index in m_messages or m_ghostOutputs
+    };
+    struct Result {
+        std::uint32_t node = 0;  ///< index in m_nodes
+        std::uint32_t violation = 0;
+        std::vector<Output> outputs;
+    };
+    using Queue = std::vector<std::uint32_t>;  ///< indices in m_messages
+
+    static std::size_t indexOf(NodeId id) { return id.value - std::size_t{1}; }
+    static std::size_t linkOf(NodeId from, NodeId to) { return indexOf(from) * MaxVoters + indexOf(to); }
+
+    const SharedNode& at(const State& state, NodeId id) const { return m_nodes[state.nodes[indexOf(id)]].value; }
+    bool isOpen(const State& state, NodeId end, NodeId peer) const {
+        return NodeSet{at(state, end).openEnds}.contains(peer);
+    }
+    bool allows(const State& state, const Event& event) const;
+
+    void deliverPacket(State& state, NodeId from, NodeId to);
+    void input(State& state, NodeId id, const NodeInput& input, std::uint32_t argument = 0);
+    const Result& cachedStep(std::uint32_t node, const NodeInput& input, std::uint32_t argument);
+    Result computeStep(std::uint32_t node, const NodeInput& input);
+    Output internOutput(const NodeOutput& output);
+    void execute(State& state, NodeId id, const Output& output, NodeId& dialed);
+    void close(State& state, NodeId id, NodeId peer, bool silently);
+    void dial(State& state, NodeId from, NodeId to);
+    void updateGhost(State& state, NodeId id, const NodeOutput& what);
+
+    std::uint32_t intern(ModelNode node);
+    std::uint32_t intern(const zab::PeerMessage& message);
+    std::uint32_t intern(Queue queue);
+    std::uint32_t intern(const InvariantViolation& violation);
+    std::uint32_t withAppended(std::uint32_t queue, std::uint32_t message);
+    std::uint32_t withoutFirst(std::uint32_t queue);
+
+    Fingerprint fingerprintOfNode(std::uint32_t node) const;
+    Fingerprint fingerprintOfMessage(std::uint32_t message) const;
+    Fingerprint fingerprintOfQueue(std::uint32_t queue) const;
+    Fingerprint fingerprintOfMessages(const Queue& queue) const;
+    Fingerprint fingerprintOfGhost(std::uint32_t ghost) const;
+
+    Membership m_membership;
+    std::vector<NodeId> m_ids;
+    Caching m_caching;
+    Histories m_histories;
+    InternTable<SharedNode> m_nodes;
+    InternTable<zab::PeerMessage> m_messages;  ///< [0]: no message, [1]: EndOfConnection
+    InternTable<Queue> m_queues;               ///< [0]: the empty queue
+    InternTable<GhostState> m_ghosts;
+    std::vector<NodeOutput> m_ghostOutputs;
+    std::vector<InvariantViolation> m_violations;         ///< [0]: nothing is broken
+    std::unordered_map<std::uint64_t, Result> m_results;  ///< results of steps, by node and input
+    std::unordered_map<std::uint64_t, std::uint32_t> m_withAppended;
+    std::unordered_map<std::uint32_t, std::uint32_t> m_withoutFirst;
+    Result m_last;  ///< result of the last step, with Caching::Off
+    State m_initial;
+    ModelBounds m_bounds;
+};
+
+}  // namespace qs::explorer

@@ -1,0 +1,92 @@
+// Random campaigns of what operators do with servers: data directories that are moved, exchanged and restored, servers
+// that run alone for a while, reconfigurations whose files cannot be written; between crashes, cut links and power
+// failures. The servers run on real files (file_server.h). Seeds are independent of each other.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "engine/simulation/operator_fuzz/served_history.h"
+
+namespace qs::campaign {
+
+/// Acts of an operator, or of the world around the servers, in a run.
+enum class OperatorEvent : std::uint8_t {
+    StandaloneServerJoined,
+    MigratedFromZooKeeper,
+    RanStandalone,
+    RanStandaloneDuringOutage,
+    ForeignDiskInserted,
+    OriginalDiskRestored,
+    DisksSwapped,
+    BackupRestored,
+    Reconfigured,
+    RevertInterrupted,
+    ConfigSavedInDataDir,
+    ConfigSaveFailed,
+    LogRemoved,
+    OversizedTxn,
+    LeaderIsolatedDuringSync,
+    PowerFailed,
+    UnsyncedDataLost,
+    PreStandaloneDataRestored,
+    LogReloaded,
+};
+inline constexpr std::array<const char*, 19> OperatorEventDescriptions{
+    "a standalone server with its own writes joined the ensemble",
+    "the members started from ZooKeeper data directories",
+    "a member ran standalone and rejoined",
+    "a member ran standalone while the whole ensemble was down",
+    "a member got a disk from another ensemble",
+    "a member got its original disk back",
+    "two members swapped disks",
+    "a member was restored from a backup",
+    "the ensemble was reconfigured",
+    "power failed while reverting to an earlier configuration",
+    "a server could not update zoo.cfg and used its data directory instead",
+    "a server could not save its configuration anywhere",
+    "an older log file was missing at startup",
+    "a request expanded to a transaction too large for learners",
+    "a leader with many unreplicated writes was isolated before it could serve",
+    "power failed on all servers",
+    "a server lost unsynced writes in a power failure",
+    "a server restored its data from before it ran standalone",
+    "a server reloaded its full log in order to truncate it",
+};
+using OperatorEventCounts = std::array<std::uint64_t, OperatorEventDescriptions.size()>;
+
+struct OperatorSeedResult {
+    std::uint64_t seed = 1;
+    OperatorEventCounts eventCounts{};
+    ServedHistory::Counts exercised{};
+    std::uint64_t committed = 0;
+    std::uint64_t starts = 0;
+    VirtualTime simulated;
+    std::uint64_t hash = 0;  ///< hash of all that the servers applied
+    std::string violated;    ///< id of the first broken promise, or "internal"; empty: none
+    std::string text;
+    std::vector<std::string> log;  ///< the acts with their times; empty unless asked for
+};
+
+struct OperatorFuzzOptions {
+    std::uint64_t first = 1;
+    std::uint64_t last = 20;
+    bool log = false;    ///< fill OperatorSeedResult::log
+    std::string stopAt;  ///< id of the only promise that counts; the first seed that breaks it is the last. Empty: all
+};
+
+OperatorSeedResult runOperatorSeed(std::uint64_t seed, const OperatorFuzzOptions& options);
+
+struct OperatorFuzzResult {
+    std::uint64_t seeds = 0;
+    OperatorSeedResult totals;  ///< sums of all seeds
+    std::vector<OperatorSeedResult> failures;
+    std::vector<std::string> log;
+};
+
+/// Runs the seeds in order. Every hundredth, beginning with the first, runs twice, and both runs must be equal.
+OperatorFuzzResult runOperatorFuzz(const OperatorFuzzOptions& options);
+
+}  // namespace qs::campaign

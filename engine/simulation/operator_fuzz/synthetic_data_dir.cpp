@@ -1,0 +1,58 @@
+#include "engine/simulation/operator_fuzz/synthetic_data_dir.h"
+
+#include <fstream>
+
+#include "engine/base/format.h"
+#include "engine/server/storage/names.h"
+#include "engine/zookeeper/codec/snapshot.h"
+#include "engine/zookeeper/codec/txn_log.h"
+
+namespace qs::campaign {
+
+void writeSyntheticDataDir(const std::filesystem::path& directory, const SyntheticDataDir& disk) {
+    const auto write = [&](std::string_view name, const std::string& bytes) {
+        std::ofstream(directory / name, std::ios::binary) << bytes;
+    };
+    tree::Tree tree;
+    std::int32_t created = 0;
+    Zxid last;
+    const auto header = [&] { return disk.zooKeeperFormat ? codec::logHeader() : codec::logHeader(last); };
+    const auto createZnode = [&](Zxid zxid) {
+        tree::Txn txn;
+        txn.zxid = last = zxid;
+        txn.timeMs = 1;
+        const std::string path = fmt::format("/{}{}-{}", disk.name, zxid.epoch().value, zxid.counter());
+        txn.body =
+            tree::CreateTxn{path, tree::Data(disk.name), tree::openAcl(), tree::ZnodeKind::Persistent, ++created};
+        tree.apply(txn);
+        txn.treeDigest = tree.digest();
+        return codec::logRecord(txn);
+    };
+
+    std::filesystem::create_directories(directory);
+    write(storage::makeFileName(storage::SnapshotPrefix, {}), codec::encodeSnapshot(tree));
+    for (int e = 0; e < disk.epochs; ++e) {
+        const Epoch epoch{disk.firstEpoch.value + static_cast<std::uint32_t>(e)};
+        Zxid first = Zxid::of(epoch, 1);
+        std::string log = header();
+        std::uint32_t counter = 0;
+        for (int i = 0; i < disk.txnsPerEpoch; ++i) {
+            const bool skipsZxid = disk.zooKeeperFormat && i == 2;
+            counter += skipsZxid ? 2 : 1;
+            const std::string record = createZnode(Zxid::of(epoch, counter));
+            if (disk.zooKeeperFormat && i == 3) {  // The log ends with a torn record.
+                write(storage::makeFileName(storage::LogPrefix, first), log + record.substr(0, record.size() / 2));
+                first = last;
+                log = header();
+            }
+            log += record;
+        }
+        write(storage::makeFileName(storage::LogPrefix, first), log);
+    }
+    const std::string lastEpoch = std::to_string(last.epoch().value);
+    write(storage::AcceptedEpochName, lastEpoch);
+    write(storage::CurrentEpochName, lastEpoch);
+    if (disk.ensemble != 0) write(storage::EnsembleIdName, fmt::format("{} {} 1", disk.ensemble, lastEpoch));
+}
+
+}  // namespace qs::campaign

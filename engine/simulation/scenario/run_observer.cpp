@@ -1,0 +1,84 @@
+#include "engine/simulation/scenario/run_observer.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/zookeeper/tree/path_pattern.h"
+
+namespace qs::scenario {
+
+void RunObserver::recordCommitted(trace::TxnRef txn, const trace::Tables& tables) {
+    const tree::TxnPtr& known = tables.txn(txn);
+    if (!known) return;
+    for (const std::string_view path : tree::pathsOf(known->body))
+        if (!m_committed.contains(path)) m_committed.emplace(path);
+}
+
+void RunObserver::observe(const std::vector<trace::Record>& records, const trace::Tables& tables) {
+    for (const std::uint64_t received : std::exchange(m_receivedAcks, {}))
+        m_acks.erase(received);
+    for (const trace::Record& r : records) {
+        for (const trace::TxnRef txn : m_order.advance(r, tables))
+            recordCommitted(txn, tables);
+        if (const auto* decided = trace::as<trace::Committed>(r)) {
+            recordCommitted(decided->txn,
+                            tables);  // in a run outside the model, it may not continue the committed order
+        } else if (const auto* proposed = trace::as<trace::Proposed>(r)) {
+            m_proposed.insert_or_assign(proposed->zxid, proposed->txn);
+        } else if (const auto* sent = trace::as<trace::MessageSent>(r)) {
+            if (sent->kind == MessageKind::Ack) m_acks.emplace(r.seq, sent->zxid());
+        } else if (const auto* received = trace::as<trace::MessageReceived>(r)) {
+            if (received->kind == MessageKind::Ack) m_receivedAcks.push_back(received->sent);
+        } else if (const auto* watch = trace::as<trace::WatchFired>(r)) {
+            ++m_fired[tables.text(watch->path)];
+        } else if (const auto* sync = trace::as<trace::SyncChosen>(r)) {
+            m_sync.insert_or_assign(sync->learner, sync->mode);
+        } else if (const auto* serving = trace::as<trace::ServingStarted>(r)) {
+            m_epochs.insert_or_assign(r.node, serving->epoch);
+        } else if (trace::as<trace::NodeKilled>(r)) {
+            m_sync.erase(r.node);
+            m_learned.erase(r.node);
+        } else if (const auto* chosen = trace::as<trace::ValueChosen>(r)) {
+            m_chosen.insert(tables.text(chosen->value));
+        } else if (const auto* learned = trace::as<trace::ValueLearned>(r)) {
+            m_learned.insert_or_assign(r.node, tables.text(learned->value));
+        } else if (const auto* begun = trace::as<trace::BallotStarted>(r)) {
+            m_ballots.insert(begun->ballot);
+        }
+    }
+}
+
+void RunObserver::observe(std::vector<client::NamedResponse> responses) {
+    if (responses.empty()) return;
+    const auto count = [this](const client::NamedResponse& response) {
+        m_responseBytes += client::payloadBytes(response);
+    };
+    for (client::NamedResponse& a : responses) {
+        auto& of = m_responses[a.client];
+        --m_pending[a.client];
+        --m_totalPending;
+        if (m_ignored.erase({a.client, a.request}) > 0) continue;
+        count(of.emplace_back(std::move(a)));
+    }
+    if (!holdsTooMuchData()) return;
+    m_responseBytes = 0;  // Steps have removed responses since the last count.
+    for (const auto& [client, kept] : m_responses)
+        std::ranges::for_each(kept, count);
+}
+
+void RunObserver::onClientKilled(const std::string& client) {
+    int& abandoned = m_abandoned[client];
+    m_totalPending -= pending(client) - abandoned;
+    abandoned = pending(client);
+}
+
+bool RunObserver::committed(std::string_view pattern) const {
+    return std::ranges::any_of(m_committed, [&](const auto& path) { return tree::matchesPattern(path, pattern); });
+}
+
+std::optional<trace::SyncMode> RunObserver::sync(NodeId node) const {
+    const auto it = m_sync.find(node);
+    return it == m_sync.end() ? std::nullopt : std::optional(it->second);
+}
+
+}  // namespace qs::scenario
